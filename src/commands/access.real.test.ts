@@ -10,6 +10,7 @@ import { systemClock } from '../collect/clock';
 import type { Credentials } from '../domain/access/credentials';
 import { routeOf, type AccountReach } from '../domain/access/route';
 import type { Command, Plan } from '../domain/command/command';
+import { mayPass } from '../domain/command/refusal';
 import { accountId, type AccountId } from '../domain/ids';
 import {
   configuredAccounts,
@@ -102,10 +103,18 @@ const add = (page: TestPage, account: string | null, credentials: Credentials, a
     inboxPrefix: null,
   });
 
-async function planOf(page: TestPage, command: Command): Promise<Plan> {
-  const plan = await page.call('planCommand', command);
-  if (!plan.ok) throw new Error(plan.error.code);
-  return plan.value;
+/** Streams can be known before the first round of liveness has ended, and until then everything is refused. */
+function planOf(page: TestPage, command: Command): Promise<Plan> {
+  return waitFor(
+    async () => {
+      const plan = await page.call('planCommand', command);
+      if (!plan.ok) throw new Error(plan.error.code);
+      const { permit } = plan.value;
+      if (permit.kind === 'refused' && mayPass(permit.reason)) throw new Error(permit.reason);
+      return plan.value;
+    },
+    { what: 'a plan made of fresh answers', timeoutMs: 30_000 },
+  );
 }
 
 async function streamIn(page: TestPage, account: string, name: string) {
