@@ -168,13 +168,29 @@ describe('connecting', () => {
     const stranger = await page().call('reconnectSealed', sealed.value);
     expect(stranger).toMatchObject({ ok: false, error: { code: 'notAvailable' } });
   });
+
+  it('a log-out voids the sealed login of its own page, also after a crash, and that of no other', async () => {
+    const server = await scripted();
+    const keys = memoryKeyStore();
+    const sealedLogin = async () => {
+      const sealed = await (await connected(server, { keys })).call('seal', null);
+      if (!sealed.ok || !sealed.value) throw new Error('not sealed');
+      return sealed.value;
+    };
+    const [leaving, staying] = [await sealedLogin(), await sealedLogin()];
+    const successor = page({ keys });
+    expect(await successor.call('reconnectSealed', leaving)).toMatchObject({ ok: true });
+    await successor.call('disconnect', null);
+    expect(await page({ keys }).call('reconnectSealed', leaving)).toMatchObject({ ok: false });
+    expect(await page({ keys }).call('reconnectSealed', staying)).toMatchObject({ ok: true });
+  });
 });
 
 describe('a browser store that does not answer', () => {
   it('holds up neither a log-out nor a login after a crash', async () => {
     const never = () => new Promise<never>(() => undefined);
     const one = page({ keys: { load: never, save: never, clear: never } });
-    const sealed = { iv: new Uint8Array(12), data: new Uint8Array(1) };
+    const sealed = { keyName: 'any', iv: new Uint8Array(12), data: new Uint8Array(1) };
     const answers = await Promise.all([one.call('disconnect', null), one.call('reconnectSealed', sealed)]);
     expect(answers).toEqual([
       { ok: true, value: null },

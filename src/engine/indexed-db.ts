@@ -54,6 +54,11 @@ export function readRange(
   return done<unknown[]>(database.transaction(table).objectStore(table).getAll(keysFrom(prefix)));
 }
 
+/** In ascending order. */
+export function keysOf(database: IDBDatabase, table: Table): Promise<readonly IDBValidKey[]> {
+  return done(database.transaction(table).objectStore(table).getAllKeys());
+}
+
 export function readOne(database: IDBDatabase, table: Table, key: IDBValidKey): Promise<unknown> {
   return done<unknown>(database.transaction(table).objectStore(table).get(key));
 }

@@ -13,6 +13,7 @@ import type {
   OpName,
   Ops,
 } from './protocol';
+import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 
 export interface OpServerDeps {
@@ -43,13 +44,17 @@ export class OpServer {
   #settings: InstallationSettings = { accountPrefix: '' };
   #connecting: AbortController | null = null;
   #problem: ConnectProblem | null = null;
+  /** Of the key that seals the login of this page. An engine that follows a lost one takes it over. */
+  #keyName: string;
 
   constructor(engine: EngineDeps, deps: OpServerDeps) {
     this.#engine = engine;
     this.#deps = deps;
+    this.#keyName = `${String(engine.clock.now())} ${randomId()}`;
     this.#handlers = {
       connect: (request, signal) => this.#connect(request, signal),
       reconnectSealed: async (sealed, signal) => {
+        this.#keyName = sealed.keyName;
         const { unseal } = await import('./seal');
         const request = engine.keys && (await inTime(engine.clock, unseal(engine.keys, sealed)));
         return request ? this.#connect(request, signal) : err({ code: 'notAvailable' });
@@ -59,12 +64,12 @@ export class OpServer {
         if (!session || !engine.keys) return ok(null);
         // Nobody waits for it: it comes after the first picture.
         const { seal } = await import('./seal');
-        return ok(await seal(engine.keys, session.request));
+        return ok(await seal(engine.keys, this.#keyName, session.request));
       },
       disconnect: async () => {
         this.#close();
         // Logged out is who asked for it, even where the browser is late to forget the key, or fails.
-        if (engine.keys) await inTime(engine.clock, engine.keys.clear()).catch(deps.fault);
+        if (engine.keys) await inTime(engine.clock, engine.keys.clear(this.#keyName)).catch(deps.fault);
         return ok(null);
       },
       settings: (settings) => {

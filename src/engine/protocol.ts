@@ -234,6 +234,8 @@ export interface Ops {
 export type OpName = keyof Ops;
 
 export interface SealedLogin {
+  /** In the key store. */
+  readonly keyName: string;
   readonly iv: Uint8Array;
   readonly data: Uint8Array;
 }

@@ -6,16 +6,16 @@ const algorithm = 'AES-GCM';
 const ivLength = 12;
 
 /** Encrypts a login so that only an engine of this origin can open it. */
-export async function seal(keys: KeyStore, login: ConnectRequest): Promise<SealedLogin> {
-  const key = (await keys.load()) ?? (await newKey(keys));
+export async function seal(keys: KeyStore, keyName: string, login: ConnectRequest): Promise<SealedLogin> {
+  const key = (await keys.load(keyName)) ?? (await newKey(keys, keyName));
   const iv = crypto.getRandomValues(new Uint8Array(ivLength));
   const plain = new TextEncoder().encode(JSON.stringify(login));
-  return { iv, data: new Uint8Array(await crypto.subtle.encrypt({ name: algorithm, iv }, key, plain)) };
+  return { keyName, iv, data: new Uint8Array(await crypto.subtle.encrypt({ name: algorithm, iv }, key, plain)) };
 }
 
 /** `null`: the key is gone, or this was not sealed with it. */
 export async function unseal(keys: KeyStore, sealed: SealedLogin): Promise<ConnectRequest | null> {
-  const key = await keys.load();
+  const key = await keys.load(sealed.keyName);
   if (!key) return null;
   try {
     const iv = new Uint8Array(sealed.iv);
@@ -34,8 +34,8 @@ function isLogin(value: unknown): value is ConnectRequest {
   );
 }
 
-async function newKey(keys: KeyStore): Promise<CryptoKey> {
+async function newKey(keys: KeyStore, name: string): Promise<CryptoKey> {
   const key = await crypto.subtle.generateKey({ name: algorithm, length: 256 }, false, ['encrypt', 'decrypt']);
-  await keys.save(key);
+  await keys.save(name, key);
   return key;
 }

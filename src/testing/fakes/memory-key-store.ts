@@ -1,10 +1,10 @@
 import type { KeyStore } from '../../engine/key-store';
 
 export function memoryKeyStore(): KeyStore {
-  let kept: CryptoKey | null = null;
+  const kept = new Map<string, CryptoKey>();
   return {
-    load: () => Promise.resolve(kept),
-    save: (key) => Promise.resolve(void (kept = key)),
-    clear: () => Promise.resolve(void (kept = null)),
+    load: (name) => Promise.resolve(kept.get(name) ?? null),
+    save: (name, key) => Promise.resolve(void kept.set(name, key)),
+    clear: (name) => Promise.resolve(void kept.delete(name)),
   };
 }
