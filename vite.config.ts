@@ -1,7 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Rolldown } from 'vite';
+import { defineConfig, type Plugin, type Rolldown } from 'vite';
+import { documentPolicy } from './scripts/serve/headers.mjs';
 
 /**
  * What a document or a worker needs at once comes in one piece: packed by itself, each of fifty small ones is larger. What
@@ -11,12 +12,21 @@ const codeSplitting: Rolldown.CodeSplittingOptions = {
   groups: [{ name: 'first', tags: ['$initial'], test: /^(?!.*(\.html|\/src\/(flows|app\/entries|engine\/full)\b))/ }],
 };
 
+/** In builds only: the development server needs inline scripts. */
+const policy: Plugin = {
+  name: 'document-policy',
+  apply: 'build',
+  transformIndexHtml: () => [
+    { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: documentPolicy } },
+  ],
+};
+
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 export default defineConfig({
   // Relative, so that the files work under any path.
   base: './',
-  plugins: [react(), tailwindcss()],
+  plugins: [react(), tailwindcss(), policy],
   define: {
     __BUILD__: JSON.stringify(process.env['CONCLAVE_BUILD'] ?? 'local'),
   },

@@ -17,6 +17,20 @@ test('the built app runs under the policy without a violation', async ({ page, s
   expect(violations).toEqual([]);
 });
 
+for (const file of ['index.html', 'wall.html', 'embed.html']) {
+  test(`${file} takes no markup from a text where its host sends no policy`, async ({ page, start }) => {
+    const address = `${(await start()).url}/${file}`;
+    await page.route(address, async (route) => {
+      await route.fulfill({ contentType: 'text/html', body: await (await route.fetch()).body() });
+    });
+    const response = await page.goto(address);
+    expect(response?.headers()).not.toHaveProperty('content-security-policy');
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    const written = page.evaluate(() => new DOMParser().parseFromString('<b>text</b>', 'text/html').title);
+    await expect(written).rejects.toThrow('TrustedHTML');
+  });
+}
+
 test('inside the worker eval and a foreign fetch fail', async ({ page, start }) => {
   await openDemo(page, await start());
   const engine = page.workers().find((worker) => worker.url().includes('engine-full'))!;

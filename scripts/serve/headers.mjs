@@ -8,19 +8,8 @@
  */
 export function securityHeaders({ wsOrigins, frameAncestors = [] }) {
   const policy = [
-    "default-src 'none'",
-    "script-src 'self'",
-    "style-src 'self'",
-    "img-src 'self'",
-    "font-src 'self'",
-    `connect-src ${["'self'", ...wsOrigins].join(' ')}`,
-    "worker-src 'self'",
-    "base-uri 'none'",
-    "form-action 'none'",
-    "object-src 'none'",
+    ...directives(wsOrigins),
     `frame-ancestors ${frameAncestors.length === 0 ? "'none'" : frameAncestors.join(' ')}`,
-    "require-trusted-types-for 'script'",
-    'trusted-types conclave-worker',
   ];
   return {
     'Content-Security-Policy': policy.join('; '),
@@ -31,4 +20,28 @@ export function securityHeaders({ wsOrigins, frameAncestors = [] }) {
     // It cannot name origins, so it goes as soon as somebody may frame.
     ...(frameAncestors.length === 0 ? { 'X-Frame-Options': 'DENY' } : {}),
   };
+}
+
+/**
+ * What each document carries itself, for a host that sends no headers. A build cannot know the servers, and browsers
+ * apply it neither to framing nor to workers. Beside the header, both hold.
+ */
+export const documentPolicy = directives(['ws:', 'wss:']).join('; ');
+
+/** @param {readonly string[]} wsOrigins */
+function directives(wsOrigins) {
+  return [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    "img-src 'self'",
+    "font-src 'self'",
+    `connect-src ${["'self'", ...wsOrigins].join(' ')}`,
+    "worker-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "object-src 'none'",
+    "require-trusted-types-for 'script'",
+    'trusted-types conclave-worker',
+  ];
 }

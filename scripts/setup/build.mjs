@@ -4,7 +4,16 @@ import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from '
 import { cacheDirectory, root, runPackage } from './run.mjs';
 
 /** All that a build is made from. */
-const inputs = ['src', 'public', 'index.html', 'wall.html', 'embed.html', 'vite.config.ts', 'package-lock.json'];
+const inputs = [
+  'src',
+  'public',
+  'index.html',
+  'wall.html',
+  'embed.html',
+  'vite.config.ts',
+  'scripts/serve/headers.mjs',
+  'package-lock.json',
+];
 
 /** The demo variant knows how to ask the demo's page server for its logins; production does not hold that code. */
 export const demoBuild = { mode: 'demo', directory: `${cacheDirectory}/demo-dist` };
