@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { createHash, randomBytes } from 'node:crypto';
 import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
@@ -91,7 +91,14 @@ test('a file of 50 MB is uploaded, and comes back as it was', full, async ({ pag
   await goTo(page, 'objects/APP/files');
   await page.getByRole('button', { name: 'Upload a file…' }).click();
   const dialog = page.getByRole('dialog');
+  // Sparse, and never read.
+  const huge = info.outputPath('huge.bin');
+  await writeFile(huge, '');
+  await truncate(huge, 512 * 1024 * 1024 + 1);
+  await dialog.getByLabel('File').setInputFiles(huge);
+  await expect(dialog.getByRole('alert')).toContainText('too large to download here');
   await dialog.getByLabel('File').setInputFiles(file);
+  await expect(dialog.getByRole('alert')).toHaveCount(0);
   await expectCleanAtRest(page);
   await dialog.getByRole('button', { name: 'Upload', exact: true }).click();
   await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });

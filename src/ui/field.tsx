@@ -107,6 +107,22 @@ export function TextArea({
   );
 }
 
+/** The choice of one file. */
+export function FileField({ onFile, ...field }: FieldParts & { readonly onFile: (file: File | null) => void }) {
+  return (
+    <Field {...field}>
+      {(wiring) => (
+        <input
+          {...wiring}
+          type="file"
+          className="type-small text-text-2 file:mr-2 file:h-7 file:rounded-control file:border file:border-line-strong file:px-2 file:text-text"
+          onChange={(event) => onFile(event.target.files?.[0] ?? null)}
+        />
+      )}
+    </Field>
+  );
+}
+
 export interface Option<Value extends string> {
   readonly value: Value;
   readonly label: string;

@@ -72,8 +72,14 @@ describe('a draft', () => {
       lastSubjectSequence: 18446744073709551n,
       ttl: 30,
     });
-    const file = { name: 'f', content: new Uint8Array([1]) };
-    expect(publicationOf(draft({ body: 'x', file, ttl: 'Never' }))).toMatchObject({ body: file.content, ttl: 'never' });
+    const body = new Uint8Array([1]);
+    const file = { name: 'f', size: 1, content: { ok: true, value: body } } as const;
+    expect(publicationOf(draft({ body: 'x', file, ttl: 'Never' }))).toMatchObject({ body, ttl: 'never' });
+  });
+
+  it.each(['reading', 'tooLarge', 'unreadable'] as const)('is not sent with its text while its file is %s', (error) => {
+    const file = { name: 'f', size: 1, content: { ok: false, error } } as const;
+    expect(faultsOf(draft({ body: 'x', file })).fields).toEqual({ file: 'file' });
   });
 
   it('of many is a template with a count and an interval', () => {

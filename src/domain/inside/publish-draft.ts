@@ -1,5 +1,6 @@
 import { covers } from '../access/rights';
 import { count, type Count } from '../count';
+import { bodyOf, lacksContent, type BodyFile } from './body-file';
 import { headerFault, mostPublications, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
 
 /** What a person typed to publish, as it was typed. */
@@ -8,7 +9,7 @@ export interface PublishDraft {
   readonly subject: string;
   readonly body: string;
   /** In place of the text. */
-  readonly file: { readonly name: string; readonly content: Uint8Array } | null;
+  readonly file: BodyFile | null;
   readonly headers: readonly { readonly name: string; readonly value: string }[];
   readonly id: string;
   readonly lastSequence: string;
@@ -25,11 +26,12 @@ export const emptyDraft: PublishDraft = {
   ...{ from: '1', count: '60', every: '1000' },
 };
 
-type DraftField = Exclude<keyof PublishDraft, 'mode' | 'file' | 'headers' | 'body' | 'id'>;
+type DraftField = Exclude<keyof PublishDraft, 'mode' | 'headers' | 'body' | 'id'>;
+type FieldFault = 'subject' | 'number' | 'ttl' | 'count' | 'file';
 
 /** What is wrong with a draft, by field; of headers by their place in the list. */
 export interface DraftFaults {
-  readonly fields: Partial<Readonly<Record<DraftField, 'subject' | 'number' | 'ttl' | 'count'>>>;
+  readonly fields: Partial<Readonly<Record<DraftField, FieldFault>>>;
   readonly headers: readonly ('name' | 'value' | 'reserved' | null)[];
 }
 
@@ -50,9 +52,10 @@ export function isTaken(subjects: readonly string[], subject: string): boolean {
 }
 
 export function faultsOf(draft: PublishDraft): DraftFaults {
-  const fields: Partial<Record<DraftField, 'subject' | 'number' | 'ttl' | 'count'>> = {};
+  const fields: Partial<Record<DraftField, FieldFault>> = {};
   if (!isPublishable(draft.subject)) fields.subject = 'subject';
   if (draft.mode === 'one') {
+    if (lacksContent(draft.file)) fields.file = 'file';
     if (sequence(draft.lastSequence) === undefined) fields.lastSequence = 'number';
     if (sequence(draft.lastSubjectSequence) === undefined) fields.lastSubjectSequence = 'number';
     if (timeToLive(draft.ttl) === undefined) fields.ttl = 'ttl';
@@ -73,7 +76,7 @@ export function isFaultless({ fields, headers }: DraftFaults): boolean {
 export function publicationOf(draft: PublishDraft): Publication {
   return {
     subject: draft.subject,
-    body: draft.file?.content ?? new TextEncoder().encode(draft.body),
+    body: bodyOf(draft.body, draft.file),
     headers: linesOf(draft),
     id: draft.id === '' ? null : draft.id,
     lastSequence: sequence(draft.lastSequence) ?? null,

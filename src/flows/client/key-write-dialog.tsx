@@ -2,6 +2,7 @@ import { useId, useState } from 'react';
 import { textOf } from '../../domain/body/utf8';
 import { count, type Count } from '../../domain/count';
 import type { StreamKey } from '../../domain/ids';
+import { bodyOf, lacksContent, type BodyFile } from '../../domain/inside/body-file';
 import { isKey } from '../../domain/inside/buckets';
 import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../engine/protocol';
@@ -11,6 +12,7 @@ import { Dialog } from '../../ui/dialog';
 import { TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { BodyFileField } from './body-file-field';
 import { failureWords } from './failure-words';
 
 /** Bytes that are shown in a field: a longer text would stop the page. */
@@ -35,17 +37,18 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const [key, setKey] = useState(name);
   const [initial] = useState(() => (current === null || current.length > mostText ? null : textOf(current)));
   const [value, setValue] = useState(initial ?? '');
-  const [file, setFile] = useState<File | null>(null);
+  const [file, setFile] = useState<BodyFile | null>(null);
   const [expected, setExpected] = useState(String(revision));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<InsideFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
-  const refused = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
+  const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
+  const refused = lacksContent(file) ? t('client:file.lacking') : fault;
 
   const write = async () => {
     setBusy(true);
     setProblem(null);
-    const bytes = file === null ? new TextEncoder().encode(value) : new Uint8Array(await file.arrayBuffer());
+    const bytes = bodyOf(value, file);
     const wanted = expected.trim() === '' ? null : count(BigInt(expected.trim()));
     const answer = await ask('keyWrite', { stream, key, write: { kind: 'put', value: bytes, revision: wanted } });
     setBusy(false);
@@ -96,14 +99,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           {...(current !== null && initial === null ? { hint: t('buckets:keys.notText') } : {})}
           onChange={(event) => setValue(event.target.value)}
         />
-        <label className="flex flex-col gap-1">
-          <span className="type-label text-text-3">{t('buckets:keys.file')}</span>
-          <input
-            type="file"
-            className="type-small text-text-2"
-            onChange={(event) => setFile(event.target.files?.[0] ?? null)}
-          />
-        </label>
+        <BodyFileField label={t('buckets:keys.file')} file={file} onFile={setFile} />
         <TextField
           label={t('buckets:keys.expected')}
           inputMode="numeric"

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import type { StreamModel } from '../../domain/cluster/model';
 import { mostPublications } from '../../domain/inside/publish';
 import { isTaken, type DraftFaults, type PublishDraft } from '../../domain/inside/publish-draft';
@@ -9,6 +9,7 @@ import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
+import { BodyFileField } from './body-file-field';
 
 export interface PublishFormProps {
   readonly draft: PublishDraft;
@@ -16,9 +17,6 @@ export interface PublishFormProps {
   readonly model: StreamModel | null;
   readonly onChange: (part: Partial<PublishDraft>) => void;
 }
-
-/** Larger than any server's limit: not read into memory at all. */
-const mostFile = 64 * 1024 * 1024;
 
 /** The fields of a publication. */
 export function PublishForm(props: PublishFormProps) {
@@ -80,33 +78,11 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
 
 function BodyField({ draft, onChange }: PublishFormProps) {
   const { t } = useTranslation();
-  const input = useId();
-  const [problem, setProblem] = useState<string | null>(null);
-  const take = async (file: File | undefined) => {
-    if (file === undefined) return;
-    const values = { name: literal(file.name), size: formatBytes(file.size) };
-    if (file.size > mostFile) {
-      setProblem(t('client:publish.fileTooLarge', values));
-      return;
-    }
-    setProblem(null);
-    onChange({ file: { name: file.name, content: new Uint8Array(await file.arrayBuffer()) } });
-  };
   const { file, body, mode } = draft;
   const marks = '{{n}}, {{time}}';
-  if (file !== null && mode === 'one') {
-    return (
-      <div className="flex flex-col gap-1">
-        <span className="type-label text-text-3">{t('client:publish.body')}</span>
-        <p className="flex flex-wrap items-center gap-2">
-          {t('client:publish.fileTaken', { name: literal(file.name), size: formatBytes(file.content.byteLength) })}
-          <Button size="small" onClick={() => onChange({ file: null })}>
-            {t('client:remove')}
-          </Button>
-        </p>
-      </div>
-    );
-  }
+  const onFile = (chosen: PublishDraft['file']) => onChange({ file: chosen });
+  if (file !== null && mode === 'one')
+    return <BodyFileField label={t('client:publish.body')} file={file} onFile={onFile} />;
   return (
     <div className="flex flex-col gap-1.5">
       <TextArea
@@ -121,24 +97,7 @@ function BodyField({ draft, onChange }: PublishFormProps) {
         }
         onChange={(event) => onChange({ body: event.target.value })}
       />
-      {mode === 'one' && (
-        <div className="flex flex-col gap-1">
-          <label htmlFor={input} className="type-label text-text-3">
-            {t('client:publish.file')}
-          </label>
-          <input
-            id={input}
-            type="file"
-            className="type-small text-text-2"
-            onChange={(event) => void take(event.target.files?.[0])}
-          />
-          {problem !== null && (
-            <p role="alert" className="type-small text-crit-ink">
-              {problem}
-            </p>
-          )}
-        </div>
-      )}
+      {mode === 'one' && <BodyFileField label={t('client:publish.file')} file={null} onFile={onFile} />}
     </div>
   );
 }
@@ -235,7 +194,11 @@ function Checks({ draft, faults, model, onChange }: PublishFormProps) {
   const allowsTtl = model?.config?.other['allow_msg_ttl'] === true;
   const isOne = draft.mode === 'one';
   return (
-    <details open={draft.id !== '' || (isOne && Object.keys(fields).some((name) => name !== 'subject'))}>
+    <details
+      open={
+        draft.id !== '' || (isOne && (fields.ttl ?? fields.lastSequence ?? fields.lastSubjectSequence) !== undefined)
+      }
+    >
       <summary className="text-text-2">{t('client:publish.checks')}</summary>
       <div className="grid gap-3 pt-3 @lg:grid-cols-2">
         <TextField

@@ -101,7 +101,8 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const [sending, setSending] = useState(false);
   const faults = faultsOf(draft);
   const change = (part: Partial<PublishDraft>) => {
-    const next = { ...draft, ...part };
+    // A file arrives later: what was typed meanwhile stays.
+    const next = { ...(drafts.get(draftKey) ?? draft), ...part };
     drafts.set(draftKey, next);
     setDraft(next);
   };

@@ -1,9 +1,11 @@
 import { useId, useState } from 'react';
 import type { StreamKey } from '../../domain/ids';
+import { mostDownload } from '../../domain/inside/buckets';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
-import { TextField } from '../../ui/field';
+import { FileField, TextField } from '../../ui/field';
+import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
@@ -24,6 +26,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const [name, setName] = useState('');
   const [description, setDescription] = useState('');
   const isReady = file !== null && name.trim() !== '';
+  const limit = formatBytes(mostDownload);
   return (
     <Dialog
       place="drawer"
@@ -51,24 +54,24 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
           onClose();
         }}
       >
-        <label className="flex flex-col gap-1">
-          <span className="type-label text-text-3">{t('buckets:objects.file')}</span>
-          <input
-            type="file"
-            className="type-small text-text-2"
-            onChange={(event) => {
-              const chosen = event.target.files?.[0] ?? null;
-              setFile(chosen);
-              // A name that nobody typed is that of the file.
-              if (chosen !== null && (name === '' || name === file?.name)) setName(chosen.name);
-            }}
-          />
-          {file !== null && (
-            <span className="type-small text-text-3">
-              {t('client:publish.fileTaken', { name: literal(file.name), size: formatBytes(file.size) })}
-            </span>
-          )}
-        </label>
+        <FileField
+          label={t('buckets:objects.file')}
+          hint={
+            file === null
+              ? t('buckets:objects.fileLimit', { limit })
+              : t('client:file.chosen', { name: literal(file.name), size: formatBytes(file.size) })
+          }
+          onFile={(chosen) => {
+            setFile(chosen);
+            // A name that nobody typed is that of the file.
+            if (chosen !== null && (name === '' || name === file?.name)) setName(chosen.name);
+          }}
+        />
+        {file !== null && file.size > mostDownload && (
+          <Notice tone="warn" announce title={t('buckets:objects.beyondDownload')}>
+            {t('buckets:objects.beyondDownloadBody', { limit })}
+          </Notice>
+        )}
         <TextField
           label={t('buckets:objects.name')}
           mono

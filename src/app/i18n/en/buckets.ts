@@ -80,6 +80,10 @@ export default {
     upload: 'Upload a file…',
     uploadTitle: 'Upload a file',
     file: 'File',
+    fileLimit: 'Any size that the store has room for. Objects of up to {{limit}} can be downloaded here.',
+    beyondDownload: 'This object will be too large to download here',
+    beyondDownloadBody:
+      'It can be uploaded, but this page downloads at most {{limit}}. “nats object get” has no such limit.',
     replaces: 'It takes the place of the object of this name.',
     uploadDo: 'Upload',
     oneAtATime: 'One file at a time: another one is being uploaded.',

@@ -1,0 +1,73 @@
+// @vitest-environment jsdom
+import { cleanup, render, screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
+import { EngineClient } from '../../state/engine-client';
+import { EngineProvider } from '../../state/engine-context';
+import { speakEnglish } from '../../testing/words';
+import { KeyWriteDialog } from './key-write-dialog';
+
+const stream = streamKey(domainName(''), accountId('APP'), streamName('BUCKET'));
+const mebibyte = 1024 * 1024;
+const dialog = <KeyWriteDialog stream={stream} name="key" current={null} revision={0} onClose={() => undefined} />;
+
+let engine: EngineClient;
+beforeAll(async () => {
+  await speakEnglish();
+  // jsdom has dialogs that cannot be shown.
+  HTMLDialogElement.prototype.showModal = () => undefined;
+  HTMLDialogElement.prototype.close = () => undefined;
+});
+afterEach(() => {
+  cleanup();
+  engine.close();
+});
+
+/** Returns what the engine is asked. */
+function show(): readonly unknown[] {
+  const asked: unknown[] = [];
+  engine = new EngineClient(
+    () => ({
+      post: (message) => {
+        if (message.type === 'req') asked.push(message.args);
+      },
+      close: () => undefined,
+    }),
+    'b',
+  );
+  render(<EngineProvider client={engine}>{dialog}</EngineProvider>);
+  return asked;
+}
+
+function fileOf(size: number, arrayBuffer = () => Promise.resolve(new ArrayBuffer(size))): File {
+  return Object.defineProperties(new File([], 'dump.bin'), {
+    size: { value: size },
+    arrayBuffer: { value: arrayBuffer },
+  });
+}
+
+const shown = (text: RegExp) => screen.findByText(text, {}, { timeout: 30_000 });
+const write = () => userEvent.click(screen.getByText('Write'));
+
+it('a file that no message could hold is refused unread, and nothing is written in its place', async () => {
+  const asked = show();
+  const read = vi.fn<() => Promise<ArrayBuffer>>();
+  await userEvent.upload(screen.getByLabelText('Or from a file'), fileOf(65 * mebibyte, read));
+  await shown(/dump\.bin has 65.*MiB, more than the 64.*MiB/);
+  await write();
+  expect(read).not.toHaveBeenCalled();
+  expect(asked).toEqual([]);
+});
+
+it('a file that cannot be read is told, and another one can be written', async () => {
+  const asked = show();
+  const gone = fileOf(3, () => Promise.reject(new DOMException('', 'NotReadableError')));
+  await userEvent.upload(screen.getByLabelText('Or from a file'), gone);
+  await shown(/dump\.bin cannot be read/);
+  await userEvent.click(screen.getByText('Remove'));
+  await userEvent.upload(screen.getByLabelText('Or from a file'), fileOf(3));
+  await shown(/dump\.bin, 3/);
+  await write();
+  expect(asked).toMatchObject([{ args: { write: { value: new Uint8Array(3) } } }]);
+});
