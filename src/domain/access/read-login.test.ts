@@ -78,3 +78,10 @@ describe('a login', () => {
       expect(readLogin(text)).toEqual({ ok: false, error: { kind } });
   });
 });
+
+it('a context that was spoiled by hand is told as such, without a word of what it holds', () => {
+  expect(readLogin('{ "user": "ada", "password": "secret", }')).toEqual({
+    ok: false,
+    error: { kind: 'brokenContext' },
+  });
+});

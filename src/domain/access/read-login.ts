@@ -13,6 +13,8 @@ export type LoginFault =
   | { readonly kind: 'unreadable' }
   /** Nothing that a user logs in with. */
   | { readonly kind: 'none' }
+  /** It has the fields of a context, and is no JSON. */
+  | { readonly kind: 'brokenContext' }
   /** A JWT without its seed. */
   | { readonly kind: 'noSeed' }
   /** A context of the `nats` tool that names the place of its credentials, which no page can open. */
@@ -26,6 +28,7 @@ export function readLogin(text: string): Result<HeldLogin, LoginFault> {
   const context = contextOf(text);
   if (context !== null) return ofContext(context);
   const { jwt, seed } = userKeys(text);
+  if (seed === null && /"(url|user|token|creds)"\s*:/.test(text)) return err({ kind: 'brokenContext' });
   if (seed === null) return err({ kind: jwt === null ? 'none' : 'noSeed' });
   return ok(jwt === null ? { kind: 'nkey', seed } : { kind: 'creds', text: `${jwt}\n${seed}` });
 }

@@ -34,6 +34,8 @@ export default {
     tooLong: 'This is longer than {{limit}}, and no login. Choose the .creds file of the user.',
     unreadable: 'The file cannot be read from the disk. Choose the .creds file itself, not its folder.',
     none: 'There is no login in it. A .creds file has a JWT and a seed; paste it whole.',
+    brokenContext:
+      'This looks like a context of the nats tool, but is not valid JSON. Choose its file as the tool wrote it.',
     noSeed: 'Its seed is missing: the line that begins with SU. Paste the whole .creds file.',
     elsewhere:
       'This context of the nats tool only says where its login is, and a page cannot open that. Choose or paste what is there: {{place}}',
