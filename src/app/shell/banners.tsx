@@ -11,9 +11,20 @@ import { useNow } from '../../ui/use-now';
 import { formatAge } from '../../widgets/format';
 import { Banner } from './banner';
 import { ConfigBanner } from './config-banner';
+import { SizeBanner } from './size-banner';
 
 /** Says when and why what is shown is not of now. `controls`: off on a wall, where nobody could press them. */
 export function Banners({ controls }: { readonly controls: boolean }) {
+  return (
+    <>
+      <SessionBanner controls={controls} />
+      <SizeBanner controls={controls} />
+    </>
+  );
+}
+
+/** The worst of what is wrong with the engine, the login and the connection. */
+function SessionBanner({ controls }: { readonly controls: boolean }) {
   const { t } = useTranslation();
   const engine = useEngine();
   const { health, status, loginLost, wrongBuild } = useEngineState();

@@ -77,6 +77,15 @@ export default {
     unread: 'The journal of this browser cannot be read yet: what was changed earlier is not known',
     journalBody:
       'The storage of the browser does not answer: its disk may be full, or another tab holds the database. It is tried again; what is not written when this page is closed is lost.',
+    large: {
+      servers: 'More than {{limit, number}} servers: the picture may be late',
+      streams: 'More than {{limit, number}} streams: the picture may be late',
+    },
+    largeBody: {
+      servers: 'Not every answer may be read in time. Check a server that is shown as silent before you act on it.',
+      streams: 'Lists can be half a minute old, or older. The page of a stream reads its account first.',
+    },
+    hide: 'Hide',
     loginLost: 'The login was lost with the engine',
     loginLostBody: 'It is kept in memory only. Log in again to go on.',
     login: 'Log in',
