@@ -65,6 +65,7 @@ test('a stream that its servers do not run is shown with their reason, and so is
   await expect(row).toContainText(reason);
   await goTo(page, 'streams/APP/NEWER');
   await expect(page.getByText(`Its servers have it and do not run it: ${reason}`)).toBeVisible();
+  await expect(page.getByText('The configuration is not known: no server that answers')).toBeVisible();
   await goTo(page, 'streams/APP/NEWER/consumers/READER');
   await expect(page.getByText('Its servers do not run it')).toBeVisible();
   await expect(page.getByText(`consumer is offline: ${reason}`)).toBeVisible();

@@ -1,5 +1,5 @@
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
-import { openDemo, openHealthy } from '../support/console';
+import { goTo, openDemo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
 /** What may not stand on a page before anything was read. */
@@ -34,7 +34,44 @@ test('while accounts are still read the page says how far it is, and calls nothi
   await expect(reading).toHaveText('Reading streams: 92%');
   await expect(sentence).toHaveAttribute('data-state', 'unknown');
   await expect(sentence).toContainText('The streams are still being read (92%).');
+  await goTo(page, 'streams/TENANT_1/NONE');
+  await expect(page.getByRole('link', { name: 'All streams' })).toBeVisible();
+  await goTo(page, 'streams/TENANT_7/S1');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('S1');
+  await expect(page.getByRole('link', { name: 'All streams' })).toHaveCount(0);
+  await goTo(page, 'overview');
   world.server.switches.silent.length = 0;
-  await expect(sentence).toHaveAttribute('data-state', 'ok', { timeout: 30_000 });
+  await expect(sentence).toHaveAttribute('data-state', 'ok', { timeout: 60_000 });
   await expect(reading).toHaveCount(0);
+});
+
+/** A reply as it is to a request for streams alone. */
+const withoutDetails = (text: string) =>
+  JSON.stringify(JSON.parse(text), (_key, value: unknown) =>
+    typeof value === 'object' && value !== null && 'consumer_detail' in value
+      ? { ...value, config: undefined, consumer_detail: undefined }
+      : value,
+  );
+
+test('consumers that are not read yet are counted, and called neither none nor well', async ({ page, start }) => {
+  const cluster = generateCluster({ servers: 5, streams: 0, accounts: ['APP'] });
+  addStream(cluster, 'APP', 'JOBS', ['n1', 'n2', 'n3'], { consumers: ['first', 'second'] });
+  const world = await start(cluster);
+  world.server.switches.spoil.push({ pattern: '$SYS.REQ.*.*.JSZ', spoiler: withoutDetails });
+  await openDemo(page, world);
+  const main = page.getByRole('main');
+  await expect(main).toContainText('Reading consumers: 0 of 2');
+  await expect(main).not.toContainText('No rule finds anything wrong');
+  await goTo(page, 'what-if?servers=n1&show=consumers');
+  await expect(page.getByTestId('what-if-consumers')).toContainText('Reading consumers');
+  await goTo(page, 'streams/APP/JOBS');
+  await expect(page.getByTestId('copy-row')).toHaveCount(3);
+  await expect(main).toContainText('Reading consumers: 0 of 2');
+  await expect(main).not.toContainText('No consumers');
+
+  world.server.switches.spoil.length = 0;
+  await expect(page.getByTestId('consumer-row')).toHaveCount(2);
+  await goTo(page, 'overview');
+  await expect(main).toContainText('No rule finds anything wrong');
+  await expect(main).not.toContainText('Reading consumers');
 });

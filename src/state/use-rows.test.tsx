@@ -107,7 +107,7 @@ describe('hooks of rows', () => {
     drawn.mockClear();
     say({ handle: 1, row: row('b', 7) });
     expect(drawn.mock.calls).toEqual([['b']]);
-    expect(heard.filter((message) => message.type === 'watch')).toHaveLength(1);
+    expect(heard.flatMap((message) => (message.type === 'watch' ? message.topic : []))).toEqual(['streams', 'cluster']);
     client.close();
   });
 

@@ -7,7 +7,7 @@ import { unheardTopology } from '../domain/topology/unheard';
 import type { TopologyModel } from '../domain/topology/model';
 import type { EvacuationRun } from '../domain/evacuate/model';
 import type { AuditEntry } from '../domain/audit/entry';
-import type { ServerName, StreamKey } from '../domain/ids';
+import { streamPlace, type ServerName, type StreamKey } from '../domain/ids';
 import type { LagBoard, LagSeries } from '../domain/lag-history/model';
 import type { Leaderships } from '../domain/meta/leaderships';
 import { unheardLagBoard } from '../domain/lag-history/unheard';
@@ -109,12 +109,16 @@ export function useLossRows() {
   return { servers, metas, streams: useStreams() };
 }
 
-/** One stream by key. `null`: not in the picture; `undefined`: there is no picture yet. */
+/** One stream by key. `null`: not in the picture; `undefined`: its account has not been read yet. */
 export function useStream(key: StreamKey): StreamModel | null | undefined {
   const row = useSelected('streams', undefined, (listing) =>
     listing.loaded ? (listing.rows.find((stream) => stream.key === key) ?? null) : undefined,
   );
-  return useHonest<StreamModel | null | undefined>(row, unheardStream);
+  const { account } = streamPlace(key);
+  const isBeingRead = useSelected('cluster', undefined, ({ rows }) =>
+    rows.some(({ accounts }) => accounts.some(({ id, streams }) => id === account && streams === 'reading')),
+  );
+  return useHonest<StreamModel | null | undefined>(row === null && isBeingRead ? undefined : row, unheardStream);
 }
 
 /** Consumers of one stream; the engine asks for its details while this is mounted. `null`: of none. */

@@ -43,6 +43,7 @@ const quiet: Summary = {
   electing: 0,
   leaderless: 0,
   reading: null,
+  readingConsumers: null,
   nextLoss: [],
   metaNextLoss: [],
   resilience: { answering: 5, survives: 1, metas: [], single: 8, zones: [], metasNotKnown: 0 },

@@ -1,8 +1,9 @@
 import { currentListing } from '../facts/listing';
 import type { AccountId } from '../ids';
 import type { Context } from './context';
+import type { StreamModel } from './model';
 
-/** How far the streams have been read, in copies: of an account that is still to be read nothing else is known. */
+/** How much has been read of what the servers count. */
 export interface Reading {
   readonly read: number;
   /** By the servers' own totals. */
@@ -17,6 +18,12 @@ export function isBeingRead({ stations }: Context, account: AccountId): boolean 
   );
 }
 
+/** Consumers that a server counts and has yet to name. They come with the configuration, which is asked for after all streams. */
+export function unreadConsumers({ config, consumers, copies }: StreamModel): number {
+  return config === null && copies.some(({ presence }) => presence.kind === 'answering') ? (consumers?.count ?? 0) : 0;
+}
+
+/** Of the streams, in copies: of an account that is still to be read nothing else is known. */
 export function readingOf({ stations }: Context): Reading {
   let read = 0;
   let of = 0;

@@ -1,5 +1,6 @@
 import type { ServerName } from '../ids';
 import type { Mark, StreamModel } from './model';
+import { unreadConsumers } from './reading';
 import { stopGroups, type StopGroup } from './stop-groups';
 import { isReplicated } from './votes';
 
@@ -16,6 +17,9 @@ export interface Tally {
   readonly noQuorum: number;
   readonly electing: number;
   readonly leaderless: number;
+  readonly consumers: number;
+  /** Of the consumers: those of which only the number is known so far. */
+  readonly unreadConsumers: number;
   readonly unreachable: readonly StreamModel[];
   readonly marks: ReadonlySet<Mark>;
   readonly servers: ReadonlyMap<ServerName, ServerTally>;
@@ -68,6 +72,8 @@ function emptyTally(): Sum {
     noQuorum: 0,
     electing: 0,
     leaderless: 0,
+    consumers: 0,
+    unreadConsumers: 0,
   };
   return { ...numbers, unreachable: [], marks: new Set(), servers: new Map() };
 }
@@ -81,6 +87,8 @@ function add(sum: Sum, tally: Tally): void {
   sum.noQuorum += tally.noQuorum;
   sum.electing += tally.electing;
   sum.leaderless += tally.leaderless;
+  sum.consumers += tally.consumers;
+  sum.unreadConsumers += tally.unreadConsumers;
   for (const stream of tally.unreachable) sum.unreachable.push(stream);
   for (const mark of tally.marks) sum.marks.add(mark);
   for (const [name, own] of tally.servers) {
@@ -108,6 +116,8 @@ function count(rows: Rows): Tally {
     if (isReplicated(stream)) countReplicated(sum, stream);
     else countSingle(sum, stream);
     countCopies(sum, stream);
+    sum.consumers += stream.consumers?.count ?? 0;
+    sum.unreadConsumers += unreadConsumers(stream);
   }
   for (const group of stopGroups(rows)) countStops(sum, group);
   return sum;

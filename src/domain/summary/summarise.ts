@@ -14,6 +14,7 @@ type Parts = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> & Pic
 /** The one sentence of the overview, as counts. Each can be checked by counting rows. */
 export function summarise(parts: Parts, tally: Tally, rows: readonly StreamRows[]): Summary {
   const { streams, replicated, surviveOne, uncertain, unknown, noQuorum, electing, leaderless, unreachable } = tally;
+  const { consumers, unreadConsumers } = tally;
   return {
     mark: markOf(parts, tally),
     silent: silentServers(parts),
@@ -41,6 +42,7 @@ export function summarise(parts: Parts, tally: Tally, rows: readonly StreamRows[
       streams: rows,
     }),
     reading: parts.reading,
+    readingConsumers: unreadConsumers === 0 ? null : { read: consumers - unreadConsumers, of: consumers },
     unseenAccounts: [...parts.accounts.values()].filter(({ streams: seen }) => seen === 'unknown').map(({ id }) => id),
   };
 }

@@ -46,6 +46,8 @@ export interface Summary {
   readonly resilience: Resilience;
   /** Not every account has been read yet; `null`: all have. */
   readonly reading: Reading | null;
+  /** Not every consumer of the known streams has been read yet; `null`: all have. */
+  readonly readingConsumers: Reading | null;
   /** Accounts whose streams on silent servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
 }

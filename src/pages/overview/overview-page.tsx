@@ -15,7 +15,7 @@ import { ResilienceLine } from '../../widgets/what-if/resilience-line';
 import { ActivityPanel } from './activity-panel';
 import { Headline } from './headline';
 import { MetaPanel } from './meta-panel';
-import { noProblems, ProblemsPanel } from './problems-panel';
+import { ProblemsPanel } from './problems-panel';
 
 /** Is anything wrong, and what can fail next without loss? */
 export function OverviewPage() {
@@ -50,7 +50,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
           </Panel>
         )}
         <div className="flex min-w-0 flex-col gap-4">
-          <ProblemsPanel findings={cluster.findings} empty={noProblems(cluster)} />
+          <ProblemsPanel cluster={cluster} />
           <ActivityPanel />
         </div>
       </div>

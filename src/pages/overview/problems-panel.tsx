@@ -3,6 +3,7 @@ import type { ClusterRow } from '../../engine/protocol';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { Chip } from '../../ui/chip';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
@@ -14,30 +15,34 @@ import { formatMoment } from '../../widgets/format-time';
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy' };
 const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'busy' : tones[severity]);
 
-interface ProblemsPanelProps {
-  readonly findings: readonly Finding[];
-  /** What it means that there is none. */
-  readonly empty: keyof typeof emptyWords;
-}
-
 const emptyWords = { none: 'noneBody', soon: 'soonBody', partly: 'partlyBody', unknown: 'unknownBody' } as const;
 
 /** A problem is listed once it has lasted two rounds; what is wrong meanwhile must not read as well. */
-export function noProblems({ link, summary }: Pick<ClusterRow, 'link' | 'summary'>): keyof typeof emptyWords {
+function noProblems({ link, summary }: ClusterRow): keyof typeof emptyWords {
   if (link !== 'live') return 'unknown';
   if (summary.silent.length > 0 || summary.mark === 'crit') return 'soon';
-  return summary.mark === 'unknown' ? 'partly' : 'none';
+  return summary.mark === 'unknown' || summary.readingConsumers !== null ? 'partly' : 'none';
 }
 
 /** Findings, the worst first, each with what it is known from and the one safe next step. */
-export function ProblemsPanel({ findings, empty }: ProblemsPanelProps) {
+export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
+  const { findings } = cluster;
+  const empty = noProblems(cluster);
+  const reading = cluster.link === 'live' ? cluster.summary.readingConsumers : null;
   const open = findings.filter((finding) => finding.phase === 'open');
   const sorted = findings.toSorted((a, b) => a.severity.localeCompare(b.severity) || a.firstSeen - b.firstSeen);
   return (
     <Panel
       title={t('overview:problems.title')}
       meta={empty === 'unknown' && open.length === 0 ? undefined : t('overview:problems.open', { count: open.length })}
+      right={
+        reading && (
+          <Chip tone="unknown" className="normal-case">
+            {t('model:reading.consumers', { read: reading.read, of: reading.of })}
+          </Chip>
+        )
+      }
       padding="none"
     >
       {sorted.length === 0 && (

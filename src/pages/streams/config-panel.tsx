@@ -16,7 +16,7 @@ export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
   return (
     <Panel title={t('streams:configuration')} padding={config === null ? 'none' : 'normal'}>
       {config === null ? (
-        <EmptyState title={t('streams:noConfig')} />
+        <EmptyState title={t(stream.health === 'unreachable' ? 'streams:configUnreachable' : 'streams:noConfig')} />
       ) : (
         <div className="grid gap-x-8 gap-y-1.5 @3xl:grid-cols-2">
           <KeyValues items={configItems(t, config)} className="content-start" />

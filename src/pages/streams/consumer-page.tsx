@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ConsumerModel } from '../../domain/cluster/model';
+import { unreadConsumers } from '../../domain/cluster/reading';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/ids';
 import type { ServerMs } from '../../domain/time';
 import { useFlows } from '../../state/flows';
@@ -39,7 +40,8 @@ export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey
   const [opened, setOpened] = useState<ServerMs | null>(null);
   if (present !== undefined && present !== last) setLast(present);
   if (present !== undefined && opened === null && present.created !== null) setOpened(present.created);
-  const isGone = present === undefined && (stream === null || (stream !== undefined && consumers.loaded));
+  const isRead = stream != null && consumers.loaded && unreadConsumers(stream) === 0;
+  const isGone = present === undefined && (stream === null || isRead);
   const shown = present ?? last;
   if (shown === null) return <Nothing consumer={key} isLoading={!isGone} isStreamGone={stream === null} />;
   return (

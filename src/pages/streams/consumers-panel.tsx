@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { compare, type Count } from '../../domain/count';
-import type { ConsumerModel } from '../../domain/cluster/model';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import type { ConsumerModel, StreamModel } from '../../domain/cluster/model';
+import { unreadConsumers } from '../../domain/cluster/reading';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { useFlows, type Flows } from '../../state/flows';
 import { paths } from '../../state/paths';
@@ -19,17 +19,13 @@ import { formatCount, unknownText } from '../../widgets/format';
 import { consumerMarks } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
 
-interface ConsumersPanelProps {
-  readonly stream: StreamKey;
-  /** A copy of the stream was heard, and with it how many there are. */
-  readonly isCounted: boolean;
-}
-
 /** Consumers of one stream with the columns of the command line's report. */
-export function ConsumersPanel({ stream, isCounted }: ConsumersPanelProps) {
+export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const consumers = useConsumers(stream);
+  const consumers = useConsumers(stream.key);
+  const unread = unreadConsumers(stream);
+  const isCounted = stream.consumers !== null && (stream.config !== null || stream.consumers.count === 0);
   const { ConsumerActions, CreateConsumer } = useFlows();
   const columns = useMemo(() => [...consumerColumns(t), ...actionColumn(t, ConsumerActions)], [t, ConsumerActions]);
   return (
@@ -38,7 +34,7 @@ export function ConsumersPanel({ stream, isCounted }: ConsumersPanelProps) {
       meta={consumers.loaded && isCounted ? String(consumers.rows.length) : undefined}
       right={
         CreateConsumer === undefined ? undefined : (
-          <ButtonLink size="small" href={paths.createConsumer(cluster, streamPlace(stream))}>
+          <ButtonLink size="small" href={paths.createConsumer(cluster, stream)}>
             {t('streams:createConsumer')}
           </ButtonLink>
         )
@@ -51,10 +47,12 @@ export function ConsumersPanel({ stream, isCounted }: ConsumersPanelProps) {
           rows={consumers.rows}
           columns={columns}
           rowKey={(consumer) => consumer.key}
-          rowHref={({ name }) => paths.consumer(cluster, streamPlace(stream), name)}
+          rowHref={({ name }) => paths.consumer(cluster, stream, name)}
           rowData={(consumer) => ({ 'data-testid': 'consumer-row', ...consumerMarks(consumer) })}
           empty={
-            isCounted ? (
+            unread > 0 ? (
+              <EmptyState title={t('model:reading.consumers', { read: 0, of: unread })} />
+            ) : isCounted ? (
               <EmptyState title={t('streams:consumer.none')}>{t('streams:consumer.noneBody')}</EmptyState>
             ) : (
               <EmptyState title={t('streams:consumer.unknown')}>{t('streams:consumer.unknownBody')}</EmptyState>

@@ -96,7 +96,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
         </>
       )}
       <FeedsPanel stream={stream} />
-      <ConsumersPanel stream={stream.key} isCounted={stream.consumers !== null} />
+      <ConsumersPanel stream={stream} />
       <ConfigPanel stream={stream} />
     </Page>
   );

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import type { ConsumerModel, Mark as MarkValue, ServerModel, StreamModel } from '../../domain/cluster/model';
+import { unreadConsumers } from '../../domain/cluster/reading';
 import { withoutServers, type Consequence, type ConsumerFates } from '../../domain/what-if/what-if';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
@@ -85,6 +86,8 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
     () => fatesOf(withoutServers({ servers, metas: [], streams: [stream], consumers: rows }, lost).consumers),
     [servers, stream, rows, lost],
   );
+  const unread = unreadConsumers(stream);
+  const none = unread > 0 ? t('model:reading.consumers', { read: 0, of: unread }) : t('what-if:allGoOn');
   const place = (
     <td className="px-3 text-text-2">
       <a href={paths.stream(cluster, stream)} className="hover:underline">
@@ -98,7 +101,7 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
         <tr className="h-8 border-b border-line text-text-3">
           <td className="px-3">—</td>
           {place}
-          <td className="px-3">{loaded ? t('what-if:allGoOn') : t('model:loading')}</td>
+          <td className="px-3">{loaded ? none : t('model:loading')}</td>
         </tr>
       )}
       {fates.map(({ consumer, fate }) => (

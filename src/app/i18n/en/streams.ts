@@ -38,6 +38,7 @@ export default {
   actions: 'Change',
   leadsSince: 'leads since {{time}}',
   configuration: 'Configuration',
+  configUnreachable: 'The configuration is not known: no server that answers runs this stream.',
   noConfig: 'The configuration has not been read yet.',
   subjects: 'Subjects',
   moreSubjects: 'and {{count}} more',
