@@ -133,5 +133,10 @@ function back(facts: Facts, words: ReadonlyMap<string, Timeline<Said>>): number 
   const since = facts.wellSince();
   const latest = [...words.values()].map((line) => line.at(-1));
   if (since === null || latest.some((moment) => moment?.value.state !== 'ok')) return null;
-  return Math.max(0, ...latest.map((moment) => ((moment?.at ?? 0) - since) / 1000));
+  // A row that only names another leader has not been away.
+  const returns = [...words.values()].flatMap((line) => {
+    const away = line.findLastIndex(({ value }) => value.state !== 'ok');
+    return away < 0 ? [] : line[away + 1]!.at;
+  });
+  return Math.max(0, ...returns.map((at) => (at - since) / 1000));
 }
