@@ -176,27 +176,6 @@ describeLines('2.9')('five servers of %s', (line) => {
     await log.until((rows) => isBehind(laneOf(rows).messages, 'exact', 0), 'a copy that has caught up');
   }, 120_000);
 
-  it('show a killed meta leader as silent, which its peers do not say for minutes, and never as leader after that', async () => {
-    const leader = await cluster.waitForMetaLeader();
-    const page = await connected(login(cluster.servers.find(({ name }) => name !== leader)?.name));
-    const { row } = await healthy(page);
-    const servers = page.watch('servers');
-    const since = performance.now();
-    await cluster.kill(leader);
-    await servers.until(
-      (rows) => rows.some(({ name, presence }) => name === leader && presence.kind === 'silent'),
-      'silence',
-    );
-    console.log(`${line}: crash shown after ${Math.round(performance.now() - since)} ms`);
-    await row.until((rows) => ledBy(rows) !== leader, 'that nobody leads');
-    const before = row.patches.length;
-    await row.until((rows) => ledBy(rows) !== null && ledBy(rows) !== leader, 'another leader');
-    const after = row.patches.slice(before).flatMap(({ rows }) => rows.map((one) => ledBy([one.row as ClusterRow])));
-    expect(after).not.toContain(leader);
-    await cluster.start(leader);
-    await servers.until((rows) => rows.every(({ presence }) => presence.kind === 'answering'), 'the return');
-  }, 120_000);
-
   it('are found again through another server when the connected one is frozen', async () => {
     const page = await connected(login('n2'));
     const { row } = await healthy(page);
@@ -214,6 +193,30 @@ describeLines('2.9')('five servers of %s', (line) => {
     } finally {
       await cluster.thaw('n2');
     }
+  }, 120_000);
+
+  it('show a killed meta leader as silent, which its peers do not say for minutes, and never as leader after that', async () => {
+    const leader = await cluster.waitForMetaLeader();
+    const page = await connected(login(cluster.servers.find(({ name }) => name !== leader)?.name));
+    const { row } = await healthy(page);
+    const servers = page.watch('servers');
+    const since = performance.now();
+    await cluster.kill(leader);
+    await servers.until(
+      (rows) => rows.some(({ name, presence }) => name === leader && presence.kind === 'silent'),
+      'silence',
+    );
+    console.log(`${line}: crash shown after ${Math.round(performance.now() - since)} ms`);
+    await row.until((rows) => ledBy(rows) !== leader, 'that nobody leads');
+    // Servers of 2.9 may never elect another one (docs/server-facts.md), so this is their last test, too.
+    if (line !== '2.9') {
+      const before = row.patches.length;
+      await row.until((rows) => ledBy(rows) !== null && ledBy(rows) !== leader, 'another leader');
+      const after = row.patches.slice(before).flatMap(({ rows }) => rows.map((one) => ledBy([one.row as ClusterRow])));
+      expect(after).not.toContain(leader);
+    }
+    await cluster.start(leader);
+    await servers.until((rows) => rows.every(({ presence }) => presence.kind === 'answering'), 'the return');
   }, 120_000);
 
   if (line !== '2.9') {
