@@ -1,5 +1,5 @@
 import '../testing/engine/websocket';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
@@ -23,7 +23,9 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     () => Promise.resolve(createCommands),
   );
 
-  beforeAll(async () => {
+  let seen: Awaited<ReturnType<typeof look>>;
+  // New servers for each test: after crashes, a member of this line may stay behind its meta leader for good.
+  beforeEach(async () => {
     cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, separateRoutes: true });
     await cluster.waitUntilHealthy(settle);
     for (const [name, replicas] of [
@@ -31,11 +33,6 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
       ['THREE', 3],
     ] as const)
       await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: replicas });
-  });
-  afterAll(() => cluster.dispose());
-
-  let seen: Awaited<ReturnType<typeof look>>;
-  beforeEach(async () => {
     await cluster.waitUntilHealthy(settle);
     seen = await look();
     await seen.servers.until((rows) => answering(rows).length === 5, 'five servers', settle);
@@ -48,10 +45,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
   });
   afterEach(async () => {
     pages.splice(0).forEach((page) => page.close());
-    for (const { name, state } of cluster.servers) {
-      if (state === 'frozen') await cluster.thaw(name);
-      if (state === 'stopped') await cluster.start(name);
-    }
+    await cluster.dispose();
   });
 
   /** What a page sees that is connected to the first server that runs. */
