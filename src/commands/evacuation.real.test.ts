@@ -1,7 +1,6 @@
 import '../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
@@ -10,6 +9,7 @@ import type { Evacuation, EvacuationRequest } from '../domain/evacuate/model';
 import { evacuation } from '../domain/evacuate/plan';
 import { domainName, serverName, type ServerName } from '../domain/ids';
 import { memoryLocks } from '../testing/engine/locks';
+import { operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { startWriters } from '../testing/engine/traffic';
 import { prove } from '../testing/proofs';
@@ -36,6 +36,8 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const locks = memoryLocks();
+  const commands = () => Promise.resolve(createCommands);
+  const { api } = operate(line, () => cluster, commands);
   const streams = Array.from({ length: size }, (_, index) => ({
     name: `S${String(index)}`,
     replicas: index % 3 === 0 ? 1 : 3,
@@ -57,19 +59,6 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
   afterAll(() => cluster.dispose());
   afterEach(() => pages.splice(0).forEach((page) => page.close()));
 
-  /** A young or loaded cluster is asked again. */
-  async function api(what: string, body?: unknown): Promise<void> {
-    const port = cluster.server(await cluster.waitForMetaLeader()).clientPort;
-    let last: unknown;
-    await waitFor(
-      async () => {
-        last = await request(port, cluster.logins.app, `$JS.API.${what}`, body);
-        return typeof last === 'object' && last !== null && !('error' in last);
-      },
-      { what: `${what}: ${JSON.stringify(last)}` },
-    );
-  }
-
   async function jsz(server: string): Promise<Jsz> {
     return (await cluster.monitor(server, '/jsz?streams=true&consumers=true')) as Jsz;
   }
@@ -84,7 +73,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
   }
 
   async function connected() {
-    const page = startTestPage({ commands: () => Promise.resolve(createCommands), locks });
+    const page = startTestPage({ commands, locks });
     pages.push(page);
     const { user, password } = cluster.logins.admin;
     const answer = await page.call('connect', {
@@ -243,7 +232,10 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     await waitFor(isRefused, { what: `a refusal: ${reason}` });
     prove(line, 'serverEvacuate', `refused (${reason})`);
     await api('STREAM.DELETE.WIDE');
-    await until(server, ({ rows }) => rows.every(({ phase }) => phase.kind === 'waits'), 'only streams that fit');
+    // Half deleted, it looks like a stream that fits.
+    const allFit = ({ rows }: Evacuation) =>
+      rows.every(({ stream, phase }) => stream.name !== 'WIDE' && phase.kind === 'waits');
+    await until(server, allFit, 'only streams that fit');
     await begun({ ...start(server), pace: 'allAtOnce' });
     if (isOld) {
       await ended('stopped');

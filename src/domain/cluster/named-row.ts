@@ -23,7 +23,7 @@ export interface NamedInput {
  */
 export function namedRow(context: Context, input: NamedInput): StreamModel | null {
   const { key, domain, account, accountName, name, namedAt, offline, previous } = input;
-  if ((context.facts.deletions.get(key) ?? Number.NEGATIVE_INFINITY) > namedAt) return null;
+  if ((context.facts.deletions.get(key)?.at ?? Number.NEGATIVE_INFINITY) > namedAt) return null;
   const stations = [...context.stations.values()].filter((station) => station.domain === domain && mayStore(station));
   const absent =
     context.strangers.has(domain) || stations.some(({ name: server, presence }) => isLost(context, server, presence));

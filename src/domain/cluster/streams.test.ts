@@ -4,6 +4,7 @@ import { fold, modelOf, Replay, streamIn } from '../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
 import { emptyInventory } from '../inventory/inventory';
 import type { AccountAccess, Observation } from '../observation';
+import { serverMs } from '../time';
 import { assemble, blocksIn } from './assemble';
 
 const app = accountId('APP');
@@ -16,13 +17,13 @@ const names = (ms: number, ...list: readonly string[]): Observation => ({
   names: list.map(streamName),
 });
 const access = (value: AccountAccess): Observation => ({ kind: 'access', at: at(1), account: app, access: value });
-const deleted = (stream: string, ms: number): Observation => ({
+const deleted = (stream: string, ms: number, time?: number): Observation => ({
   kind: 'advisory',
   at: at(ms),
   advisory: {
     kind: 'assetChanged',
     id: `deleted-${stream}-${ms}`,
-    time: null,
+    time: time === undefined ? null : serverMs(time),
     account: app,
     stream: streamName(stream),
     consumer: null,
@@ -149,6 +150,43 @@ describe('a stream that nobody reports', () => {
     replay.then(200, [deleted('T', 150)]);
     replay.then(2_100, many.changeStream('T', { created: 1_000 }).poll(2_000));
     expect(replay.stream('T')).toMatchObject({ source: 'reported', health: 'healthy', created: 1_000 });
+  });
+});
+
+describe('a deleted stream that a follower still reports', () => {
+  const without = many.withoutStream('S');
+  const crossed = () => {
+    const replay = new Replay();
+    replay.then(100, many.poll(0));
+    replay.then(200, [deleted('S', 150, 150)]);
+    replay.then(300, [
+      without.accountPlacementOf('n1', 'APP', 250),
+      without.accountPlacementOf('n2', 'APP', 250),
+      many.accountPlacementOf('n3', 'APP', 250),
+    ]);
+    return replay;
+  };
+
+  it('does not come back without a quorum', () => {
+    expect(crossed().stream('S')).toBeUndefined();
+  });
+
+  it('is not remembered once the follower has deleted it, too', () => {
+    const replay = crossed();
+    replay.then(2_100, without.poll(2_000));
+    expect(replay.stream('S')).toBeUndefined();
+  });
+
+  it('does not hide a new stream of its name', () => {
+    const replay = crossed();
+    replay.then(500, many.changeStream('S', { created: 350 }).poll(400));
+    expect(replay.stream('S')).toMatchObject({ health: 'healthy', created: 350 });
+  });
+
+  it('is shown if servers keep reporting it', () => {
+    const replay = crossed();
+    replay.then(4_100, many.poll(4_000));
+    expect(replay.stream('S')).toMatchObject({ source: 'reported', created: 0 });
   });
 });
 

@@ -223,6 +223,7 @@ function mayGo(
     account: row.account,
     name: row.name,
     holders: row.copies.flatMap(({ server }) => (server === null ? [] : [server])),
+    created: row.created,
     lastSeen: localMs(seen),
     namesApply,
   };

@@ -79,7 +79,7 @@ describe('deletions', () => {
 
   it('are told by advisories of deleted streams only', () => {
     expect(deletions(changed(1, 'created'), changed(2, 'updated'), elected(3))).toEqual([]);
-    expect(deletions(changed(4, 'deleted')).map(([, ms]) => ms)).toEqual([at(4)]);
+    expect(deletions(changed(4, 'deleted')).map(([, deletion]) => deletion.at)).toEqual([at(4)]);
   });
 
   it('are not told by deleted consumers, nor without the account', () => {
@@ -89,8 +89,8 @@ describe('deletions', () => {
 
   it('of one stream count from the latest', () => {
     const both = [changed(4, 'deleted', { id: 'a' }), changed(9, 'deleted', { id: 'b' })];
-    expect(deletions(...both).map(([, ms]) => ms)).toEqual([at(9)]);
-    expect(deletions(...[...both].reverse()).map(([, ms]) => ms)).toEqual([at(9)]);
+    expect(deletions(...both).map(([, deletion]) => deletion.at)).toEqual([at(9)]);
+    expect(deletions(...[...both].reverse()).map(([, deletion]) => deletion.at)).toEqual([at(9)]);
   });
 
   it('of streams of one name in two accounts are two', () => {
@@ -103,6 +103,6 @@ describe('deletions', () => {
     );
     const kept = fold(first).deletions;
     expect(kept.size).toBe(deletionsKept);
-    expect(Math.min(...kept.values())).toBe(at(1));
+    expect(Math.min(...[...kept.values()].map((deletion) => deletion.at))).toBe(at(1));
   });
 });

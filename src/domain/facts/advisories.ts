@@ -52,8 +52,10 @@ function withDeletion(known: Facts['deletions'], advisory: Advisory, at: LocalMs
   if (advisory.kind !== 'assetChanged' || advisory.action !== 'deleted') return known;
   if (advisory.consumer !== null || advisory.account === null) return known;
   const key = streamKey(advisory.domain ?? domainName(''), advisory.account, advisory.stream);
-  if ((known.get(key) ?? Number.NEGATIVE_INFINITY) >= at) return known;
-  const next = new Map(known).set(key, at);
+  const { time } = advisory;
+  const before = known.get(key);
+  if (before && (before.at - at || (before.time ?? 0) - (time ?? 0)) >= 0) return known;
+  const next = new Map(known).set(key, { at, time });
   if (next.size <= deletionsKept) return next;
-  return new Map([...next].sort(([, a], [, b]) => b - a).slice(0, deletionsKept));
+  return new Map([...next].sort(([, a], [, b]) => b.at - a.at).slice(0, deletionsKept));
 }

@@ -5,7 +5,7 @@ import type { MetaFacts } from '../replies/raft';
 import type { ServerInfo } from '../replies/server';
 import type { HealthzReply } from '../replies/servers';
 import type { StatszReply } from '../replies/statsz';
-import { localMs, type LocalMs } from '../time';
+import { localMs, type LocalMs, type ServerMs } from '../time';
 import { noLinks, type LinkWords } from './links';
 import type { AccountListing } from './listing';
 import { noRaftWords, type RaftWords } from './raft';
@@ -34,8 +34,15 @@ export interface Facts {
   readonly advisories: readonly AdvisoryFact[];
   /** The newest alarm of each kind that a server has sent, or others of it. */
   readonly alarms: Alarms;
-  /** Streams a `STREAM.DELETED` advisory named, with its time of arrival. */
-  readonly deletions: ReadonlyMap<StreamKey, LocalMs>;
+  /** Streams a `STREAM.DELETED` advisory named. */
+  readonly deletions: ReadonlyMap<StreamKey, StreamDeletion>;
+}
+
+interface StreamDeletion {
+  /** When the advisory arrived. */
+  readonly at: LocalMs;
+  /** When it was sent, by its server's clock. */
+  readonly time: ServerMs | null;
 }
 
 export interface ServerFacts {

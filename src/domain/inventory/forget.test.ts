@@ -14,6 +14,7 @@ const candidate: Candidate = {
   account: app,
   name: streamName('S'),
   holders: [serverName('n1')],
+  created: null,
   lastSeen: at(100),
   namesApply: true,
 };

@@ -2,10 +2,12 @@ import type { Context } from '../cluster/context';
 import { latestAnswers } from '../facts/listing';
 import { uptime } from '../replies/statsz';
 import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../ids';
-import type { DurationMs, LocalMs } from '../time';
+import type { DurationMs, LocalMs, ServerMs } from '../time';
 
 /** A server that starts lists its streams late (measured: 3.8 s for 3,300): before this its silence on one says nothing. */
 export const startingTime: DurationMs = 60_000;
+/** The leader announces a deletion before its followers have applied it: for this long they may still report the stream (ms). */
+const deletionDelay: DurationMs = 3000;
 
 /** What is asked of the members of the meta group, by domain. */
 export interface MembershipView {
@@ -20,6 +22,7 @@ export interface Candidate {
   readonly account: AccountId;
   readonly name: StreamName;
   readonly holders: readonly ServerName[];
+  readonly created: ServerMs | null;
   readonly lastSeen: LocalMs;
   /** `STREAM.NAMES` speaks of one domain only. */
   readonly namesApply: boolean;
@@ -33,8 +36,12 @@ export function isForgotten(stream: Candidate, members: MembershipView, context:
   return isDeleted(stream, context) || isUnlisted(stream, context) || isDenied(stream, members, context);
 }
 
-export function isDeleted({ domain, account, name, lastSeen }: Candidate, { facts }: Context): boolean {
-  return (facts.deletions.get(streamKey(domain, account, name)) ?? Number.NEGATIVE_INFINITY) > lastSeen;
+/** A stream that was created after the deletion is another one, and is shown from its first report. */
+export function isDeleted({ domain, account, name, created, lastSeen }: Candidate, { facts }: Context): boolean {
+  const deletion = facts.deletions.get(streamKey(domain, account, name));
+  if (!deletion) return false;
+  const isSameStream = created !== null && deletion.time !== null && created < deletion.time;
+  return lastSeen < deletion.at + (isSameStream ? deletionDelay : 0);
 }
 
 function isUnlisted({ account, name, lastSeen, namesApply }: Candidate, { facts }: Context): boolean {
