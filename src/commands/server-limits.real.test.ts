@@ -2,6 +2,8 @@ import '../testing/engine/websocket';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { connectAs } from '../../scripts/demo/client.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { jsonText } from '../domain/asset-config/json-text';
@@ -22,6 +24,11 @@ const verified = { kind: 'verified', result: { kind: 'configured' } };
 interface Info {
   readonly error?: { readonly err_code: number };
   readonly config: Readonly<Record<string, unknown>>;
+}
+
+interface Statsz {
+  readonly server: { readonly name: string };
+  readonly statsz: { readonly jetstream?: { readonly stats: { readonly ha_assets: number } } };
 }
 
 describeLines('2.14', '2.10')('beside the limits that servers of %s set for streams and consumers', (line) => {
@@ -63,6 +70,24 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
     await cluster.dispose();
   });
 
+  /** Before 2.15 the meta leader counts by the statistics that servers broadcast, which a poll can be ahead of. */
+  async function waitUntilMetaLeaderKnowsOfLimit(): Promise<void> {
+    const leader = cluster.server(await cluster.waitForMetaLeader());
+    const connection = await connectAs(cluster, 'admin', [leader]);
+    const atLimit = new Set<string>();
+    connection.subscribe('$SYS.SERVER.*.STATSZ', {
+      callback: (_error, message) => {
+        const { server, statsz } = message.json<Statsz>();
+        if ((statsz.jetstream?.stats.ha_assets ?? 0) > 1) atLimit.add(server.name);
+      },
+    });
+    try {
+      await waitFor(() => atLimit.size === cluster.servers.length, { what: 'statistics of servers at their limit' });
+    } finally {
+      await connection.close();
+    }
+  }
+
   it('what is left out is as much as they allow, and that is what was asked for', async () => {
     expect(await run(page, streamCreate({ name: 'PLAIN', subjects: ['PLAIN.>'] }))).toMatchObject(verified);
     expect((await askApi('STREAM.INFO.PLAIN')).config).toMatchObject({ duplicate_window: 60_000_000_000 });
@@ -100,6 +125,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
       const atLimit = (servers: readonly { totals: { haAssets: number } | null }[]) =>
         servers.every(({ totals }) => totals !== null && totals.haAssets > 1);
       await page.watch('servers').until(atLimit, 'a Raft group on each server');
+      if (!isAtLeast(line, 2, 15)) await waitUntilMetaLeaderKnowsOfLimit();
       const wide = { name: 'WIDE', subjects: ['WIDE.>'], num_replicas: 3 };
       expect(await refusalOf(page, streamCreate(wide))).toBe('configInvalid');
       expect(await askApi('STREAM.CREATE.WIDE', wide)).toMatchObject({ error: { err_code: 10005 } });
