@@ -72,6 +72,15 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   afterAll(() => cluster.dispose());
   afterEach(() => operated.closePages());
 
+  async function moveMetaLeaderOff(server: string): Promise<void> {
+    const isElsewhere = async () => {
+      if ((await cluster.waitForMetaLeader()) !== server) return true;
+      await request(cluster.server(server).clientPort, cluster.logins.admin, '$JS.API.META.LEADER.STEPDOWN');
+      return false;
+    };
+    await waitFor(isElsewhere, { what: 'another meta leader', intervalMs: 500 });
+  }
+
   /** On its monitoring port. */
   async function clientsAt(server: string) {
     const connz = (await cluster.monitor(server, '/connz')) as Connz;
@@ -319,12 +328,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const target = 'n3';
     const port = cluster.server('n1').clientPort;
     const { admin } = cluster.logins;
-    const awayFromTarget = async () => {
-      if ((await cluster.waitForMetaLeader()) !== target) return true;
-      await request(port, admin, '$JS.API.META.LEADER.STEPDOWN');
-      return false;
-    };
-    await waitFor(awayFromTarget, { what: 'another meta leader', intervalMs: 500 });
+    await moveMetaLeaderOff(target);
     const config = { name: 'HELD', subjects: ['HELD.>'], num_replicas: 1 };
     await api('STREAM.CREATE.HELD', { ...config, placement: { tags: ['az:a'] } });
     await publish('HELD', 100);
@@ -469,6 +473,8 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       givenUp: { streams, accounts: hasAccess ? [] : ['APP', 'ORDERS', 'MON', '$SYS'] },
     });
     expect(await refusalOf(page, command(given))).toBe('serverAnswers');
+    // Servers of 2.9 do not always elect a successor to a meta leader that crashed.
+    if (line === '2.9') await moveMetaLeaderOff(name);
     await cluster.kill(name);
     await until((stream) => stream.health === 'unreachable', 'ONE', 'an unreachable stream');
     await until((stream) => stream.group.leadership.kind === 'led', 'WIDE', 'a leader', 30_000);
