@@ -6,8 +6,14 @@ import { WebSocket } from 'ws';
 /** @typedef {import('../cluster/cluster.mjs').Cluster} Cluster */
 /** @typedef {import('nats.ws').NatsConnection} NatsConnection */
 
-// nats.ws is written for browsers, and Node 20 has no WebSocket of its own.
-Object.assign(globalThis, { WebSocket: globalThis.WebSocket ?? WebSocket });
+/**
+ * Node 20 has no WebSocket of its own. Without compression: `ws` inflates one frame at a time on another thread, and on a busy
+ * machine falls further and further behind.
+ */
+const transport = {
+  wsFactory: (/** @type {string} */ url) =>
+    Promise.resolve({ socket: new WebSocket(url, { perMessageDeflate: false }), encrypted: url.startsWith('wss:') }),
+};
 
 /**
  * Connects to a cluster as one of its logins, to whichever server is there, and again whenever that one goes.
@@ -20,6 +26,7 @@ Object.assign(globalThis, { WebSocket: globalThis.WebSocket ?? WebSocket });
 export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf')) {
   const { user, password, inboxPrefix } = cluster.logins[login];
   return nats.connect({
+    ...transport,
     servers: servers.map((server) => server.wsUrl),
     user,
     pass: password,
