@@ -206,7 +206,9 @@ export class Cluster {
       await this.#forget(server);
       throw error;
     }
-    if (server.place.kind === 'member') await waitUntilMember(() => this.#servers, name);
+    if (server.place.kind !== 'member') return;
+    if (!isAtLeast(this.version, 2, 11) && (await unheard(this.#servers)).includes(server)) await this.restart(name);
+    await waitUntilMember(() => this.#servers, name);
   }
 
   /**

@@ -90,7 +90,8 @@ async function areMembers(servers, some) {
 
 /**
  * Servers that run and follow, and that the meta leader still does not hear some seconds after it was elected. On 2.10.27 that
- * happens in a few of a hundred starts of three or five servers at once, and lasts until the server is started again.
+ * happens in a few of a hundred starts of three or five servers at once, more rarely to one that joins, and lasts until
+ * the server is started again.
  * @param {readonly Server[]} servers
  */
 export async function unheard(servers) {
