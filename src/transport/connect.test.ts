@@ -22,7 +22,7 @@ const cleanUp: (() => void)[] = [];
 afterEach(() => cleanUp.splice(0).forEach((run) => run()));
 
 function connect(options: Partial<ConnectOptions>, signal = new AbortController().signal) {
-  const all = { urls: [], credentials: { kind: 'anonymous' } as const, inboxPrefix: null, dialTimeoutMs: 200 };
+  const all = { urls: [], credentials: { kind: 'anonymous' } as const, inboxPrefix: null, dialTimeoutMs: 30_000 };
   return connectTransport({ ...all, ...options }, clock, signal);
 }
 
@@ -87,14 +87,17 @@ describe('a connection', () => {
 
   it('gives up a host that is frozen before it becomes a WebSocket, after the time for one dial', async () => {
     const url = await frozenHost();
-    expect(await connect({ urls: [url] })).toEqual({ ok: false, error: { code: 'unreachable', url, detail: null } });
+    expect(await connect({ urls: [url], dialTimeoutMs: 200 })).toEqual({
+      ok: false,
+      error: { code: 'unreachable', url, detail: null },
+    });
   });
 
   it('gives up a server that opens the socket and says nothing, or never answers the login', async () => {
-    const mute = await webSocketHost('', 'wait');
-    expect(await connect({ urls: [mute.url] })).toMatchObject({ error: { code: 'noReply', url: mute.url } });
-    const slow = await webSocketHost(info, 'wait');
-    expect(await connect({ urls: [slow.url] })).toMatchObject({ error: { code: 'noReply', url: slow.url } });
+    const hosts = [await webSocketHost('', 'wait'), await webSocketHost(info, 'wait')];
+    // Long enough for the sockets to open on a busy machine.
+    const results = await Promise.all(hosts.map(({ url }) => connect({ urls: [url], dialTimeoutMs: 5000 })));
+    expect(results).toMatchObject(hosts.map(({ url }) => ({ error: { code: 'noReply', url } })));
   });
 
   it.each([

@@ -74,10 +74,10 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     (to: string, publication: Partial<Publication> & { subject: string }) =>
       ask('publish', { stream: stream(to), publication: { ...plain, ...publication } });
 
-  /** What the account's own client finds in the stream. */
+  /** What the account's own client finds in the stream. Only a leader answers that. */
   async function stored(of: string, seq: number) {
     const manager = await outside.jetstreamManager();
-    return manager.streams.getMessage(of, { seq });
+    return waitFor(() => manager.streams.getMessage(of, { seq }), { what: `message ${seq} of ${of}` });
   }
 
   async function consumerInfo(of: string, name: string) {
