@@ -93,6 +93,7 @@ async function areMembers(servers, some) {
  * happens in a few of a hundred starts of three or five servers at once, more rarely to one that joins, and lasts until
  * the server is started again.
  * @param {readonly Server[]} servers
+ * @returns {Promise<Server[]>}
  */
 export async function unheard(servers) {
   const found = async () => {
