@@ -32,6 +32,12 @@ const mostOnTheWay = 8;
 const ackDeadline: DurationMs = 60_000;
 /** With all data there it restores for as long as it takes: as long as the nats tool waits (ms). */
 const endDeadline: DurationMs = 60 * 60_000;
+/**
+ * The server's reply and its subscription to the data travel over different routes, so the first piece may find no responders.
+ * It is then sent again after this pause (ms), for 3 of the 5 s that the server waits.
+ */
+const resendPause: DurationMs = 100;
+const maxResends = 30;
 
 /** Sends the data of a restore, and resolves with what the server says at the end. Stopped, it ends with `aborted`. */
 export async function deliver(
@@ -45,8 +51,10 @@ export async function deliver(
   const { link, native } = connected.value;
   const subject = deliverTo.startsWith(restorePrefix) ? subjectOf(deliverTo) : null;
   if (subject === null) return err({ code: 'damaged' });
-  const acks = new Acks(clock, acknowledged);
   const inbox = transport.inbox();
+  const publish = (number: number, piece: Uint8Array) =>
+    native.publish(subject, piece, { reply: `${inbox}.${String(number)}` });
+  const acks = new Acks(clock, publish, acknowledged);
   const subscription = native.subscribe(`${inbox}.*`, {
     callback: (error, message) =>
       error ? acks.end(err({ code: 'denied', operation: 'subscribe' })) : acks.take(message),
@@ -60,25 +68,22 @@ export async function deliver(
   ];
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
-  const publish = (bytes: Uint8Array, number: number) =>
-    native.publish(subject, bytes, { reply: `${inbox}.${String(number)}` });
   try {
     const size = Math.min(pieceSize, link.maxPayload);
     let number = 0;
     for (let at = 0; at < data.size; at += size) {
       const piece = new Uint8Array(await data.slice(at, at + size).arrayBuffer());
-      await acks.room(mostOnTheWay);
+      // Nothing may overtake the first piece.
+      await acks.room(number === 1 ? 1 : mostOnTheWay);
       if (acks.isOver) return await acks.over;
       number += 1;
-      acks.sent(number, piece.byteLength, ackDeadline);
-      publish(piece, number);
+      acks.send(number, piece, ackDeadline);
     }
     await acks.room(1);
     if (acks.isOver) return await acks.over;
     signal.removeEventListener('abort', abort);
     complete();
-    acks.sent(0, 0, endDeadline);
-    publish(new Uint8Array(), 0);
+    acks.send(0, new Uint8Array(), endDeadline);
     return await acks.over;
   } catch {
     // The file is gone from the disk, or may not be read any more.
@@ -94,34 +99,37 @@ class Acks {
   readonly over: Promise<Result<Uint8Array, DeliveryFault>>;
   isOver = false;
   #bytes = 0;
-  readonly #waiting = new Map<number, number>();
+  #resends = 0;
+  readonly #waiting = new Map<number, Uint8Array>();
   #resolve: (end: Result<Uint8Array, DeliveryFault>) => void = () => undefined;
   #wake: () => void = () => undefined;
   #cancel: Unsubscribe = () => undefined;
 
   constructor(
     private readonly clock: Pick<Clock, 'after'>,
+    private readonly publish: (number: number, piece: Uint8Array) => void,
     private readonly acknowledged: (bytes: number) => void,
   ) {
     this.over = new Promise((resolve) => (this.#resolve = resolve));
   }
 
-  sent(number: number, bytes: number, deadlineMs: DurationMs): void {
-    this.#waiting.set(number, bytes);
+  send(number: number, piece: Uint8Array, deadlineMs: DurationMs): void {
+    this.#waiting.set(number, piece);
     this.#wait(deadlineMs);
+    this.publish(number, piece);
   }
 
   take(message: Msg): void {
     const { data } = message;
     const number = Number(message.subject.slice(message.subject.lastIndexOf('.') + 1));
-    const bytes = this.#waiting.get(number);
-    if (this.isOver || bytes === undefined) return;
-    if (headersOf(message)?.code === 503) this.end(err({ code: 'noResponders' }));
+    const piece = this.#waiting.get(number);
+    if (this.isOver || piece === undefined) return;
+    if (headersOf(message)?.code === 503) this.#undelivered(number, piece);
     else if (number === 0) this.end(ok(data));
     else if (data.byteLength > 0) this.end(err({ code: 'refused', answer: data }));
     else {
       this.#waiting.delete(number);
-      this.#bytes += bytes;
+      this.#bytes += piece.byteLength;
       this.acknowledged(this.#bytes);
       if (this.#waiting.size > 0) this.#wait(ackDeadline);
       else this.#cancel();
@@ -142,6 +150,14 @@ class Acks {
     this.#cancel();
     this.#resolve(end);
     this.#wake();
+  }
+
+  #undelivered(number: number, piece: Uint8Array): void {
+    if (number === 1 && this.#resends < maxResends) {
+      this.#resends += 1;
+      this.#cancel();
+      this.#cancel = this.clock.after(resendPause, () => this.send(number, piece, ackDeadline));
+    } else this.end(err({ code: 'noResponders' }));
   }
 
   #wait(deadlineMs: DurationMs): void {

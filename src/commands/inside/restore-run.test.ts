@@ -71,6 +71,22 @@ describe('a restore', () => {
     expect(sent.map(({ size }) => size)).toEqual([100, 100, 100, 100, 100, 100, 100, 100, 14, 0]);
   });
 
+  it('whose first piece finds no responders sends it again, and no other piece before it is acknowledged', async () => {
+    const { run, script, asked, sent } = await prepared();
+    const replies = ['nobody' as const, 'nobody' as const];
+    script.piece = () => replies.shift() ?? nothingSaid;
+    expect((await run()).report).toMatchObject({ outcome: { kind: 'verified' }, bytes: 814 });
+    expect(sent.map(({ number }) => number)).toEqual([1, 1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0]);
+    expect(asked()).toEqual([requested]);
+  });
+
+  it('whose later piece finds no responders fails: sent again, it would be out of order', async () => {
+    const { run, script, sent } = await prepared();
+    script.piece = (number) => (number === 2 ? 'nobody' : nothingSaid);
+    expect((await run()).report).toMatchObject({ outcome: { kind: 'failed', description: 'noResponders' } });
+    expect(sent.filter(({ number }) => number === 2)).toHaveLength(1);
+  });
+
   it('whose consumers come a little later is done when they are there', async () => {
     const { run, script, stand, clock } = await prepared();
     script.end = () => {
