@@ -2,6 +2,7 @@ import { demoAccounts } from '../scripts/cluster/accounts.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
 import { createStream, publishAsApp } from './support/account';
 import { goTo, openDemo, pressEnter } from './support/console';
+import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -29,6 +30,10 @@ test('a dead server that the others know by its id alone takes no stream with it
   await createStream(cluster, { name: 'ONLY', subjects: ['only'], ...pinned });
   await createStream(cluster, { name: 'WIDE', subjects: ['wide'], num_replicas: 5 });
   await publishAsApp(cluster, 'only', ...Array.from({ length: 100 }, String));
+  // Replicas that restart with an empty log elect no leader while a peer is missing.
+  await publishAsApp(cluster, 'wide', 'first');
+  const sequences = async () => [...((await sampleServers(cluster)).streams.get('APP/WIDE')?.copies.values() ?? [])];
+  await expect.poll(sequences).toEqual([1, 1, 1, 1, 1]);
   await cluster.kill(dead);
   for (const { name } of cluster.servers.filter(({ state }) => state === 'running')) {
     await cluster.stop(name);

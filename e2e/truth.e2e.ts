@@ -135,26 +135,20 @@ test('with traffic paused every number is equal', { tag: '@full' }, async ({ pag
   await page.setViewportSize({ width: 1440, height: 1600 });
   await goTo(page, 'streams');
   await world.traffic!.pause();
-  // Work queues drain and mirrors catch up for a moment after the last publish.
+  // Work queues drain and mirrors catch up after the last publish: only rows count that were read between two equal samples.
   let still: Sample = { from: 0, to: 0, streams: new Map() };
+  let rows: readonly Row[] = [];
   await expect(async () => {
-    const before = still;
     still = await sampleServers(world.cluster);
     expect(isLed(still)).toBe(true);
-    expect(still.streams).toEqual(before.streams);
-  }).toPass({ timeout: 20_000 });
-  const pausedAt = Date.now();
-  // A row is as of the arrival of its reply, which a server may have made up to one round (1 s) earlier.
-  let rows: readonly Row[] = [];
-  await expect
-    .poll(
-      async () => {
-        rows = await readRows(page);
-        return rows.filter((row) => row.asOf > pausedAt + 1_000 && isKnown(row)).length;
-      },
-      { timeout: 30_000 },
-    )
-    .toBe(still.streams.size);
+    // A row is as of the arrival of its reply, which a server may have made up to one round (1 s) earlier.
+    const fresh = async () => {
+      rows = await readRows(page);
+      return rows.filter((row) => row.asOf > still.to + 1_000 && isKnown(row)).length;
+    };
+    await expect.poll(fresh, { timeout: 30_000 }).toBe(still.streams.size);
+    expect((await sampleServers(world.cluster)).streams).toEqual(still.streams);
+  }).toPass({ timeout: 60_000 });
   expect(rows.map((row) => row.stream).sort()).toEqual([...still.streams.keys()].sort());
   for (const row of rows) {
     const said = still.streams.get(row.stream)!;

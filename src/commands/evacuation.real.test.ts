@@ -112,13 +112,21 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     };
     const until = (server: ServerName, what: (state: Evacuation) => boolean, text: string, timeoutMs = 60_000) =>
       waitFor(() => Promise.resolve(what(seen(server))), { what: text, timeoutMs });
+    /** There is none while a server has missed the last poll. */
+    const verdictOn = (server: ServerName) => {
+      const known = () => {
+        const { kind } = seen(server).verdict;
+        return kind === 'notKnown' ? null : kind;
+      };
+      return waitFor(known, { what: `a verdict on ${server}` });
+    };
     const ended = async (kind: string, timeoutMs = 60_000) => {
       const isOver = (state: string | undefined) =>
         state !== undefined && ['ended', 'cancelled', 'stopped'].includes(state);
       const [run] = await runs.until(([one]) => isOver(one?.state.kind), `an end, ${kind}`, timeoutMs);
       if (run?.state.kind !== kind || run.failed.length > 0) throw new Error(JSON.stringify(run));
     };
-    return { page, ask, begun, seen, until, ended, runs };
+    return { page, ask, begun, seen, verdictOn, until, ended, runs };
   }
 
   /** The server with the most copies, as they say themselves. */
@@ -143,7 +151,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
 
   it('empties the leader of the meta group under traffic, with a pause, and no acknowledged message is lost', async () => {
     const server = serverName(await cluster.waitForMetaLeader());
-    const { ask, begun, until, ended, seen, runs } = await connected();
+    const { ask, begun, until, ended, seen, runs, verdictOn } = await connected();
     const writers = await startWriters(
       cluster,
       streams.map(({ name }) => name),
@@ -165,7 +173,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
         'the end of what was begun',
       );
       await runs.until(([one]) => one?.state.kind === 'paused', 'the pause', 60_000);
-      expect(seen(server).verdict.kind).toBe('left');
+      expect(await verdictOn(server)).toBe('left');
       await begun(start(server));
       await ended('ended', 300_000);
       await until(server, ({ verdict }) => verdict.kind === 'safe', 'that it is safe to stop');
@@ -196,7 +204,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
   }, 400_000);
 
   it('takes back what runs', async () => {
-    const { ask, begun, until, ended, seen } = await connected();
+    const { ask, begun, until, ended, seen, verdictOn } = await connected();
     const server = await fullest();
     const before = await holders();
     await begun(start(server));
@@ -204,7 +212,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     expect(await ask({ kind: 'cancel', server, domain: hub })).toBeNull();
     await ended('cancelled');
     expect(seen(server).rows.filter(({ phase }) => phase.kind === 'moves')).toEqual([]);
-    expect(seen(server).verdict.kind).toBe('left');
+    expect(await verdictOn(server)).toBe('left');
     const after = await holders();
     // Two at most were begun, and had gone too far at most.
     const changed = streams.filter(({ name }) => after.get(name)?.join() !== before.get(name)?.join());
