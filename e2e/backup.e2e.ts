@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { patient } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { askApp, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
@@ -23,7 +24,7 @@ test.beforeAll(async () => {
     return bytes;
   };
   for (let sent = 0; sent < count; sent += 1) {
-    await outside.jetstream().publish(`SHELF.${String(sent % 3)}`, body(), { timeout: 20_000 });
+    await outside.jetstream().publish(`SHELF.${String(sent % 3)}`, body(), patient);
   }
   const manager = await outside.jetstreamManager();
   await manager.streams.deleteMessage('SHELF', 7);

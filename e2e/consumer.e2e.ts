@@ -46,7 +46,7 @@ async function delivered(name: string, count: number) {
   await waitFor(check, { what: `${count} messages of ${name}` });
 }
 
-/** A client is pinned; what it is sent carries a header, which `request` does not read. */
+/** Pulls until a client is pinned. */
 async function pinned(name: string, group: string) {
   const check = async () => {
     await next(name, { group }).catch(() => null);

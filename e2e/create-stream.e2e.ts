@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { request } from '../scripts/cluster/request.mjs';
 import { expectCleanInBothThemes } from './support/axe';
@@ -153,11 +154,14 @@ test('buckets are made in their own words, and the client library takes them for
   const jetstream = connection.jetstream();
   const keys = await jetstream.views.kv('made-here');
   for (const value of ['one', 'two', 'three']) await keys.put('a.key', value);
-  expect((await keys.get('a.key'))?.string()).toBe('three');
+  // Any replica answers a read, and may be a moment behind.
+  await expect.poll(async () => (await keys.get('a.key'))?.string()).toBe('three');
   const status = await keys.status();
   expect([status.history, status.ttl, status.values]).toEqual([5, 3_600_000, 3]);
   const files = await jetstream.views.os('files');
-  await files.putBlob({ name: 'a file' }, new TextEncoder().encode('of bytes'));
+  await askUntilAnswered('the file is stored', () =>
+    files.putBlob({ name: 'a file' }, new TextEncoder().encode('of bytes')),
+  );
   expect(new TextDecoder().decode((await files.getBlob('a file')) ?? undefined)).toBe('of bytes');
   await connection.close();
 });

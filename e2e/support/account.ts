@@ -1,6 +1,7 @@
 import type { LoginName } from '../../scripts/cluster/accounts.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { patient } from '../../scripts/demo/ask.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import type { Cluster } from './world';
 
@@ -42,12 +43,6 @@ export async function createStream(
 ) {
   await askAs(cluster, login, `STREAM.CREATE.${config.name}`, config);
 }
-
-/**
- * How to publish to a stream that was just made: it may have no leader yet, and then nobody answers. The client library asks
- * again after a quarter of a second, which its types do not tell.
- */
-export const patient = { timeout: 10_000, retries: 40 };
 
 /** Publishes as a client of the account APP, and waits until each is stored. */
 export async function publishAsApp(cluster: Cluster, subject: string, ...bodies: readonly string[]) {

@@ -1,10 +1,15 @@
 // @ts-check
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
+
+/** The request reached nobody. */
+class NoResponders extends Error {}
 
 /**
  * Sends one request over a connection of its own. Enough of the NATS protocol for that, so that the library needs no
- * package.
+ * package. It waits for a responder: other servers learn of a new stream's or consumer's subjects a moment after its creation
+ * is confirmed. A request that may have reached somebody is never sent again.
  * @param {number} port of the client listener on 127.0.0.1
  * @param {import('./accounts.mjs').Login} login
  * @param {string} subject
@@ -12,7 +17,20 @@ import { connect } from 'node:net';
  * @param {number} [timeoutMs] milliseconds, 5,000 unless told
  * @returns {Promise<any>} the first reply, parsed as JSON
  */
-export function request(port, login, subject, body, timeoutMs = 5_000) {
+export async function request(port, login, subject, body, timeoutMs = 5_000) {
+  const deadline = performance.now() + timeoutMs;
+  for (;;) {
+    try {
+      return await send(port, login, subject, body, timeoutMs);
+    } catch (error) {
+      if (!(error instanceof NoResponders) || performance.now() > deadline) throw error;
+      await delay(50);
+    }
+  }
+}
+
+/** @type {typeof request} */
+function send(port, login, subject, body, timeoutMs) {
   return new Promise((resolve, reject) => {
     const inbox = `${login.inboxPrefix ?? '_INBOX'}.${randomUUID()}`;
     const payload = body === undefined ? '' : JSON.stringify(body);
@@ -56,11 +74,14 @@ function readReply(received, subject) {
     if (end < 0) return undefined;
     const [verb, ...words] = received.toString('utf8', start, end).split(' ');
     if (verb === '-ERR') return new Error(`${subject}: the server says ${words.join(' ')}`);
-    if (verb === 'HMSG') return new Error(`${subject}: nobody answers`);
-    if (verb === 'MSG') {
-      const size = Number(words.at(-1));
-      if (received.length < end + 2 + size) return undefined;
-      return { reply: JSON.parse(received.toString('utf8', end + 2, end + 2 + size)) };
+    if (verb === 'MSG' || verb === 'HMSG') {
+      const [from, size] = [end + 2, Number(words.at(-1))];
+      if (received.length < from + size) return undefined;
+      const bodyAt = from + (verb === 'HMSG' ? Number(words.at(-2)) : 0);
+      const status = /^NATS\/1\.0 (.+)/.exec(received.toString('utf8', from, bodyAt))?.[1];
+      if (status?.startsWith('503')) return new NoResponders(`${subject}: no responders`);
+      if (status !== undefined) return new Error(`${subject}: status ${status}`);
+      return { reply: JSON.parse(received.toString('utf8', bodyAt, from + size)) };
     }
     start = end + 2;
   }

@@ -269,9 +269,8 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     const pinned: Command = { ...unpin, consumer: consumer('FLOW', 'P') };
     expect(await refusalOf(page, pinned)).toBe('notPinned');
     const pin = async () => (await consumerInfo('FLOW', 'P')).priority_groups?.[0]?.pinned_client_id;
-    const asking = fetched('FLOW', 'P', { group: 'g' }).catch(() => null);
+    await fetched('FLOW', 'P', { group: 'g' });
     const first = await waitFor(pin, { what: 'a pinned client' });
-    await asking;
     expect(await run(page, pinned)).toMatchObject({ kind: 'verified', result: { kind: 'unpinned', client: null } });
     expect(await pin()).not.toBe(first);
   }, 90_000);

@@ -156,7 +156,9 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
       const consumer = consumerKey(base, consumerName('LATE'));
       const reset = (sequence: number): Command => ({ kind: 'consumerReset', consumer, sequence });
       expect(await refusalOf(page, reset(1))).toBe('resetNotAllowed');
-      expect(await askApi('CONSUMER.RESET.BASE.LATE', { seq: 1 })).toMatchObject({ error: { err_code: 10204 } });
+      // Dropped in silence until the server that is asked knows of the new consumer's subscription.
+      const refused = await waitFor(() => askApi('CONSUMER.RESET.BASE.LATE', { seq: 1 }), { what: 'a refusal' });
+      expect(refused).toMatchObject({ error: { err_code: 10204 } });
       expect(await run(page, reset(3))).toMatchObject({ kind: 'verified', result: { kind: 'reset', next: 3 } });
     },
     60_000,

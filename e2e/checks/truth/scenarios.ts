@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
+import { patient } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { askAs, askApp, createStream, patient } from '../../support/account';
+import { askAs, askApp, createStream } from '../../support/account';
 import { streamRow } from '../../support/console';
 import { holderOf } from '../../support/monitoring';
 import { heal, type World, type WorldOptions } from '../../support/world';

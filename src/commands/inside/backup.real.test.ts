@@ -6,7 +6,7 @@ import { headers, NatsError, type NatsConnection } from 'nats.ws';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
+import { askUntilAnswered, patient } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
@@ -29,11 +29,11 @@ const onlyInFull = isFull ? it : () => undefined;
 
 const [account, domain] = [accountId('APP'), domainName('')];
 const stream = (name: string) => streamKey(domain, account, streamName(name));
-/** While nobody listens. The types of the client library do not tell of it. */
-const patient = { retries: 100, retry_delay: 100 };
 /** The server's word for "no message found". */
 const noMessage = 10037;
-const isSending = ({ report }: JobNews) => report.kind === 'restore' && report.stage === 'sending' && report.bytes > 0;
+/** The server has several whole messages by then. */
+const isSending = ({ report }: JobNews) =>
+  report.kind === 'restore' && report.stage === 'sending' && report.bytes > 2_000_000;
 
 /** A server that missed a round ends it before anything is sent: then it is asked for once more. */
 function isUnsent({ report }: JobNews): boolean {
@@ -67,8 +67,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
       stream_name: 'SHELF',
       config: { name: 'reader', durable_name: 'reader', ack_policy: 'explicit' },
     });
-    const reader = await outside.jetstream().consumers.get('SHELF', 'reader');
-    for (let count = 0; count < 10; count += 1) await (await reader.next())?.ackAck();
+    for (let count = 0; count < 10; count += 1) await (await nextOf('SHELF', 'reader')).ackAck();
   });
   afterEach(() => closePages());
   afterAll(async () => {
@@ -84,7 +83,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
       // What no compression makes small.
       const body = new Uint8Array(size);
       for (let at = 0; at < size; at += 65_536) crypto.getRandomValues(body.subarray(at, at + 65_536));
-      return js.publish(`${name}.${String(index % 7)}`, body, { headers: lines, timeout: 20_000, ...patient });
+      return js.publish(`${name}.${String(index % 7)}`, body, { headers: lines, ...patient });
     });
     await Promise.all(sent);
   }
@@ -179,7 +178,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     return { first: state.first_seq, last: state.last_seq, all };
   }
 
-  /** A consumer that came back first elects its leader. */
+  /** A consumer that is new, or came back, first elects its leader. */
   const nextOf = (name: string, consumer: string) =>
     waitFor(
       async () => {

@@ -2,14 +2,15 @@ import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { headers, NatsError, type NatsConnection } from 'nats.ws';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
+import { askUntilAnswered, patient } from '../../../scripts/demo/ask.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
-import type { JobNews } from '../../domain/inside/client-ops';
+import type { KeyRow } from '../../domain/inside/buckets';
+import type { JobId, JobNews } from '../../domain/inside/client-ops';
 import { entryOf } from '../../domain/inside/object-entry';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
@@ -26,9 +27,6 @@ const onlyInFull = isFull ? it : () => undefined;
 const stream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const bytes = (text: string) => new TextEncoder().encode(text);
 const text = (body: Uint8Array) => new TextDecoder().decode(body);
-
-/** While nobody listens. The types of the client library do not tell of it. */
-const patient = { retries: 100, retry_delay: 100 };
 
 interface Jsz {
   readonly account_details?: readonly {
@@ -71,7 +69,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     const js = outside.jetstream();
     const keys = await askUntilAnswered('a bucket', () => js.views.kv('settings', { history: 5, replicas: 3 }));
     // Nobody hears the first one before its subject is known everywhere.
-    await js.publish('$KV.settings.a.one', bytes('1'), { timeout: 5000, ...patient });
+    await js.publish('$KV.settings.a.one', bytes('1'), patient);
     for (const value of ['2', '3']) await keys.put('a.one', bytes(value));
     await keys.put('b', new Uint8Array([0, 255]));
     await keys.put('gone', 'x');
@@ -128,6 +126,16 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
 
   const rowsOf = ({ report }: JobNews) => (report.kind === 'keys' ? report.changed : []);
 
+  /** Each report holds only the keys that changed since the one before. */
+  async function allRows(value: ClientPage['value'], job: JobId): Promise<readonly KeyRow[]> {
+    const rows: KeyRow[] = [];
+    await follow(value, job, (news) => {
+      rows.push(...rowsOf(news));
+      return news.report.kind === 'keys' && news.report.complete;
+    });
+    return rows;
+  }
+
   onlyInFull('tells the keys of a bucket, and every change of them, until it is stopped', async () => {
     const { ask, value } = await client();
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: '>' } });
@@ -147,8 +155,8 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
 
     await even('KV_settings');
     const some = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: 'a.*' } });
-    const found = await follow(value, some, ({ report }) => report.kind === 'keys' && report.complete);
-    expect(rowsOf(found).map(({ key }) => key)).toEqual(expect.arrayContaining(['a.two']));
+    const found = await allRows(value, some);
+    expect(found.map(({ key }) => key)).toEqual(expect.arrayContaining(['a.two']));
     expect(await ask('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: 'a b' } })).toEqual({
       ok: false,
       error: { kind: 'unsendable' },
@@ -163,7 +171,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       const limits = { max_age: second, duplicate_window: second, subject_delete_marker_ttl: minute };
       await api('STREAM.CREATE.KV_mortal', { name: 'KV_mortal', allow_msg_ttl: true, ...common, ...limits });
       const { value } = await client();
-      await (await outside.jetstream().views.kv('mortal', { bindOnly: true })).put('a', 'x');
+      await outside.jetstream().publish('$KV.mortal.a', 'x', patient);
       const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_mortal'), filter: '>' } });
       const gone = (news: JobNews) => rowsOf(news).some(({ key, operation }) => key === 'a' && operation === 'purge');
       await follow(value, job, gone);
@@ -386,9 +394,9 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await put('least', { 'Nats-Msg-Size': '-7' });
     await even('KV_settings');
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: 'hostile.>' } });
-    const told = await follow(value, job, ({ report }) => report.kind === 'keys' && report.complete);
+    const told = await allRows(value, job);
     await value('stopJob', job);
-    const rows = new Map(rowsOf(told).map((row) => [row.key.slice('hostile.'.length), row]));
+    const rows = new Map(told.map((row) => [row.key.slice('hostile.'.length), row]));
     expect([...rows.keys()].sort()).toEqual([...names, 'odd', 'least'].sort());
     for (const { operation, size } of rows.values()) {
       expect(operation).toBe('put');
@@ -405,8 +413,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     });
     const manager = await outside.jetstreamManager();
     // Servers take what is no subject to publish to, and a purge of it would be one of all.
-    outside.publish('$O.files.C.*', new Uint8Array(5));
-    await outside.flush();
+    await outside.jetstream().publish('$O.files.C.*', new Uint8Array(5));
     await even('OBJ_files');
     const { messages } = (await manager.streams.info('OBJ_files')).state;
     const js = outside.jetstream();

@@ -11,6 +11,7 @@ import { demoAccounts } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { patient } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
@@ -28,8 +29,6 @@ const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), stre
 
 /** `DIRECT` may be read in batches, `LEADER` from its leader alone; both hold the same. */
 const streams = ['DIRECT', 'LEADER'] as const;
-/** While nobody listens. The types of the client library do not tell of it. */
-const patient = { retries: 300, retry_delay: 100 };
 const replicas = { DIRECT: 3, LEADER: 1 } as const;
 const count = 300;
 
@@ -52,7 +51,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
 
   /** A subject is known everywhere a moment after its stream stands: till then nobody has the message. */
   async function publish(subject: string, body?: string | Uint8Array, options: Partial<JetStreamPublishOptions> = {}) {
-    await jetstream.publish(subject, body, { timeout: 30_000, ...patient, ...options });
+    await jetstream.publish(subject, body, { ...patient, ...options });
   }
 
   /** Said twice it is refused, and done all the same. */
