@@ -52,7 +52,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   beforeAll(async () => {
     cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path });
     await cluster.waitUntilHealthy();
-    for (const [name, replicas] of [
+    const streams = [
       ['ONE', 1],
       ['THREE', 3],
       // Three servers are left, of two zones at least: a tag tells them apart, wherever the copies are.
@@ -60,12 +60,13 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       ['DEAD', 3],
       ['SCALED', 1],
       ['WIDE', 5],
-    ] as const) {
+    ] as const;
+    for (const [name, replicas] of streams) {
       // A number beyond what a parser keeps exactly: it has to come back as it was.
       const more = name === 'SCALED' ? { max_age: 9_007_199_254_740_992, description: 'as it was' } : {};
       await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: replicas, ...more });
-      await publish(name, 100);
     }
+    await Promise.all(streams.map(([name]) => publish(name, 100)));
     const consumer = { durable_name: 'C', ack_policy: 'explicit', num_replicas: 3 };
     await api('CONSUMER.DURABLE.CREATE.THREE.C', { stream_name: 'THREE', config: consumer });
   }, 90_000);

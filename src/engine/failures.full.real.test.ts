@@ -171,6 +171,12 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
       only(view.whole.rows()).metas[0]?.peers.find(({ server }) => server === 'n6')?.ghost;
     await seen.untilServer('n6', 'answering');
     await seen.whole.until(() => ghost(seen) === false, 'a member', settle);
+    // Only a server that is known to run JetStream leaves the list when it leaves the meta group.
+    await seen.servers.until(
+      (rows) => rows.some(({ name, jetstream }) => name === 'n6' && jetstream),
+      'its JetStream',
+      settle,
+    );
     await cluster.kill('n6');
     await cluster.waitForMetaLeader(settle);
     const late = await look();
