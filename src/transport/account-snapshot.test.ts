@@ -180,11 +180,13 @@ describe('the data of a restore', () => {
   const ack = (number: number, data = new Uint8Array()) => ({ subject: `_INBOX.one.${String(number)}`, data });
   const end = new TextEncoder().encode('{}');
 
-  it('go in pieces that the server takes, eight on their way at most, and end with an empty one', async () => {
+  it('go in pieces that the server takes, the first alone, then eight on their way at most, and end with an empty one', async () => {
     const at = world();
     const { result, told } = send(at, 9500);
-    await expect.poll(() => at.published.length).toBe(8);
-    for (const number of [1, 2]) at.come(ack(number));
+    await expect.poll(() => at.published.length).toBe(1);
+    at.come(ack(1));
+    await expect.poll(() => at.published.length).toBe(9);
+    at.come(ack(2));
     await expect.poll(() => at.published.length).toBe(10);
     for (let number = 3; number <= 10; number += 1) at.come(ack(number));
     await expect.poll(() => at.published.length).toBe(11);
@@ -199,7 +201,7 @@ describe('the data of a restore', () => {
   it('end with the word of the server in place of an acknowledgement', async () => {
     const at = world();
     const { result } = send(at, 3000);
-    await expect.poll(() => at.published.length).toBe(3);
+    await expect.poll(() => at.published.length).toBe(1);
     at.come(ack(1, end));
     expect(await result).toEqual({ ok: false, error: { code: 'refused', answer: end } });
     expect([at.left(), at.clock.timers]).toEqual([0, 0]);
@@ -208,7 +210,7 @@ describe('the data of a restore', () => {
   it('stop where they are told to, and not after all of them are there', async () => {
     const at = world();
     const early = send(at, 9000);
-    await expect.poll(() => at.published.length).toBe(8);
+    await expect.poll(() => at.published.length).toBe(1);
     early.stop();
     expect(await early.result).toEqual({ ok: false, error: { code: 'aborted' } });
     const late = world();
@@ -238,7 +240,11 @@ describe('the data of a restore', () => {
     const nobody = world();
     const sending = send(nobody, 10);
     await expect.poll(() => nobody.published.length).toBe(1);
-    nobody.come({ ...ack(1), ...status(503, 'No Responders') });
+    for (let waited = 0; waited <= 3000; waited += 100) {
+      nobody.come({ ...ack(1), ...status(503, 'No Responders') });
+      await nobody.clock.pass(100);
+    }
+    expect([nobody.published.length, nobody.clock.timers]).toEqual([31, 0]);
     expect(await sending.result).toEqual({ ok: false, error: { code: 'noResponders' } });
     const denied = world();
     const refused = send(denied, 10);
