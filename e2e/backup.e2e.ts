@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { patient } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { patient } from '../src/testing/new-stream';
 import { askApp, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';

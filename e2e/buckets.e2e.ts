@@ -1,7 +1,8 @@
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { createHash, randomBytes } from 'node:crypto';
-import { askUntilAnswered, patient } from '../scripts/demo/ask.mjs';
+import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { patient } from '../src/testing/new-stream';
 import { createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';

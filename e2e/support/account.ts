@@ -1,8 +1,8 @@
 import type { LoginName } from '../../scripts/cluster/accounts.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { patient } from '../../scripts/demo/ask.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
+import { patient } from '../../src/testing/new-stream';
 import type { Cluster } from './world';
 
 /**

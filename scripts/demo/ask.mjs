@@ -11,12 +11,6 @@ const unanswered = ['TIMEOUT', '503'];
 const unavailable = 503;
 
 /**
- * Options for publishing to a new stream, whose subjects other servers learn of a moment after its creation is confirmed. The
- * client library sends again on "no responders" only; its types do not list these options.
- */
-export const patient = { timeout: 30_000, retries: 300, retry_delay: 100 };
-
-/**
  * Whether asking again may help. A young or loaded cluster drops a request now and then, or has nobody yet who hears it. And the
  * meta leader places copies on servers whose storage it has heard of, some time after they joined: nothing but its answer tells when.
  * A stream answers that it is made, and the meta leader may know of it a moment later (seen on 2.10).

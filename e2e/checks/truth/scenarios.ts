@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { patient } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
+import { patient } from '../../../src/testing/new-stream';
 import { askAs, askApp, createStream } from '../../support/account';
 import { streamRow } from '../../support/console';
 import { holderOf } from '../../support/monitoring';

@@ -6,7 +6,7 @@ import { headers, NatsError, type NatsConnection } from 'nats.ws';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { askUntilAnswered, patient } from '../../../scripts/demo/ask.mjs';
+import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
@@ -20,6 +20,7 @@ import { serverMs } from '../../domain/time';
 import type { JobNews } from '../../domain/inside/client-ops';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
+import { patient } from '../../testing/new-stream';
 import { prove, wordsOf } from '../../testing/proofs';
 import { createCommands } from '../create-commands';
 

@@ -11,7 +11,6 @@ import { demoAccounts } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { patient } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
@@ -22,6 +21,7 @@ import type { InsideName, InsideOps } from '../../domain/inside/ops';
 import { serverMs } from '../../domain/time';
 import { operate } from '../../testing/engine/operate';
 import type { TestPage } from '../../testing/engine/test-page';
+import { patient } from '../../testing/new-stream';
 import { createCommands } from '../create-commands';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
