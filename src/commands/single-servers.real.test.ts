@@ -17,6 +17,11 @@ import { createCommands } from './create-commands';
 const account = accountId('APP');
 const text = (json: Json) => jsonText(json);
 const bytes = (value: string) => new TextEncoder().encode(value);
+const objectStore = (bucket: string) => ({
+  name: `OBJ_${bucket}`,
+  subjects: [`$O.${bucket}.C.>`, `$O.${bucket}.M.>`],
+  allow_rollup_hdrs: true,
+});
 
 describeLines('2.12')('servers of %s without a meta group', (line) => {
   let cluster: Cluster;
@@ -82,7 +87,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
 
     it('keeps keys and objects', async () => {
       const keys = { name: 'KV_own', subjects: ['$KV.own.>'], max_msgs_per_subject: 5, allow_rollup_hdrs: true };
-      const objects = { name: 'OBJ_own', subjects: ['$O.own.C.>', '$O.own.M.>'], allow_rollup_hdrs: true };
+      const objects = objectStore(name);
       for (const config of [keys, objects])
         expect(await run(page, { kind: 'streamCreate', account, domain, config: text(config) })).toMatchObject(
           configured,
@@ -140,6 +145,42 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
     it('takes no more than one copy', async () => {
       const wide = text({ name: 'WIDE', subjects: ['WIDE.>'], num_replicas: 3 });
       expect(await refusalOf(page, { kind: 'streamCreate', account, domain, config: wide })).toBe('configInvalid');
+    });
+  });
+
+  it('writes to no object store that has a namesake in another domain, unless that is a mirror', async () => {
+    const store = objectStore('twin');
+    const inDomain = (domain: string) => streamKey(domainName(domain), account, streamName(store.name));
+    const upload = async (domain: string, content: string) => {
+      const args = { stream: inDomain(domain), name: 'file', description: '', content: new Blob([content]) };
+      const job = await client.ask('startJob', { kind: 'upload', args });
+      return job.ok ? (await follow(client.value, job.value, ended)).end : job.error;
+    };
+    const createAtLeaf = async (config: Json) =>
+      expect(
+        await run(page, { kind: 'streamCreate', account, domain: domainName('edge1'), config: text(config) }),
+      ).toMatchObject({ kind: 'verified' });
+    const streams = page.watch('streams');
+    const untilListed = (count: number) =>
+      streams.until((rows) => rows.filter(({ name }) => name === store.name).length === count, `${count} stores`);
+
+    await api(`STREAM.CREATE.${store.name}`, store);
+    await ask('$JS.edge1.API.STREAM.CREATE.TWIN_ORIGIN', { name: 'TWIN_ORIGIN' });
+    await createAtLeaf({ name: store.name, mirror: { name: 'TWIN_ORIGIN' } });
+    await untilListed(2);
+    expect(await upload('', 'hub')).toEqual({ kind: 'done' });
+
+    expect(await run(page, { kind: 'streamDelete', stream: inDomain('edge1') })).toMatchObject({ kind: 'verified' });
+    await untilListed(1);
+    await createAtLeaf(store);
+    await untilListed(2);
+    const refusal = await upload('edge1', 'meant for the leaf node');
+    const { objects } = await client.value('objectList', { stream: inDomain('') });
+    expect(objects).toMatchObject([{ name: 'file', size: 3 }]);
+    expect(refusal).toEqual({ kind: 'sharedSubjects' });
+    expect(await client.ask('objectDelete', { stream: inDomain(''), entry: objects[0]!.entry })).toEqual({
+      ok: false,
+      error: { kind: 'sharedSubjects' },
     });
   });
 

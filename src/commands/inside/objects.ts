@@ -11,7 +11,7 @@ import type { Transport } from '../../transport/transport';
 import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
 import type { PipeDeps } from '../deps';
 import type { Begin } from './jobs';
-import { clientFailure, ownBucket } from './own-connection';
+import { clientFailure, ownBucket, writableObjectStore } from './own-connection';
 
 /** The objects of a store. What cannot be read is counted, and whatever is in an entry harms no other. */
 export async function objectList(deps: PipeDeps, { stream }: BucketArgs): Promise<Result<ObjectList, InsideFailure>> {
@@ -40,7 +40,7 @@ export async function objectDelete(
   deps: PipeDeps,
   { stream, entry }: BucketArgs & { readonly entry: string },
 ): Promise<Result<null, InsideFailure>> {
-  const bucket = ownBucket(deps, stream, 'OBJ_');
+  const bucket = writableObjectStore(deps, stream);
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;

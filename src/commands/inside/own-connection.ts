@@ -15,12 +15,13 @@ export function ownConnection(deps: PipeDeps, account: AccountId): Result<Transp
   return transport.state === 'live' ? ok(transport) : err({ kind: 'notLive' });
 }
 
+interface OwnBucket {
+  readonly transport: Transport;
+  readonly place: BucketPlace;
+}
+
 /** A bucket over the connection of its account. */
-export function ownBucket(
-  deps: PipeDeps,
-  stream: StreamKey,
-  prefix: 'KV_' | 'OBJ_',
-): Result<{ readonly transport: Transport; readonly place: BucketPlace }, InsideFailure> {
+export function ownBucket(deps: PipeDeps, stream: StreamKey, prefix: 'KV_' | 'OBJ_'): Result<OwnBucket, InsideFailure> {
   const { account, domain, name } = streamPlace(stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -30,6 +31,18 @@ export function ownBucket(
   // What the client library takes; it throws at other names.
   if (!name.startsWith(prefix) || !/^[-\w]+$/.test(bucket)) return err({ kind: 'unsendable' });
   return ok({ transport: transport.value, place: { api: api.join('.'), bucket } });
+}
+
+/**
+ * An object store that is safe to write to. The subjects of a store name no domain and cross leaf node connections, so a
+ * write would also change a store of the same name in another domain. A mirror listens on no subject.
+ */
+export function writableObjectStore(deps: PipeDeps, stream: StreamKey): Result<OwnBucket, InsideFailure> {
+  const { account, name } = streamPlace(stream);
+  const hasNamesake = [...(deps.model()?.streams.values() ?? [])].some(
+    (other) => other.key !== stream && other.account === account && other.name === name && other.mirror === null,
+  );
+  return hasNamesake ? err({ kind: 'sharedSubjects' }) : ownBucket(deps, stream, 'OBJ_');
 }
 
 /** Of what goes to a stream or consumer itself, and not to the API: nobody is there to take it. */

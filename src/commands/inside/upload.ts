@@ -8,12 +8,12 @@ import type { Transport } from '../../transport/transport';
 import type { PipeDeps } from '../deps';
 import type { Begin } from './jobs';
 import { entryAt, readRow, rowOf, Transfer } from './objects';
-import { clientFailure, ownBucket } from './own-connection';
+import { clientFailure, writableObjectStore } from './own-connection';
 import { clearPieces } from './purge-pieces';
 
 /** Writes a file into a store. One that breaks off leaves nothing there, as far as the store can be asked. */
 export function uploadJob(deps: PipeDeps, args: BucketArgs & UploadArgs): Result<Begin, InsideFailure> {
-  const bucket = ownBucket(deps, args.stream, 'OBJ_');
+  const bucket = writableObjectStore(deps, args.stream);
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
   return ok(({ signal, changed }) => {

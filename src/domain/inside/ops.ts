@@ -55,6 +55,8 @@ export type InsideFailure =
   | { readonly kind: 'denied' }
   /** A name that no subject can hold. */
   | { readonly kind: 'unsendable' }
+  /** An object store in another domain listens on the same subjects, and a write would change both. */
+  | { readonly kind: 'sharedSubjects' }
   /** More bytes than the server, or this console, takes in one message. */
   | { readonly kind: 'tooLarge'; readonly limitBytes: number }
   /** The server's error, its text literally. */

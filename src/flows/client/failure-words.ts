@@ -45,6 +45,7 @@ export function failureWords(t: Translate, failure: InsideFailure | OpError): st
     case 'nobodyListens':
     case 'denied':
     case 'unsendable':
+    case 'sharedSubjects':
     case 'unreadable':
     case 'aborted':
       return t(`client:failure.${failure.kind}`);

@@ -19,6 +19,8 @@ export default {
     outcomeUnknown: 'It was sent, and no answer came: whether it was done is not known. It was not sent again.',
     nobodyListens: 'Nobody takes it: it is gone, or has no leader just now. Nothing was changed.',
     denied: 'The login of the connection may not do this.',
+    sharedSubjects:
+      'Another JetStream domain has an object store of the same name, and this would change both. Nothing was sent. Use a different bucket name in each domain.',
     unsendable: 'A name or subject in it cannot be sent.',
     tooLarge: 'It is larger than the {{limit}} that can be taken.',
     refused: 'The server refused it: {{text}}',

@@ -148,6 +148,7 @@ export default {
     silent: 'Nobody answered in time. The stream may have no leader now.',
     outcomeUnknown: 'It was sent, and nothing came back.',
     denied: 'This login may not ask that.',
+    sharedSubjects: 'Another JetStream domain has an object store of the same name.',
     unsendable: 'That name, subject or time cannot be asked for.',
     tooLarge: 'More than {{limit}} in one message.',
     refused: 'The server refused with {{code}}.',

@@ -33,6 +33,7 @@ export default {
     silent: 'nobody answered in time',
     outcomeUnknown: 'nothing is known of what came of it',
     denied: 'this login may not ask that',
+    sharedSubjects: 'another JetStream domain has an object store of the same name',
     unsendable: 'a name that no subject can hold',
     tooLarge: 'the answer is too large',
     refused: 'the server says “{{description}}”',
