@@ -10,6 +10,7 @@ import type { RollingRestart } from '../domain/check-list/model';
 import { isLeaving } from '../domain/cluster/presence';
 import { domainName } from '../domain/ids';
 import type { ServerMs } from '../domain/time';
+import { compareNames } from '../lib/compare-names';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 
 const hub = domainName('');

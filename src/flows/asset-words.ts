@@ -1,8 +1,8 @@
 import type { AssetEffect, ConfigChange, ConfigProblem } from '../domain/command/asset-commands';
 import type { Command, Effect } from '../domain/command/command';
+import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatBytes, formatCount, formatDuration } from '../widgets/format';
-import { formatExact, formatMoment } from '../widgets/format-time';
 import { literal, shorten } from '../widgets/literal';
 
 const list = new Intl.ListFormat('en-GB');

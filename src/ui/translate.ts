@@ -1,6 +1,7 @@
 import type { TFunction } from 'i18next';
 import { useMemo } from 'react';
 import { useTranslation as useI18next } from 'react-i18next';
+import { formatNumber } from './locale';
 
 /** Filled in by the catalogue (`app/i18n`), so that every layer may name a message and none has to know where it stands. */
 // oxlint-disable-next-line typescript/no-empty-object-type -- declaration merging needs an interface
@@ -20,8 +21,14 @@ export type MessageKey = {
   [Space in Extract<keyof Catalogue, string>]: `${Space}:${PathsOf<Catalogue[Space]>}`;
 }[Extract<keyof Catalogue, string>];
 
-/** Text of a message in the language of the page; `count` chooses the plural. */
-export type Translate = (key: MessageKey, values?: Readonly<Record<string, string | number>>) => string;
+/**
+ * Values for the placeholders of a message. Numbers are formatted for the language (`6,000`), so identifiers such as
+ * error codes and ports are passed as strings. `count` also selects the plural form.
+ */
+export type MessageValues = Readonly<Record<string, string | number | bigint>>;
+
+/** The text of a message in the language of the page. */
+export type Translate = (key: MessageKey, values?: MessageValues) => string;
 
 /** The same function until the language changes. */
 export function useTranslation(): { readonly t: Translate } {
@@ -31,5 +38,11 @@ export function useTranslation(): { readonly t: Translate } {
 
 /** The words of an instance of i18next, outside of a component. */
 export function translate(t: TFunction): Translate {
-  return (key, values) => t(key, { ...values });
+  return (key, values = {}) => {
+    const replace = Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [name, typeof value === 'string' ? value : formatNumber(value)]),
+    );
+    const { count } = values;
+    return t(key, count === undefined ? { replace } : { replace, count: Number(count) });
+  };
 }

@@ -1,7 +1,7 @@
 import type { ActivityRow } from '../domain/activity';
 import { EmptyState } from '../ui/empty-state';
+import { formatClock, formatExact } from '../ui/locale';
 import { useTranslation } from '../ui/translate';
-import { formatClock, formatExact } from './format-time';
 import { Name } from './name';
 
 interface ActivityListProps {

@@ -1,7 +1,7 @@
+import { formatExact } from '../ui/locale';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { formatAge } from './format';
-import { formatExact } from './format-time';
 
 /**
  * Time since a moment of this browser's clock (ms since 1970), ticking by itself; the exact moment on hover. `ago` where

@@ -1,10 +1,10 @@
 import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/command/command';
 import { nameIn } from '../domain/command/name-in';
 import { consumerPlace, streamPlace } from '../domain/ids';
+import { formatMoment } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
 import { formatCount, formatDuration } from './format';
-import { formatMoment } from './format-time';
 import { literal } from './literal';
 
 const list = new Intl.ListFormat('en-GB');

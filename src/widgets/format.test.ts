@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatClock, formatExact, formatMoment } from '../ui/locale';
 import {
   formatAge,
   formatBytes,
@@ -12,7 +13,6 @@ import {
   readTally,
   textOf,
 } from './format';
-import { formatClock, formatExact, formatMoment } from './format-time';
 
 describe('format', () => {
   it('groups every digit of a count, also beyond what a number can hold', () => {

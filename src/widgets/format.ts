@@ -1,5 +1,6 @@
 import { approximate, type Count } from '../domain/count';
 import type { DurationMs } from '../domain/time';
+import { formatDecimal, formatNumber, withUnit, type DurationUnit } from '../ui/locale';
 
 /** A rounded value with its unit apart, so that the unit can be drawn weaker; `exact` for hover and copy. */
 export interface Reading {
@@ -11,23 +12,14 @@ export interface Reading {
 /** Shown in place of a value nobody knows. */
 export const unknownText = '—';
 
-const whole = new Intl.NumberFormat('en');
-const decimals = [0, 1, 2].map(
-  (digits) => new Intl.NumberFormat('en', { minimumFractionDigits: digits, maximumFractionDigits: digits }),
-);
-
-function fixed(value: number, digits: 0 | 1 | 2): string {
-  return decimals[digits]?.format(value) ?? String(value);
-}
-
 /** Three figures or so: `1.94`, `19.4`, `194`. */
 function figures(value: number): string {
-  return fixed(value, value < 10 ? 2 : value < 100 ? 1 : 0);
+  return formatDecimal(value, value < 10 ? 2 : value < 100 ? 1 : 0);
 }
 
 /** Every digit, grouped: `328,917`. */
 export function formatCount(value: Count | null): string {
-  return value === null ? unknownText : whole.format(value);
+  return value === null ? unknownText : formatNumber(value);
 }
 
 /** Short: `980`, `1.2 k`, `3.4 M`. */
@@ -57,15 +49,15 @@ function scaled(value: number, step: number, units: readonly string[], exact: st
     size /= step;
     unit += 1;
   }
-  const text = unit === 0 ? whole.format(Math.round(size)) : figures(size);
+  const text = unit === 0 ? formatNumber(Math.round(size)) : figures(size);
   return { value: value < 0 ? `−${text}` : text, unit: units[unit] ?? '', exact };
 }
 
 /** Messages a second; a rate of less than ten keeps one decimal. `per` is empty where a header says the unit. */
 export function readRate(perSecond: number | null, per: '/s' | '' = '/s'): Reading {
   if (perSecond === null) return { value: unknownText, unit: '', exact: unknownText };
-  const exact = `${fixed(perSecond, 2)}/s`;
-  if (perSecond < 10) return { value: perSecond === 0 ? '0' : fixed(perSecond, 1), unit: per, exact };
+  const exact = `${formatDecimal(perSecond, 2)}/s`;
+  if (perSecond < 10) return { value: perSecond === 0 ? '0' : formatDecimal(perSecond, 1), unit: per, exact };
   const reading = scaled(perSecond, 1000, ['', 'k', 'M', 'G'], exact);
   return { value: reading.value, unit: `${reading.unit}${per}`, exact };
 }
@@ -85,36 +77,35 @@ export function formatShare(share: number | null): string {
   if (share === null) return unknownText;
   if (share > 0 && share < 0.01) return '<1%';
   if (share < 1 && share > 0.99) return '99%';
-  return `${whole.format(Math.round(share * 100))}%`;
+  return `${formatNumber(Math.round(share * 100))}%`;
 }
 
 /** Two units at most: `<1 ms`, `31 ms`, `4.4 s`, `14 s`, `5 min`, `3 h 20 min`, `4 d 2 h`. */
 export function formatDuration(ms: DurationMs): string {
-  if (ms > 0 && ms < 1) return '<1 ms';
+  if (ms > 0 && ms < 1) return withUnit('<1', 'ms');
   const seconds = Math.max(ms, 0) / 1000;
-  if (seconds < 0.9995) return `${fixed(seconds * 1000, 0)} ms`;
-  if (seconds < 9.95) return `${fixed(seconds, 1)} s`;
-  if (seconds < 59.5) return `${fixed(seconds, 0)} s`;
+  if (seconds < 0.9995) return withUnit(formatDecimal(seconds * 1000, 0), 'ms');
+  if (seconds < 59.5) return withUnit(formatDecimal(seconds, seconds < 9.95 ? 1 : 0), 's');
   const minutes = Math.round(seconds / 60);
-  if (minutes < 60) return `${String(minutes)} min`;
+  if (minutes < 60) return withUnit(formatNumber(minutes), 'min');
   const hours = Math.floor(minutes / 60);
   if (hours < 24) return pair(hours, 'h', minutes % 60, 'min');
   return pair(Math.floor(hours / 24), 'd', hours % 24, 'h');
 }
 
-function pair(large: number, largeUnit: string, small: number, smallUnit: string): string {
-  const head = `${whole.format(large)} ${largeUnit}`;
-  return small === 0 ? head : `${head} ${String(small)} ${smallUnit}`;
+function pair(large: number, largeUnit: DurationUnit, small: number, smallUnit: DurationUnit): string {
+  const head = withUnit(formatNumber(large), largeUnit);
+  return small === 0 ? head : `${head} ${withUnit(formatNumber(small), smallUnit)}`;
 }
 
-/** Time since a server was heard, by another server: tenths of a second below ten, since milliseconds would flicker. */
+/** Time since a leader last saw a peer: tenths of a second below ten seconds, because milliseconds would flicker. */
 export function formatHeard(ms: DurationMs): string {
-  if (ms < 50) return '<0.1 s';
-  return ms < 1000 ? `${fixed(ms / 1000, 1)} s` : formatDuration(ms);
+  if (ms < 50) return withUnit(`<${formatDecimal(0.1, 1)}`, 's');
+  return ms < 1000 ? withUnit(formatDecimal(ms / 1000, 1), 's') : formatDuration(ms);
 }
 
 /** Whole seconds and longer, for ages that tick once a second; less than a second is `<1 s`. */
 export function formatAge(ms: DurationMs): string {
-  if (ms < 1000) return '<1 s';
-  return ms < 60_000 ? `${String(Math.floor(ms / 1000))} s` : formatDuration(ms);
+  if (ms < 1000) return withUnit('<1', 's');
+  return ms < 60_000 ? withUnit(formatNumber(Math.floor(ms / 1000)), 's') : formatDuration(ms);
 }

@@ -1,9 +1,9 @@
 import type { Count } from '../domain/count';
 import type { CatchUp, ContactLamp, LogLamp, Mark, Presence, ReplicaModel } from '../domain/cluster/model';
 import { isLeaving, isStaying } from '../domain/cluster/presence';
+import { formatClock } from '../ui/locale';
 import { type Translate, useTranslation } from '../ui/translate';
 import { formatCount, formatDuration, formatHeard, formatShare } from './format';
-import { formatClock } from './format-time';
 import { presenceInk, PresenceWord } from './presence';
 import { Status } from './status';
 import { Mark as MarkGlyph } from '../ui/mark';

@@ -2,11 +2,11 @@ import type { RoundModel } from '../domain/cluster/model';
 import type { Reading } from '../domain/cluster/reading';
 import type { LinkState, RequestKind } from '../domain/observation';
 import type { Summary } from '../domain/summary/summary';
+import { formatClock } from '../ui/locale';
 import { useTranslation } from '../ui/translate';
 import { Chip } from '../ui/chip';
 import { Tooltip } from '../ui/tooltip';
 import { formatShare } from './format';
-import { formatClock } from './format-time';
 import { literal, shorten } from './literal';
 
 export interface PartialChipProps {

@@ -4,6 +4,8 @@ import { isUsedUp } from '../domain/cluster/storage';
 import { approximate, type Limit } from '../domain/count';
 import type { MessageRate, ServerModel } from '../domain/cluster/model';
 import { isStaying } from '../domain/cluster/presence';
+import { compareNames } from '../lib/compare-names';
+import { formatClock } from '../ui/locale';
 import { type Translate, useTranslation } from '../ui/translate';
 import { Bar } from '../ui/bar';
 import { DataTable } from '../ui/data-table/data-table';
@@ -11,7 +13,6 @@ import type { Column, Sort } from '../ui/data-table/column';
 import { Crown } from './crown';
 import { reportColumns } from './server-report';
 import { formatBytes, formatCount, readRate, unknownText, type Reading } from './format';
-import { formatClock } from './format-time';
 import { serverMarks } from './marks';
 import { countedOf } from './message-rate';
 import { Name } from './name';
@@ -41,10 +42,7 @@ export function ServerTable({ servers, hrefOf, sort, onSort, view = 'health', em
     const named = [nameColumn(t), ...(joined ? [clusterColumn(t)] : [])];
     return [...named, ...(view === 'report' ? reportColumns(t) : healthColumns(t, common, counted))];
   }, [t, common, counted, joined, view]);
-  const rows = useMemo(
-    () => servers.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
-    [servers],
-  );
+  const rows = useMemo(() => servers.toSorted((a, b) => compareNames(a.name, b.name)), [servers]);
   return (
     <DataTable
       label={t('servers:title')}
@@ -74,7 +72,7 @@ function clusterColumn(t: Translate): Column<ServerModel> {
     header: t('servers:cluster'),
     width: 'minmax(4rem, 0.7fr)',
     priority: 2,
-    compare: (a, b) => textOf(a).localeCompare(textOf(b), 'en', { numeric: true }),
+    compare: (a, b) => compareNames(textOf(a), textOf(b)),
     cell: (server) => <Name text={textOf(server)} className="type-mono text-text-2" />,
   };
 }
@@ -84,7 +82,7 @@ function nameColumn(t: Translate): Column<ServerModel> {
     id: 'server',
     header: t('servers:server'),
     width: 'minmax(11rem, 2fr)',
-    compare: (a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }),
+    compare: (a, b) => compareNames(a.name, b.name),
     cell: (server) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />

@@ -2,6 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import { conditionOf } from '../domain/cluster/health';
 import { compare, type Count } from '../domain/count';
 import type { Mark, StreamModel } from '../domain/cluster/model';
+import { compareNames } from '../lib/compare-names';
 import { type Translate, useTranslation } from '../ui/translate';
 import { DataTable } from '../ui/data-table/data-table';
 import type { Column, Sort } from '../ui/data-table/column';
@@ -56,11 +57,8 @@ export function StreamTable({
   );
 }
 
-const natural = new Intl.Collator('en', { numeric: true });
 const byName = (a: StreamModel, b: StreamModel) =>
-  natural.compare(a.accountName, b.accountName) ||
-  natural.compare(a.name, b.name) ||
-  natural.compare(a.domain, b.domain);
+  compareNames(a.accountName, b.accountName) || compareNames(a.name, b.name) || compareNames(a.domain, b.domain);
 const filterText = (stream: StreamModel) =>
   `${stream.accountName} ${stream.name} ${stream.domain} ${leaderOf(stream)} ${stream.config?.subjects.join(' ') ?? ''}`;
 
@@ -139,7 +137,7 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       id: 'stream',
       header: t('streams:stream'),
       width: 'minmax(8.5rem, 2fr)',
-      compare: (a, b) => natural.compare(a.name, b.name),
+      compare: (a, b) => compareNames(a.name, b.name),
       cell: (stream) => <StreamName stream={stream} />,
     },
     {
@@ -164,7 +162,7 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       header: t('streams:copies'),
       width: 'minmax(14.5rem, 3fr)',
       priority: 2,
-      compare: (a, b) => natural.compare(leaderOf(a), leaderOf(b)),
+      compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
       cell: ({ copies, offline }) => {
         if (offline !== null) return <Name text={offline} className="truncate text-text-2" />;
         return copies.length === 0 ? unknownText : <Copies copies={copies} />;

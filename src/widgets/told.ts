@@ -1,5 +1,5 @@
+import { formatClock, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
-import { formatClock, formatMoment } from './format-time';
 import { literal, shorten } from './literal';
 
 /** Where and when a number is from. */

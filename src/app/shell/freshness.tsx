@@ -1,10 +1,10 @@
+import { formatExact } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useStaleness, useStatus } from '../../state/use-engine-state';
 import { useHeardAt } from '../../state/use-heard';
 import { Mark } from '../../ui/mark';
 import { useNow } from '../../ui/use-now';
 import { formatAge } from '../../widgets/format';
-import { formatExact } from '../../widgets/format-time';
 
 /** Live or not, and how old the picture is. Never live without a picture of which the age is known. */
 export function Freshness() {

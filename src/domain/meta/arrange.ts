@@ -1,3 +1,4 @@
+import { compareNames } from '../../lib/compare-names';
 import type { MetaGroup, MetaPeer, ServerModel } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
 import type { ClusterName, ServerName } from '../ids';
@@ -35,8 +36,6 @@ export interface Outsider {
   /** `alone`: in a domain of its own, without a meta group. `notMember`: of this domain, but the leader does not list it. */
   readonly why: 'alone' | 'notMember';
 }
-
-const natural = new Intl.Collator('en', { numeric: true });
 
 /** Identity of a member, also where only its vote is known. */
 export function peerKey({ server, peer }: MetaPeer): string {
@@ -76,7 +75,7 @@ function zoneOf(tag: string, peers: readonly MetaPeer[]): MetaZone {
     tag,
     peers: peers
       .filter(({ role }) => role !== 'leader')
-      .toSorted((a, b) => byName(a.server, b.server) || natural.compare(peerKey(a), peerKey(b))),
+      .toSorted((a, b) => byName(a.server, b.server) || compareNames(peerKey(a), peerKey(b))),
     hasLeader: peers.some(({ role }) => role === 'leader'),
     servers: namesOf(peers),
   };
@@ -95,7 +94,7 @@ function outsidersOf(
       if (server.domain === meta.domain) return server.metaRole === 'notMember' ? [{ server, why: 'notMember' }] : [];
       return isFirst && !grouped.has(server.domain) ? [{ server, why: 'alone' }] : [];
     })
-    .toSorted((a, b) => natural.compare(a.server.name, b.server.name));
+    .toSorted((a, b) => compareNames(a.server.name, b.server.name));
 }
 
 /** Members of a zone that answer and stay, the leader among them. */
@@ -120,9 +119,9 @@ function grouped<T, Key extends string | null>(
 
 function byName(a: string | null, b: string | null): number {
   const isNone = (name: string | null) => (name === null || name === '' ? 1 : 0);
-  return isNone(a) - isNone(b) || natural.compare(a ?? '', b ?? '');
+  return isNone(a) - isNone(b) || compareNames(a ?? '', b ?? '');
 }
 
 function namesOf(peers: readonly MetaPeer[]): readonly ServerName[] {
-  return peers.flatMap(({ server }) => server ?? []).toSorted((a, b) => natural.compare(a, b));
+  return peers.flatMap(({ server }) => server ?? []).toSorted((a, b) => compareNames(a, b));
 }

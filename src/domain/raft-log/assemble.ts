@@ -1,3 +1,4 @@
+import { compareNames } from '../../lib/compare-names';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../cluster/model';
 import type { Facts } from '../facts/facts';
 import type { StreamKey } from '../ids';
@@ -88,7 +89,7 @@ function sourceOf(
 
 function byRank(a: RaftLogLane, b: RaftLogLane): number {
   const rank = ({ role }: RaftLogLane) => (role === 'leader' || role === 'single' ? 0 : 1);
-  return rank(a) - rank(b) || nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true });
+  return rank(a) - rank(b) || compareNames(nameOf(a), nameOf(b));
 }
 
 /** Members without a name come last. */

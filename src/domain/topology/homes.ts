@@ -1,3 +1,4 @@
+import { compareNames } from '../../lib/compare-names';
 import type { ClusterName, ServerName } from '../ids';
 import { joinedClusters, type GatewayTable } from './gateways';
 import type { TopologyLink } from './model';
@@ -34,9 +35,7 @@ export function membersOf(
   return new Map(sorted.map(([cluster, names]) => [cluster, names.sort(naturally)]));
 }
 
-const collator = new Intl.Collator('en', { numeric: true });
-
 /** `n2` before `n10`; equal only for the same text. */
 export function naturally(a: string, b: string): number {
-  return collator.compare(a, b) || (a < b ? -1 : a > b ? 1 : 0);
+  return compareNames(a, b) || (a < b ? -1 : a > b ? 1 : 0);
 }

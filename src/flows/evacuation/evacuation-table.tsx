@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { EvacuationRow } from '../../domain/evacuate/model';
 import type { ServerName } from '../../domain/ids';
+import { compareNames } from '../../lib/compare-names';
 import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
@@ -38,7 +39,6 @@ export function EvacuationTable({ server, rows }: EvacuationTableProps) {
   );
 }
 
-const natural = new Intl.Collator('en', { numeric: true });
 /** What happens now stands on top, what is over at the end. */
 const order: Readonly<Record<EvacuationRow['phase']['kind'], number>> = {
   failed: 0,
@@ -50,8 +50,8 @@ const order: Readonly<Record<EvacuationRow['phase']['kind'], number>> = {
 };
 const byPhase = (a: EvacuationRow, b: EvacuationRow) =>
   order[a.phase.kind] - order[b.phase.kind] ||
-  natural.compare(a.stream.accountName, b.stream.accountName) ||
-  natural.compare(a.stream.name, b.stream.name);
+  compareNames(a.stream.accountName, b.stream.accountName) ||
+  compareNames(a.stream.name, b.stream.name);
 
 function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
   return [

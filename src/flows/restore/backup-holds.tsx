@@ -1,9 +1,9 @@
 import type { BackupFacts } from '../../domain/backup/backup';
 import { KeyValues } from '../../ui/key-values';
+import { formatExact } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { formatExact } from '../../widgets/format-time';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 

@@ -4,11 +4,11 @@ import { useAccountNames } from '../../state/use-account-names';
 import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
+import { formatMoment } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { objectText, outcomeWords, wordOf } from '../../widgets/command-words';
 import { unknownText } from '../../widgets/format';
-import { formatMoment } from '../../widgets/format-time';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 

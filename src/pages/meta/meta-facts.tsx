@@ -1,13 +1,13 @@
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
 import type { Leaderships } from '../../domain/meta/leaderships';
 import { isAtLeast } from '../../domain/version';
+import { formatClock, formatMoment } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { KeyValues } from '../../ui/key-values';
 import { useNow } from '../../ui/use-now';
 import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '../../widgets/format';
-import { formatClock, formatMoment } from '../../widgets/format-time';
 import { MetaQuorum } from '../../widgets/meta/quorum';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';

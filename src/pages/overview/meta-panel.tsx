@@ -1,12 +1,12 @@
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
 import type { Span } from '../../domain/meta/leaderships';
+import { formatClock } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useLeaderships } from '../../state/use-rows';
 import { Panel } from '../../ui/panel';
 import { formatDuration } from '../../widgets/format';
-import { formatClock } from '../../widgets/format-time';
 import { literal, shorten } from '../../widgets/literal';
 import { MetaDrawing } from '../../widgets/meta/drawing';
 import { MetaLeader } from '../../widgets/meta/leader';

@@ -1,5 +1,6 @@
 import type { Finding, FindingCode, Severity } from '../../domain/diagnosis/finding';
 import type { ClusterRow } from '../../engine/protocol';
+import { formatMoment } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -10,7 +11,6 @@ import { Panel } from '../../ui/panel';
 import type { Tone } from '../../ui/tone';
 import { Age } from '../../widgets/age';
 import { findingWords } from '../../widgets/finding-words';
-import { formatMoment } from '../../widgets/format-time';
 
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy' };
 const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'busy' : tones[severity]);

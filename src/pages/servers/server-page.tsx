@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { ServerModel, StreamModel } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
+import { formatMoment } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
@@ -14,7 +15,6 @@ import { Skeleton } from '../../ui/skeleton';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
 import { formatCount, readBytes, readRate, unknownText } from '../../widgets/format';
-import { formatMoment } from '../../widgets/format-time';
 import { serverMarks } from '../../widgets/marks';
 import { countedOf } from '../../widgets/message-rate';
 import { Name } from '../../widgets/name';

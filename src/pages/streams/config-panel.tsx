@@ -1,11 +1,11 @@
 import type { StreamModel } from '../../domain/cluster/model';
 import type { StreamConfig } from '../../domain/replies/jsz';
+import { formatMoment } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
 import { formatCount, unknownText } from '../../widgets/format';
-import { formatMoment } from '../../widgets/format-time';
 import { Name } from '../../widgets/name';
 import { limitWords } from './limit-words';
 

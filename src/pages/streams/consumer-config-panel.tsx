@@ -10,11 +10,11 @@ import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
+import { formatExact } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, formatDuration } from '../../widgets/format';
-import { formatExact } from '../../widgets/format-time';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 

@@ -4,10 +4,10 @@ import type { PriorityGroup } from '../../domain/inside/consumer';
 import { useFlows, type Flows } from '../../state/flows';
 import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { formatMoment } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { unknownText } from '../../widgets/format';
-import { formatMoment } from '../../widgets/format-time';
 import { Name } from '../../widgets/name';
 
 interface GroupsProps {

@@ -2,12 +2,12 @@ import type { ConsumerModel } from '../../domain/cluster/model';
 import type { ConsumerFacts } from '../../domain/inside/consumer';
 import type { ConsumerPosition } from '../../domain/replies/jsz';
 import { KeyValues, Readings, type KeyValue } from '../../ui/key-values';
+import { formatExact, formatMoment } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatAge, formatCount, formatDuration, unknownText } from '../../widgets/format';
-import { formatExact, formatMoment } from '../../widgets/format-time';
 
 /** Until when, and for how long still: counted down from what its leader told last. */
 export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null }) {

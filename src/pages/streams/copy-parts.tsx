@@ -1,11 +1,11 @@
 import type { ReplicaModel, StreamModel } from '../../domain/cluster/model';
 import type { ServerMs } from '../../domain/time';
+import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
 import { unknownText } from '../../widgets/format';
-import { formatClock } from '../../widgets/format-time';
 import { Name } from '../../widgets/name';
 import { presenceInk } from '../../widgets/presence';
 

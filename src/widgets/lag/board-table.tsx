@@ -1,13 +1,14 @@
 import { useMemo, type ReactNode } from 'react';
 import { approximate } from '../../domain/count';
 import type { LagRow } from '../../domain/lag-history/model';
+import { compareNames } from '../../lib/compare-names';
+import { formatClock, formatExact } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Age } from '../age';
 import { Crown } from '../crown';
 import { formatCount, unknownText } from '../format';
-import { formatClock, formatExact } from '../format-time';
 import { Log, Store } from '../lamps';
 import { Name } from '../name';
 import { presenceInk } from '../presence';
@@ -46,8 +47,6 @@ export function BoardTable({ rows, hrefOf, sort, onSort, filter, empty }: BoardT
   );
 }
 
-const natural = new Intl.Collator('en', { numeric: true });
-
 /** Not known counts as more than nothing, and less than any number. */
 function sizeOf({ store }: LagRow): number {
   if (store.kind === 'behind' || store.kind === 'atMost') return approximate(store.messages);
@@ -60,7 +59,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       id: 'stream',
       header: t('lag:board.stream'),
       width: 'minmax(9rem, 2fr)',
-      compare: (a, b) => natural.compare(a.name, b.name),
+      compare: (a, b) => compareNames(a.name, b.name),
       cell: ({ name, accountName }) => (
         <span className="flex min-w-0 items-baseline gap-2">
           <Name text={name} className="type-strong truncate" />
@@ -72,7 +71,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       id: 'server',
       header: t('lag:board.server'),
       width: 'minmax(5rem, 1fr)',
-      compare: (a, b) => natural.compare(a.server, b.server),
+      compare: (a, b) => compareNames(a.server, b.server),
       cell: ({ server, role }) => (
         <span className="flex min-w-0 items-center gap-1.5">
           <Name text={server} className="truncate" />

@@ -5,8 +5,8 @@ import { englishWords } from '../../testing/words';
 import { lagBoard } from '../../domain/lag-history/board';
 import { LagHistory } from '../../domain/lag-history/history';
 import type { LagBoard } from '../../domain/lag-history/model';
+import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
-import { formatClock } from '../format-time';
 import { boardMarks, boardWords, historyNote } from './board-words';
 
 let t: Translate;

@@ -1,8 +1,8 @@
 import type { Mark } from '../../domain/cluster/model';
 import type { LagBoard, LagRow } from '../../domain/lag-history/model';
+import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../format';
-import { formatClock } from '../format-time';
 import { literal, shorten } from '../literal';
 import type { Marks } from '../marks';
 

@@ -1,7 +1,7 @@
 import type { Step, Window } from '../../domain/lag-history/sample';
+import { formatClock } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount } from '../format';
-import { formatClock } from '../format-time';
 
 export interface HistoryTableProps {
   readonly caption: string;

@@ -1,8 +1,8 @@
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
+import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import type { Window } from '../../domain/lag-history/sample';
 import { formatCount, readCount, textOf } from '../format';
-import { formatClock } from '../format-time';
 import { chartHeight, plot } from './chart-size';
 import type { ChartRow } from './chart-rows';
 import type { SeriesLook } from './series-look';

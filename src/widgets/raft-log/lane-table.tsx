@@ -1,7 +1,7 @@
 import type { RaftLog, RaftLogLane } from '../../domain/raft-log/model';
+import { formatClock } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
-import { formatClock } from '../format-time';
 import { PresenceWord } from '../presence';
 import { Name } from '../name';
 import { entriesWords, flagWords, messagesWords, progressWords, queueWords, stateWord } from './lane-words';

@@ -2,8 +2,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { at, peerOf } from '../../testing/builders';
 import { aLane, aPosition, aRaftLog, type LaneSpec } from '../../testing/lanes';
 import { englishWords } from '../../testing/words';
+import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
-import { formatClock } from '../format-time';
 import { laneMarks } from './lane-marks';
 import {
   entriesWords,

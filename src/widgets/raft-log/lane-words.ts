@@ -1,9 +1,9 @@
 import type { Count } from '../../domain/count';
 import type { Mark } from '../../domain/cluster/model';
 import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane, RaftPosition } from '../../domain/raft-log/model';
+import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatCount, formatDuration, formatShare, readRate, textOf } from '../format';
-import { formatClock } from '../format-time';
 import { literal, shorten } from '../literal';
 
 /** Plurals take a number; a count beyond 2^53 is plural anyway. */

@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { RaftLog, RaftLogLane } from '../../domain/raft-log/model';
+import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { Age } from '../age';
 import { Crown } from '../crown';
 import { formatCount } from '../format';
-import { formatClock } from '../format-time';
 import { Name } from '../name';
 import { PresenceWord, presenceInk } from '../presence';
 import { LaneBar } from './lane-bar';

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { ServerModel } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
 import { zoneKinds } from '../../domain/what-if/zones';
+import { compareNames } from '../../lib/compare-names';
 import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { Name } from '../name';
@@ -13,8 +14,6 @@ interface ServerPickerProps {
   readonly chosen: ReadonlySet<ServerName>;
   readonly onChoose: (servers: readonly ServerName[]) => void;
 }
-
-const natural = new Intl.Collator('en', { numeric: true });
 
 /** Servers to lose, each by its checkbox; a zone or cluster is a short way to check all of its servers. */
 export function ServerPicker({ servers, chosen, onChoose }: ServerPickerProps) {
@@ -36,7 +35,7 @@ export function ServerPicker({ servers, chosen, onChoose }: ServerPickerProps) {
         <legend className="type-label mb-1 text-text-3">{t('what-if:servers')}</legend>
         <div className="max-h-[50vh] overflow-y-auto">
           {servers
-            .toSorted((a, b) => natural.compare(a.name, b.name))
+            .toSorted((a, b) => compareNames(a.name, b.name))
             .map((server) => (
               <label
                 key={server.name}

@@ -85,7 +85,7 @@ export default {
     chip: 'Reading streams: {{share}}',
     rest: 'Not every account has been read yet. What is counted and listed here grows until then.',
     none: 'None so far. The streams are still being read.',
-    consumers: 'Reading consumers: {{read, number}} of {{of, number}}',
+    consumers: 'Reading consumers: {{read}} of {{of}}',
   },
   loading: 'Loading',
 } as const;

@@ -1,13 +1,13 @@
 /** Where the copies of all streams are, and why. */
 export default {
   title: '{{streams}} on {{servers}}',
-  streams_one: '{{count, number}} stream',
-  streams_other: '{{count, number}} streams',
+  streams_one: '{{count}} stream',
+  streams_other: '{{count}} streams',
   servers_one: '{{count}} server',
   servers_other: '{{count}} servers',
-  shown: '{{count, number}} shown',
-  ofState_one: '{{count, number}} {{state}}',
-  ofState_other: '{{count, number}} {{state}}',
+  shown: '{{count}} shown',
+  ofState_one: '{{count}} {{state}}',
+  ofState_other: '{{count}} {{state}}',
   stream: 'Stream',
   server: 'Server',
   messages: 'Messages',

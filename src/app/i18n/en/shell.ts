@@ -72,14 +72,14 @@ export default {
     readOnly: 'Nothing can be changed from here: this page came over plain http',
     readOnlyBody:
       'Over it browsers offer no locks among tabs (Web Locks), no keys that stay closed (Web Crypto) and no clipboard. Serve the page over https, or set "allowWriting": true in its config.json.',
-    unwritten_one: 'The journal of this browser has no entry of {{count, number}} change yet',
-    unwritten_other: 'The journal of this browser has no entries of {{count, number}} changes yet',
+    unwritten_one: 'The journal of this browser has no entry of {{count}} change yet',
+    unwritten_other: 'The journal of this browser has no entries of {{count}} changes yet',
     unread: 'The journal of this browser cannot be read yet: what was changed earlier is not known',
     journalBody:
       'The storage of the browser does not answer: its disk may be full, or another tab holds the database. It is tried again; what is not written when this page is closed is lost.',
     large: {
-      servers: 'More than {{limit, number}} servers: the picture may be late',
-      streams: 'More than {{limit, number}} streams: the picture may be late',
+      servers: 'More than {{limit}} servers: the picture may be late',
+      streams: 'More than {{limit}} streams: the picture may be late',
     },
     largeBody: {
       servers: 'Not every answer may be read in time. Check a server that is shown as silent before you act on it.',
@@ -108,8 +108,8 @@ export default {
     title: 'Jump to a screen, server or stream',
     placeholder: 'Screen, server or stream',
     none: 'Nothing of that name',
-    more_one: '{{count, number}} more: type to narrow',
-    more_other: '{{count, number}} more: type to narrow',
+    more_one: '{{count}} more: type to narrow',
+    more_other: '{{count}} more: type to narrow',
     screen: 'screen',
     server: 'server',
     stream: 'stream · {{account}}',

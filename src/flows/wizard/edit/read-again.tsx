@@ -1,10 +1,10 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import type { InsideName, InsideOps } from '../../../domain/inside/ops';
 import { useToldInside } from '../../../state/use-inside';
+import { formatClock } from '../../../ui/locale';
 import { Notice } from '../../../ui/notice';
 import { Skeleton } from '../../../ui/skeleton';
 import { useTranslation } from '../../../ui/translate';
-import { formatClock } from '../../../widgets/format-time';
 import { failureWords } from '../failure-words';
 
 interface ReadAgainProps<Name extends InsideName> {

@@ -1,0 +1,124 @@
+/**
+ * Everything about text that depends on the language and is not a message: numbers, dates, units, lists and punctuation.
+ * Plural forms follow the same language, in `translate.ts`.
+ */
+
+export type DurationUnit = 'ms' | 's' | 'min' | 'h' | 'd';
+
+/** `and` and `or` read as prose; `comma` is a bare enumeration. */
+export type ListKind = 'and' | 'or' | 'comma';
+
+interface Conventions {
+  /** The language's name for itself. */
+  readonly name: string;
+  /** The locale for `Intl`. */
+  readonly tag: string;
+  readonly units: Readonly<Record<DurationUnit, string>>;
+  readonly betweenItems: string;
+  readonly betweenSentences: string;
+  readonly afterLabel: string;
+}
+
+/** The languages of the interface. Each has a folder of the same name in `app/i18n`. */
+export const languages = ['en', 'zh-CN'] as const;
+
+export type Language = (typeof languages)[number];
+
+const conventions: Readonly<Record<Language, Conventions>> = {
+  en: {
+    name: 'English',
+    tag: 'en-GB',
+    units: { ms: 'ms', s: 's', min: 'min', h: 'h', d: 'd' },
+    betweenItems: ', ',
+    betweenSentences: ' ',
+    afterLabel: ': ',
+  },
+  'zh-CN': {
+    name: '简体中文',
+    tag: 'zh-CN',
+    units: { ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
+    betweenItems: '、',
+    betweenSentences: '',
+    afterLabel: '：',
+  },
+};
+
+/** Formatters are expensive to create, so each language change creates them once. */
+function localeOf(language: Language) {
+  const { tag } = conventions[language];
+  const decimals = (digits: number) =>
+    new Intl.NumberFormat(tag, { minimumFractionDigits: digits, maximumFractionDigits: digits });
+  return {
+    ...conventions[language],
+    number: new Intl.NumberFormat(tag),
+    decimals: [decimals(0), decimals(1), decimals(2)] as const,
+    lists: { and: new Intl.ListFormat(tag), or: new Intl.ListFormat(tag, { type: 'disjunction' }) },
+    clock: new Intl.DateTimeFormat(tag, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }),
+  };
+}
+
+let locale = localeOf('en');
+
+/** Switches the conventions. `app/i18n` calls this together with the switch of the messages. */
+export function setLocale(language: Language): void {
+  locale = localeOf(language);
+}
+
+export function languageName(language: Language): string {
+  return conventions[language].name;
+}
+
+/** Every digit, grouped: `328,917`. */
+export function formatNumber(value: number | bigint): string {
+  return locale.number.format(value);
+}
+
+/** With a fixed number of decimals: `1,204.50`. */
+export function formatDecimal(value: number, digits: 0 | 1 | 2): string {
+  return locale.decimals[digits].format(value);
+}
+
+/** A formatted number and its unit of time: `4.4 s`. */
+export function withUnit(value: string, unit: DurationUnit): string {
+  return `${value} ${locale.units[unit]}`;
+}
+
+/** `n1, n2 and n3`; `n1, n2 or n3`; `n1, n2, n3`. */
+export function formatList(items: readonly string[], kind: ListKind = 'and'): string {
+  return kind === 'comma' ? items.join(locale.betweenItems) : locale.lists[kind].format(items);
+}
+
+/** Complete sentences as one paragraph. Empty ones are left out. */
+export function joinSentences(sentences: readonly string[]): string {
+  return sentences.filter((sentence) => sentence !== '').join(locale.betweenSentences);
+}
+
+/** Statements that each stand alone, on one line: `R3 · leader n5`. Empty ones are left out. */
+export function joinFacts(facts: readonly string[]): string {
+  return facts.filter((fact) => fact !== '').join(' · ');
+}
+
+/** A label and its value: `Leader: n5`. */
+export function withLabel(label: string, value: string): string {
+  return `${label}${locale.afterLabel}${value}`;
+}
+
+/** Time of day in the browser's time zone: `01:03:46`. Takes milliseconds since 1970. */
+export function formatClock(ms: number): string {
+  return locale.clock.format(ms);
+}
+
+// Dates are ISO 8601 in every language, so that they sort and match server logs.
+const isoDay = new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit' });
+const timeZone = new Intl.DateTimeFormat('en', { timeZoneName: 'short' });
+
+/** Date and time of day: `2026-11-21 01:03:46`. */
+export function formatMoment(ms: number): string {
+  return `${isoDay.format(ms)} ${formatClock(ms)}`;
+}
+
+/** With milliseconds and time zone, for tooltips and the clipboard: `2026-11-21 01:03:46.912 UTC`. */
+export function formatExact(ms: number): string {
+  const zone = timeZone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
+  return `${formatMoment(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
+}
