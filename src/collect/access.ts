@@ -1,11 +1,11 @@
 import { ownPrefix, type Probe } from '../domain/access/route';
+import type { Clock } from '../domain/clock';
 import type { AccountId, DomainName, StreamName } from '../domain/ids';
 import type { AccountAccess } from '../domain/observation';
 import { isToken, subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { streamNamesBody } from '../wire/requests';
 import { apiInfoReply, streamNamesPage } from '../wire/stream-names';
-import type { Clock } from './clock';
 import type { Take } from './pipe';
 import { accountPrefix } from './requests';
 

@@ -1,3 +1,4 @@
+import type { Clock } from '../domain/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/ids';
 import type { LinkState, Observation, Undecodable } from '../domain/observation';
 import type { Identity } from '../engine/protocol';
@@ -6,7 +7,6 @@ import type { Transport, Unsubscribe } from '../transport/transport';
 import { AccountAccessProbe, type AccountName } from './access';
 import { AccountIndex } from './account-index';
 import type { AfterPoll, Cadence } from './cadence';
-import type { Clock } from './clock';
 import { discover } from './discover';
 import { askSelf, greetingOf, type GreetingProblem } from './greeting';
 import { HealthPoll } from './health-poll';

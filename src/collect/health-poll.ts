@@ -1,7 +1,7 @@
+import type { Clock } from '../domain/clock';
 import type { Observation } from '../domain/observation';
 import type { Version } from '../domain/version';
 import { Cadence, type AfterPoll } from './cadence';
-import type { Clock } from './clock';
 import type { HeavyLane } from './heavy-lane';
 import { periods } from './periods';
 import { health } from './requests';

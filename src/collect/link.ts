@@ -1,7 +1,7 @@
+import type { Clock } from '../domain/clock';
 import type { LinkState } from '../domain/observation';
 import type { LocalMs } from '../domain/time';
 import type { Transport, Unsubscribe } from '../transport/transport';
-import type { Clock } from './clock';
 import { newConnection } from './periods';
 import type { Take } from './pipe';
 import type { RoundResult } from './round';

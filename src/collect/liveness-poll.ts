@@ -1,5 +1,5 @@
+import type { Clock } from '../domain/clock';
 import type { AfterPoll } from './cadence';
-import type { Clock } from './clock';
 import { liveness, statsz, to } from './requests';
 import type { Roster } from './roster';
 import type { RoundResult } from './round';

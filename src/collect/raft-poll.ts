@@ -1,7 +1,7 @@
+import type { Clock } from '../domain/clock';
 import type { AccountId } from '../domain/ids';
 import type { DurationMs } from '../domain/time';
 import { Cadence, type AfterPoll } from './cadence';
-import type { Clock } from './clock';
 import { raftGroup } from './requests';
 import type { RoundResult, RoundSpec } from './round';
 

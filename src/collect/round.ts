@@ -1,9 +1,9 @@
+import type { Clock } from '../domain/clock';
 import type { ServerName } from '../domain/ids';
 import type { RequestKind } from '../domain/observation';
 import type { DurationMs } from '../domain/time';
 import type { Subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
-import type { Clock } from './clock';
 import type { ReplyFamily } from './intake';
 import type { Take } from './pipe';
 

@@ -1,6 +1,6 @@
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import { Cadence, type AfterPoll } from './cadence';
-import type { Clock } from './clock';
 import { configurationPeriod, periods, placementPeriod } from './periods';
 
 export type Tier = 'liveness' | 'summary' | 'placement' | 'configuration' | 'details' | 'names';

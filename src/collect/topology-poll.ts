@@ -1,7 +1,7 @@
+import type { Clock } from '../domain/clock';
 import { localMs, type DurationMs, type LocalMs } from '../domain/time';
 import { fewServers, topologyPeriod } from '../domain/topology/period';
 import { Cadence, type AfterPoll } from './cadence';
-import type { Clock } from './clock';
 import type { HeavyLane } from './heavy-lane';
 import { topologyRounds } from './requests';
 import type { RoundResult, RoundSpec } from './round';

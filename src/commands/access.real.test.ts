@@ -6,12 +6,12 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
-import { systemClock } from '../collect/clock';
 import type { Credentials } from '../domain/access/credentials';
 import { routeOf, type AccountReach } from '../domain/access/route';
 import type { Command, Plan } from '../domain/command/command';
 import { mayPass } from '../domain/command/refusal';
 import { accountId, type AccountId } from '../domain/ids';
+import { systemClock } from '../engine/system-clock';
 import {
   configuredAccounts,
   defaultAccountClosed,

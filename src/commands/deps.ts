@@ -1,7 +1,7 @@
 import type { AuditLog } from '../domain/audit/log';
+import type { Clock } from '../domain/clock';
 import type { ClusterModel } from '../domain/cluster/model';
 import type { AccountId, DomainName, ServerName } from '../domain/ids';
-import type { DurationMs, LocalMs } from '../domain/time';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { AccountLogin } from '../engine/protocol';
 import type { Result } from '../lib/result';
@@ -14,7 +14,7 @@ export type Reading = { readonly kind: 'meta' } | { readonly kind: 'account'; re
 /** What commands need of the running session. */
 export interface CommandDeps {
   readonly transport: Transport;
-  readonly clock: { now(): LocalMs; after(delay: DurationMs, run: () => void): () => void };
+  readonly clock: Pick<Clock, 'now' | 'after'>;
   /** `null` until anything is known of the cluster. */
   readonly model: () => ClusterModel | null;
   /** The login is an observer's: its requests are answered through imports, and none of them changes anything. */

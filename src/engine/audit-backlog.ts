@@ -1,5 +1,5 @@
-import type { Clock } from '../collect/clock';
 import type { AuditEntry } from '../domain/audit/entry';
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import type { AuditStore } from './audit-store';
 import { inTime } from './in-time';

@@ -1,4 +1,4 @@
-import type { Cancel, Clock } from '../collect/clock';
+import type { Cancel, Clock } from '../domain/clock';
 import type { DurationMs, LocalMs } from '../domain/time';
 
 /** Between two beats (ms). */

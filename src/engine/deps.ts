@@ -1,13 +1,11 @@
-import type { Clock } from '../collect/clock';
+import type { CommandDeps } from '../commands/deps';
 import type { OwnConnection } from '../domain/access/route';
-import type { AuditLog } from '../domain/audit/log';
-import type { ClusterModel } from '../domain/cluster/model';
+import type { Clock } from '../domain/clock';
 import type { ClientList } from '../domain/command/clients';
 import type { CommandPort, Plan } from '../domain/command/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
-import type { AccountId, DomainName, ServerId, ServerName } from '../domain/ids';
+import type { AccountId, ServerId } from '../domain/ids';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
-import type { UserPermissions } from '../domain/replies/servers';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';
@@ -54,25 +52,6 @@ export interface Commands extends CommandPort {
   evacuate(request: EvacuationRequest): Promise<EvacuationRefusal | null>;
   /** One row at most. */
   evacuation(): ReadonlyMap<string, EvacuationRun>;
-}
-
-/** What commands need of a running session; as `commands/` names it, which only the full engine may import. */
-export interface CommandDeps {
-  readonly transport: Transport;
-  readonly clock: Clock;
-  readonly model: () => ClusterModel | null;
-  readonly isReadOnly: () => boolean;
-  readonly permissions: () => UserPermissions | null;
-  readonly account: () => string | null;
-  readonly dial: (login: AccountLogin, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
-  /** Where changes are written down. */
-  readonly audit: AuditLog;
-  readonly attach: (account: { readonly id: AccountId; readonly name: string }, own: Transport | null) => Promise<void>;
-  readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
-  readonly read: (
-    reading: { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId },
-  ) => Promise<ReadonlySet<ServerName>>;
-  readonly exclusively: <T>(run: () => Promise<T>) => Promise<T | null>;
 }
 
 /** One end of a message channel: a worker's own scope, or a `MessagePort`. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../collect/clock';
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 
 /** So long anybody waits for what the browser stores: the disk may be full, or another page hold the database (ms). */

@@ -1,4 +1,4 @@
-import type { Cancel, Clock } from '../collect/clock';
+import type { Cancel, Clock } from '../domain/clock';
 import type { BlockKey, Inventory } from '../domain/inventory/inventory';
 import type { DurationMs } from '../domain/time';
 import type { InventoryStore } from './inventory-store';

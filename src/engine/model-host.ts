@@ -1,9 +1,9 @@
-import type { Cancel, Clock } from '../collect/clock';
+import type { Cancel, Clock } from '../domain/clock';
 import type { ClusterModel } from '../domain/cluster/model';
 import { emptyFacts } from '../domain/facts/facts';
 import { observe } from '../domain/facts/observe';
-import { emptyInventory, type Inventory } from '../domain/inventory/inventory';
 import type { StreamKey } from '../domain/ids';
+import { emptyInventory, type Inventory } from '../domain/inventory/inventory';
 import type { Observation } from '../domain/observation';
 import { advance, newPicture, type Picture } from '../domain/picture';
 import type { RaftLog } from '../domain/raft-log/model';

@@ -1,12 +1,12 @@
-import { systemClock } from '../collect/clock';
 import { connectTransport } from '../transport/connect';
-import type { EngineDeps, EnginePort } from './deps';
 import { indexedDbAuditStore, memoryAuditStore } from './audit-store';
+import type { EngineDeps, EnginePort } from './deps';
 import { indexedDbInventoryStore, memoryInventoryStore } from './inventory-store';
 import { indexedDbKeyStore } from './key-store';
 import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './known-cluster-store';
 import type { EngineEntry } from './protocol';
 import { startEngine } from './start-engine';
+import { systemClock } from './system-clock';
 
 /** Put in at build time: page and engine of different builds must not talk. */
 declare const __BUILD__: string;

@@ -1,9 +1,10 @@
 import { headers as newHeaders, type Msg, type MsgHdrs, type NatsConnection } from 'nats.ws';
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import type { Link } from './link';
 import { subject as build, tokens, type Subject } from './subject';
-import type { Clock, Transport, TransportError, Unsubscribe } from './transport';
+import type { Transport, TransportError, Unsubscribe } from './transport';
 
 /** Name and value, in order; a name may come more than once. */
 type HeaderLines = readonly (readonly [name: string, value: string])[];

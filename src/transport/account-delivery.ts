@@ -1,8 +1,9 @@
 import type { Msg } from 'nats.ws';
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import { headersOf, nativeOf, subjectOf } from './account-client';
-import type { Clock, Transport, TransportError, Unsubscribe } from './transport';
+import type { Transport, TransportError, Unsubscribe } from './transport';
 
 /** Why data did not all arrive. */
 export type DeliveryFault =

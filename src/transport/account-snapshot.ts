@@ -1,9 +1,10 @@
 import type { Msg } from 'nats.ws';
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import { headersOf, nativeOf } from './account-client';
 import type { Subject } from './subject';
-import type { Clock, Reply, Transport, TransportError, Unsubscribe } from './transport';
+import type { Reply, Transport, TransportError, Unsubscribe } from './transport';
 
 /** Why the data of a snapshot did not all come. */
 export type SnapshotFault =

@@ -2,11 +2,13 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket as NodeWebSocket, WebSocketServer } from 'ws';
+import type { Credentials } from '../domain/access/credentials';
+import type { Clock } from '../domain/clock';
 import { localMs } from '../domain/time';
 import { newUser } from '../testing/user-login';
 import { connectTransport } from './connect';
 import { subject } from './subject';
-import type { Clock, ConnectOptions, LoginData } from './transport';
+import type { ConnectOptions } from './transport';
 
 vi.stubGlobal('WebSocket', NodeWebSocket);
 
@@ -122,7 +124,7 @@ describe('a connection', () => {
     expect(await connect({ urls: ['ws://127.0.0.1:1'] }, controller.signal)).toMatchObject({ ok: false });
   });
 
-  it.each<[LoginData, Record<string, unknown>]>([
+  it.each<[Credentials, Record<string, unknown>]>([
     [
       { kind: 'password', user: 'u', password: 'p' },
       { user: 'u', pass: 'p' },
@@ -175,7 +177,7 @@ describe('a connection', () => {
   });
 
   it('refuses malformed credentials of every kind without dialling, and repeats nothing of them', async () => {
-    const malformed: LoginData[] = [
+    const malformed: Credentials[] = [
       { kind: 'nkey', seed: 'geheim' },
       { kind: 'creds', text: 'geheim' },
       { kind: 'jwt', jwt: 'geheim' },

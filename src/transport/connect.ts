@@ -1,3 +1,4 @@
+import type { Clock } from '../domain/clock';
 import { err, ok, type Result } from '../lib/result';
 import { checkUrl, surroundings } from './address';
 import { Keeper } from './keeper';
@@ -5,7 +6,7 @@ import { prepareLogin } from './login';
 import { natsDial } from './nats-dial';
 import { Session } from './session';
 import { isToken } from './subject';
-import type { Clock, ConnectOptions, LinkProblem, Transport } from './transport';
+import type { ConnectOptions, LinkProblem, Transport } from './transport';
 
 /**
  * Connects to the first URL that answers and logs in; after that the transport reconnects by itself, for ever. Each URL

@@ -1,9 +1,10 @@
+import type { Clock } from '../domain/clock';
 import type { DurationMs, LocalMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import type { Link, LinkMessage } from './link';
 import type { StateHolder } from './state';
 import type { Subject } from './subject';
-import type { Clock, Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
+import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
 import { unpack } from './unpack';
 
 /** What one exchange needs of its surroundings. */

@@ -1,6 +1,6 @@
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import type { Link } from './link';
-import type { Clock } from './transport';
 
 /** A PING without an answer for that long (ms) makes a link stale. */
 const staleAfter: DurationMs = 2000;

@@ -1,10 +1,11 @@
+import type { Clock } from '../domain/clock';
 import type { DurationMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import { Heartbeat } from './heartbeat';
 import type { Dial, Link } from './link';
 import { isAboutLogin } from './problem';
 import { StateHolder } from './state';
-import type { Clock, LinkProblem } from './transport';
+import type { LinkProblem } from './transport';
 
 /** Wait before the next URL of the list (ms), and before the list is tried again; each is varied by half. */
 const nextUrlAfter: DurationMs = 100;

@@ -1,8 +1,9 @@
 import type * as Nats from 'nats.ws';
+import type { Credentials } from '../domain/access/credentials';
 import { userClaims, userKeys } from '../domain/access/user-keys';
 import { localMs, type LocalMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
-import type { LinkProblem, LoginData } from './transport';
+import type { LinkProblem } from './transport';
 
 /** A login that was found well-formed. */
 export interface Login {
@@ -14,7 +15,7 @@ export interface Login {
 }
 
 /** Prepares a login and tries it on a made-up challenge, since the client library takes a malformed one for silence. */
-export function prepareLogin(nats: typeof Nats, data: LoginData): Result<Login, LinkProblem> {
+export function prepareLogin(nats: typeof Nats, data: Credentials): Result<Login, LinkProblem> {
   try {
     const authenticator = authenticatorOf(nats, data);
     authenticator?.('challenge');
@@ -26,7 +27,7 @@ export function prepareLogin(nats: typeof Nats, data: LoginData): Result<Login, 
   }
 }
 
-function authenticatorOf(nats: typeof Nats, data: LoginData): Nats.Authenticator | null {
+function authenticatorOf(nats: typeof Nats, data: Credentials): Nats.Authenticator | null {
   const encoder = new TextEncoder();
   switch (data.kind) {
     case 'anonymous':
@@ -47,7 +48,7 @@ function authenticatorOf(nats: typeof Nats, data: LoginData): Nats.Authenticator
   }
 }
 
-function jwtOf(data: LoginData): string | null {
+function jwtOf(data: Credentials): string | null {
   if (data.kind === 'jwt') return data.jwt.trim();
   return data.kind === 'creds' ? userKeys(data.text).jwt : null;
 }
@@ -59,7 +60,7 @@ function expiryOf(jwt: string): LocalMs | null {
   return claims.expires === null ? null : localMs(claims.expires * 1000);
 }
 
-function secretsOf(data: LoginData): readonly string[] {
+function secretsOf(data: Credentials): readonly string[] {
   switch (data.kind) {
     case 'anonymous':
       return [];

@@ -1,12 +1,13 @@
 import type * as Nats from 'nats.ws';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
+import type { Clock } from '../domain/clock';
 import { err, ok } from '../lib/result';
 import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from './link';
 import type { Login } from './login';
 import { watchPolicy } from './policy-watch';
 import { nameProblem, type Ending } from './problem';
 import type { Subject } from './subject';
-import type { Clock, LinkProblem, Unsubscribe } from './transport';
+import type { LinkProblem, Unsubscribe } from './transport';
 
 /** In place of the client library's own PINGs, which end the link without a word before: the session sends them. */
 const never = 24 * 3_600_000;

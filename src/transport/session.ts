@@ -1,3 +1,4 @@
+import type { Clock } from '../domain/clock';
 import type { LinkState } from '../domain/observation';
 import type { DurationMs } from '../domain/time';
 import { randomId } from '../lib/random-id';
@@ -8,7 +9,6 @@ import type { Link } from './link';
 import { subject as build, type Subject } from './subject';
 import type {
   ChangeOptions,
-  Clock,
   ConnectedServer,
   Gathered,
   GatherOptions,

@@ -2,15 +2,16 @@ import { encodeOperator, encodeAccount, encodeUser } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser } from '@nats-io/nkeys';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket as NodeWebSocket } from 'ws';
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import type { Credentials } from '../domain/access/credentials';
+import type { Clock } from '../domain/clock';
 import type { LinkState } from '../domain/observation';
 import { localMs } from '../domain/time';
 import { connectTransport } from './connect';
 import { subject } from './subject';
-import type { Clock, ConnectOptions, LinkProblem, LoginData, Transport } from './transport';
+import type { ConnectOptions, LinkProblem, Transport } from './transport';
 
 // Node 20 has no WebSocket of its own.
 vi.stubGlobal('WebSocket', NodeWebSocket);
@@ -75,7 +76,7 @@ beforeAll(async () => {
 
 describe('a cluster of three real servers', () => {
   let cluster: Cluster;
-  let credentials: LoginData;
+  let credentials: Credentials;
   const url = (name: string) => cluster.server(name).wsUrl;
   beforeAll(async () => {
     cluster = await startCluster({ binary, names: ['n1', 'n2', 'n3'], allowedOrigins: ['http://127.0.0.1:4173'] });

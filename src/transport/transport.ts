@@ -1,3 +1,4 @@
+import type { Credentials } from '../domain/access/credentials';
 import type { LinkState } from '../domain/observation';
 import type { DurationMs, LocalMs } from '../domain/time';
 import type { Result } from '../lib/result';
@@ -148,20 +149,11 @@ export interface Traffic {
   readonly bytesIn: number;
 }
 
-/** Login data. A copy of the engine's own type, which this layer may not know. */
-export type LoginData =
-  | { readonly kind: 'anonymous' }
-  | { readonly kind: 'password'; readonly user: string; readonly password: string }
-  | { readonly kind: 'token'; readonly token: string }
-  | { readonly kind: 'nkey'; readonly seed: string }
-  | { readonly kind: 'creds'; readonly text: string }
-  | { readonly kind: 'jwt'; readonly jwt: string };
-
 /** Structurally what the engine is asked to connect with; the options after it have defaults. */
 export interface ConnectOptions {
   /** `ws:` or `wss:`, tried in that order. */
   readonly urls: readonly string[];
-  readonly credentials: LoginData;
+  readonly credentials: Credentials;
   /** First tokens of the subjects that replies go to; `_INBOX` when `null`. */
   readonly inboxPrefix: string | null;
   /** How long one dial may take, from opening the socket to the answered login: short, so that a frozen host holds nobody. 2,000 unless told. */
@@ -190,13 +182,4 @@ export interface LinkProblem {
   readonly url: string | null;
   /** Short text of the server or the client library, cleaned of credentials. */
   readonly detail: string | null;
-}
-
-/** Time and chance, so that tests hold both. */
-export interface Clock {
-  now(): LocalMs;
-  /** Calls back once, after that long. Returns the way to prevent it. */
-  after(delay: DurationMs, run: () => void): () => void;
-  /** Uniform in [0, 1). */
-  random(): number;
 }

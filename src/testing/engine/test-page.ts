@@ -1,6 +1,6 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { systemClock } from '../../collect/clock';
 import { memoryAuditStore } from '../../engine/audit-store';
+import type { EngineDeps, EnginePort } from '../../engine/deps';
 import { memoryInventoryStore } from '../../engine/inventory-store';
 import { memoryKnownClusterStore } from '../../engine/known-cluster-store';
 import type {
@@ -14,8 +14,8 @@ import type {
   TopicName,
   Topics,
 } from '../../engine/protocol';
-import type { EngineDeps, EnginePort } from '../../engine/deps';
 import { startEngine } from '../../engine/start-engine';
+import { systemClock } from '../../engine/system-clock';
 import type { Result } from '../../lib/result';
 import { connectTransport } from '../../transport/connect';
 import { memoryKeyStore } from '../fakes/memory-key-store';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../collect/clock';
+import type { Clock } from '../../domain/clock';
 import { localMs, type LocalMs } from '../../domain/time';
 
 /** A clock that stands still until told. */

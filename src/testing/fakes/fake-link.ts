@@ -1,7 +1,8 @@
+import type { Clock } from '../../domain/clock';
 import { localMs, type DurationMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from '../../transport/link';
-import type { Clock, LinkProblem } from '../../transport/transport';
+import type { LinkProblem } from '../../transport/transport';
 
 /** A clock for tests: stands still until it is told to go on. */
 export class FakeClock implements Clock {

@@ -1,0 +1,14 @@
+import type { Clock } from '../domain/clock';
+import { localMs } from '../domain/time';
+
+/** The clock of this browser or process. */
+export function systemClock(): Clock {
+  return {
+    now: () => localMs(Date.now()),
+    after(delay, run) {
+      const timer = setTimeout(run, delay);
+      return () => clearTimeout(timer);
+    },
+    random: () => Math.random(),
+  };
+}
