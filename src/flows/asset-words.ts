@@ -2,10 +2,9 @@ import type { AssetEffect, ConfigChange, ConfigProblem } from '../domain/command
 import type { Command, Effect } from '../domain/command/command';
 import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
-import { formatBytes, formatCount, formatDuration } from '../widgets/format';
+import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
 import { literal, shorten } from '../widgets/literal';
-
-const list = new Intl.ListFormat('en-GB');
+import { nameList } from './name-list';
 
 /** Names, fields and changes written out before the rest is counted. */
 const most = 12;
@@ -30,7 +29,7 @@ export function assetWords(t: Translate, command: Command, effect: AssetEffect):
         ...problemWords(t, effect.problems),
         ...(effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : []),
         ...(effect.candidates.length > 0
-          ? [t('effects:streamPlaced', { candidates: some(effect.candidates.map(literal)) })]
+          ? [t('effects:streamPlaced', { candidates: nameList(effect.candidates, most) })]
           : []),
       ];
     case 'streamChanges':
@@ -57,24 +56,24 @@ export function assetWords(t: Translate, command: Command, effect: AssetEffect):
 function problemWords(t: Translate, problems: readonly ConfigProblem[]): readonly string[] {
   if (problems.length === 0) return [];
   const fields = [...new Set(problems.map(({ field }) => field))].filter((field) => field !== '');
-  return fields.length === 0 ? [t('effects:notJson')] : [t('effects:problems', { fields: some(fields.map(literal)) })];
+  return fields.length === 0 ? [t('effects:notJson')] : [t('effects:problems', { fields: nameList(fields, most) })];
 }
 
 function changeWords(t: Translate, changes: readonly ConfigChange[]): readonly string[] {
-  const value = (text: string | null) =>
-    text === null ? t('effects:defaultValue') : literal(shorten(text, mostOfValue));
-  const words = changes
-    .slice(0, most)
-    .map(({ field, before, after }) =>
-      t('effects:change', { field: literal(field), before: value(before), after: value(after) }),
-    );
   const rest = changes.length - most;
-  const finals = changes.filter(({ isFinal }) => isFinal).map(({ field }) => literal(field));
+  const finals = changes.filter(({ isFinal }) => isFinal).map(({ field }) => field);
   return [
-    ...words,
-    ...(rest > 0 ? [`+${String(rest)}`] : []),
-    ...(finals.length > 0 ? [t('effects:final', { fields: some(finals) })] : []),
+    ...changes.slice(0, most).map((change) => changeText(t, change)),
+    ...(rest > 0 ? [t('effects:moreChanges', { count: rest })] : []),
+    ...(finals.length > 0 ? [t('effects:final', { fields: nameList(finals, most) })] : []),
   ];
+}
+
+function changeText(t: Translate, { field, before, after }: ConfigChange): string {
+  const value = (text: string | null) => literal(shorten(text ?? unknownText, mostOfValue));
+  const values = { field: literal(field), before: value(before), after: value(after) };
+  if (before === null) return t('effects:changeFromDefault', values);
+  return t(after === null ? 'effects:changeToDefault' : 'effects:change', values);
 }
 
 function streamWords(t: Translate, effect: EffectOf<'streamChanges'>): readonly string[] {
@@ -84,7 +83,7 @@ function streamWords(t: Translate, effect: EffectOf<'streamChanges'>): readonly 
       ? []
       : messages === null
         ? [t('effects:deletesSome')]
-        : [t('effects:deletesCounted', { count: Number(messages), messages: formatCount(messages) })];
+        : [t('effects:deletesCounted', { count: messages })];
   return [
     ...problemWords(t, effect.problems),
     ...(effect.seals ? [t('effects:sealed')] : []),
@@ -97,11 +96,11 @@ function streamWords(t: Translate, effect: EffectOf<'streamChanges'>): readonly 
 function purgeWords(t: Translate, effect: EffectOf<'messagesGo'>): readonly string[] {
   const { messages, isExact, before, consumers } = effect;
   if (before === null) return [];
-  const words = { messages: formatCount(messages), of: formatCount(before.messages) };
+  const of = formatCount(before.messages);
   return [
     messages === null
-      ? t('effects:purgeUncounted', words)
-      : t(isExact ? 'effects:purge' : 'effects:purgeAtMost', { ...words, count: Number(messages) }),
+      ? t('effects:purgeUncounted', { of })
+      : t(isExact ? 'effects:purge' : 'effects:purgeAtMost', { count: messages, of }),
     t('effects:purgeThen'),
     ...(consumers === null || consumers === 0 ? [] : [t('effects:purgeConsumers', { count: consumers })]),
   ];
@@ -129,11 +128,9 @@ function deletionWords(t: Translate, effect: EffectOf<'consumerGoes'>): readonly
   };
   return [
     t(ofInterest ? 'effects:consumerDeleteInterest' : 'effects:consumerDelete'),
-    ackPending === null
-      ? t('effects:consumerUnread')
-      : t('effects:consumerDeleteCounts', { ...counts, count: Number(ackPending) }),
+    ackPending === null ? t('effects:consumerUnread') : t('effects:consumerDeleteCounts', counts),
     ...(isBound ? [t('effects:consumerBound')] : []),
-    t('effects:consumerAgain'),
+    t('effects:consumerRecreated'),
   ];
 }
 
@@ -152,10 +149,10 @@ function pauseWords(t: Translate, command: Command, effect: EffectOf<'consumerPa
 function resetWords(t: Translate, { to, before }: EffectOf<'consumerResets'>): readonly string[] {
   if (to === null || before === null) return [];
   return [
-    t('effects:consumerReset', { to: formatCount(to) }),
+    t('effects:consumerReset', { to: String(to) }),
     t('effects:consumerResetBefore', {
-      delivered: formatCount(before.delivered.streamSeq),
-      floor: formatCount(before.ackFloor.streamSeq),
+      delivered: String(before.delivered.streamSeq),
+      floor: String(before.ackFloor.streamSeq),
       ackPending: formatCount(before.ackPending),
     }),
   ];
@@ -163,17 +160,10 @@ function resetWords(t: Translate, { to, before }: EffectOf<'consumerResets'>): r
 
 function unpinWords(t: Translate, command: Command, effect: EffectOf<'consumerUnpins'>): readonly string[] {
   if (command.kind !== 'consumerUnpin' || effect.client === null) return [];
-  const since = effect.since === null ? '' : t('effects:pinnedSince', { at: formatMoment(effect.since) });
+  const pin = { group: literal(command.group), client: literal(shorten(effect.client, mostOfValue)) };
   return [
-    t('effects:consumerUnpin', {
-      group: literal(command.group),
-      client: literal(shorten(effect.client, mostOfValue)),
-      since,
-    }),
+    effect.since === null
+      ? t('effects:consumerUnpin', pin)
+      : t('effects:consumerUnpinSince', { ...pin, since: formatMoment(effect.since) }),
   ];
-}
-
-function some(texts: readonly string[]): string {
-  const rest = texts.length - most;
-  return list.format([...texts.slice(0, most), ...(rest > 0 ? [`+${String(rest)}`] : [])]);
 }

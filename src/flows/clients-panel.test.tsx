@@ -50,10 +50,10 @@ it('a leaf node is told as such, and is not asked to leave, which its server can
         .map((button) => button.textContent),
     };
   };
-  expect(await buttonsOf('shop')).toMatchObject({ buttons: ['Nudge…', 'Close…'] });
+  expect(await buttonsOf('shop')).toMatchObject({ buttons: ['Reconnect…', 'Kick…'] });
   expect(await buttonsOf('leaf1')).toMatchObject({
     text: expect.stringContaining('leaf node') as string,
-    buttons: ['Close…'],
+    buttons: ['Kick…'],
   });
 });
 
@@ -68,6 +68,6 @@ it('who closes the connection of a leaf node is told what is cut off', async () 
       } as Plan,
       (account) => account,
     ).join(' ');
-  expect(words(client)).toContain('Clients usually connect again');
-  expect(words(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* no longer reach each other/);
+  expect(words(client)).toContain('Clients usually reconnect');
+  expect(words(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* cannot reach each other/);
 });

@@ -40,7 +40,7 @@ export function ClientsPanel({ server }: { readonly server: ServerModel }) {
       )}
       {list !== null && list.total > list.clients.length && (
         <p className="type-small border-t border-line px-3 py-2 text-text-3">
-          {t('actions:clients.some', { count: list.clients.length, total: formatCount(list.total) })}
+          {t('actions:clients.top', { shown: list.clients.length, total: formatCount(list.total) })}
         </p>
       )}
     </Panel>
@@ -107,7 +107,7 @@ function clientColumns(
     {
       id: 'actions',
       header: t('actions:clients.actions'),
-      width: '10rem',
+      width: '11rem',
       align: 'end',
       cell: (client) => {
         const { cid } = client;

@@ -4,15 +4,17 @@ import { nameIn } from '../domain/command/name-in';
 import { consumerPlace, streamPlace, type ServerName } from '../domain/ids';
 import type { OpError } from '../engine/protocol';
 import type { Result } from '../lib/result';
+import { formatList } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
 import { outcomeWords, targetText } from '../widgets/command-words';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { assetWords, losesMessages } from './asset-words';
+import { nameList } from './name-list';
 
-const anyOf = new Intl.ListFormat('en-GB', { type: 'disjunction' });
-const allOf = new Intl.ListFormat('en-GB');
+/** Names written out before the rest is counted. */
+const most = 6;
 
 /** The server that a command is about, as its button names it; `null`: none is known. */
 export function targetOf({ command, basis }: Pick<Plan, 'command' | 'basis'>): string | null {
@@ -79,14 +81,15 @@ export function effectWords(
   switch (effect.kind) {
     case 'leaderChanges': {
       if (basis.leader === null || effect.candidates.length === 0 || !isStepDown(command)) return [];
-      const candidates = command.preferred === null ? names(anyOf, effect.candidates) : literal(command.preferred);
+      const candidates =
+        command.preferred === null ? nameList(effect.candidates, most, 'or') : literal(command.preferred);
       return [t(`effects:${command.kind}`, { leader: literal(basis.leader), candidates })];
     }
     case 'copyGoes': {
       if ((command.kind !== 'streamMove' && command.kind !== 'streamPeerRemove') || effect.candidates.length === 0)
         return [];
       const server = literal(effect.from);
-      const words = { server, candidates: names(anyOf, effect.candidates), left: names(allOf, effect.left) };
+      const words = { server, candidates: nameList(effect.candidates, most, 'or'), left: nameList(effect.left, most) };
       return [
         t(`effects:${command.kind}`, words),
         ...(effect.leads ? [t('effects:moveLeader')] : []),
@@ -95,7 +98,7 @@ export function effectWords(
         ...(command.kind === 'streamMove' && command.tag !== undefined
           ? [t('moves:tagged', { tag: literal(command.tag) })]
           : []),
-        ...(command.kind === 'streamPeerRemove' ? [t('effects:consumersReset'), t('effects:dead')] : []),
+        ...(command.kind === 'streamPeerRemove' ? [t('effects:consumersReset'), t('effects:peerRemoveWarning')] : []),
       ];
     }
     case 'serverGoes':
@@ -144,15 +147,15 @@ function serverWords(t: Translate, effect: Extract<Plan['effect'], { kind: 'serv
   const unread = unknownAccounts.filter((name) => name !== notLoaded);
   return [
     t('effects:serverRemove', { server: literal(targetText(target)), ...sizes }),
-    t('effects:neverReturns'),
+    t('effects:serverRemoveWarning'),
     // That there is none is said only where nothing else may be there.
     ...(rebuilt + lost.length + unknownAccounts.length === 0 || rebuilt > 0
       ? [t('effects:rebuilt', { count: rebuilt })]
       : []),
-    ...(short > 0 ? [t('effects:short', { count: short })] : []),
+    ...(short > 0 ? [t('effects:underReplicated', { count: short })] : []),
     ...(rebuilt > 0 ? [t('effects:consumersReset')] : []),
     ...(lost.length > 0 ? [t('effects:lost', { count: lost.length })] : []),
-    ...(unread.length > 0 ? [t('effects:unknownAccounts', { accounts: allOf.format(unread.map(literal)) })] : []),
+    ...(unread.length > 0 ? [t('effects:unknownAccounts', { accounts: formatList(unread.map(literal)) })] : []),
     ...(unread.length < unknownAccounts.length ? [t('effects:notLoaded', { all: literal(notLoaded) })] : []),
   ];
 }
@@ -166,16 +169,14 @@ function replicaWords(t: Translate, effect: Extract<Plan['effect'], { kind: 'rep
   return [
     ...(more && candidates.length > 0
       ? [
-          t('effects:scaleUp', { count, candidates: names(anyOf, candidates) }),
+          t('effects:scaleUp', { count, candidates: nameList(candidates, most, 'comma') }),
           t('effects:amount', { messages: formatCount(effect.messages), bytes: formatBytes(effect.bytes) }),
           t('effects:choice'),
         ]
       : []),
-    ...(more ? [] : [t('effects:scaleDown', { count, present: names(allOf, present) })]),
-    to === 1
-      ? t('effects:single')
-      : t('effects:sizes', { ...sizes, count: after.of - after.need, spare: after.of - after.need }),
-    ...(to % 2 === 0 ? [t('effects:even', { of: to, less: to - 1 })] : []),
+    ...(more ? [] : [t('effects:scaleDown', { count, present: nameList(present, most) })]),
+    to === 1 ? t('effects:singleReplica') : t('effects:quorum', { ...sizes, count: after.of - after.need }),
+    ...(to % 2 === 0 ? [t('effects:noGain', { of: to, less: to - 1 })] : []),
     t('effects:onlyReplicas'),
   ];
 }
@@ -183,17 +184,23 @@ function replicaWords(t: Translate, effect: Extract<Plan['effect'], { kind: 'rep
 function rescueWords(t: Translate, effect: Extract<Plan['effect'], { kind: 'quorumLowers' }>): readonly string[] {
   const { survivors, missing, before, need, leaderless } = effect;
   if (survivors.length === 0) return [];
-  const nameless = Math.max(before.of - survivors.length - missing.length, 0);
-  const others = [...missing.map(literal), ...(nameless > 0 ? [t('effects:nameless', { count: nameless })] : [])];
+  const unidentified = Math.max(before.of - survivors.length - missing.length, 0);
   const isLower = need < before.need;
   return [
     isLower
-      ? t('effects:metaRescue', { survivors: names(allOf, survivors), need, need0: before.need, of0: before.of })
-      : t('effects:emptyVotes', { survivors: names(allOf, survivors), need }),
-    ...(others.length > 0 ? [t('effects:rescueSplit', { missing: anyOf.format(others) })] : []),
+      ? t('effects:metaRescue', { survivors: nameList(survivors, most), need, need0: before.need, of0: before.of })
+      : t('effects:emptyVotes', { survivors: nameList(survivors, most), need }),
+    ...splitBrainWarning(t, missing.map(literal), unidentified),
     t(isLower ? 'effects:rescueThen' : 'effects:emptyVotesThen'),
     ...(leaderless === null ? [] : [t('effects:leaderless', { duration: formatDuration(leaderless) })]),
   ];
+}
+
+/** The risk that a missing peer is still running. `count` is the number of missing peers whose names are unknown. */
+function splitBrainWarning(t: Translate, names: readonly string[], count: number): readonly string[] {
+  if (count === 0) return names.length === 0 ? [] : [t('effects:splitBrain', { missing: formatList(names, 'or') })];
+  if (names.length === 0) return [t('effects:splitBrainUnidentified', { count })];
+  return [t('effects:splitBrainMixed', { missing: formatList(names, 'comma'), count })];
 }
 
 function clientWords(
@@ -225,7 +232,7 @@ export function answerWords(
   t: Translate,
   answer: Result<Outcome, OpError>,
 ): { readonly tone: Tone; readonly text: string; readonly state: string } {
-  if (!answer.ok) return { tone: 'unknown', text: t('actions:lost'), state: answer.error.code };
+  if (!answer.ok) return { tone: 'unknown', text: t('actions:workerLost'), state: answer.error.code };
   return { ...outcomeWords(t, answer.value), state: answer.value.kind };
 }
 
@@ -236,12 +243,4 @@ export function rescuedWords(t: Translate, outcome: Outcome): readonly string[] 
     why === null ? [] : [t('effects:rescue.refused', { server: literal(server), description: literal(why) })],
   );
   return said.length > refused.length ? [...refused, t('effects:rescue.remove')] : refused;
-}
-
-/** Names written out before the rest is counted. */
-const most = 6;
-
-function names(list: Intl.ListFormat, servers: readonly ServerName[]): string {
-  const rest = servers.length - most;
-  return list.format([...servers.slice(0, most).map(literal), ...(rest > 0 ? [`+${String(rest)}`] : [])]);
 }

@@ -1,12 +1,13 @@
 import type { StreamModel } from '../domain/cluster/model';
 import type { ServerName } from '../domain/ids';
+import { joinFacts } from '../ui/locale';
 import { useTranslation, type Translate } from '../ui/translate';
 import { literal } from '../widgets/literal';
 import type { Target } from './target-choice';
 
 /** A server to choose, with how it is. */
 export function targetOf(t: Translate, server: ServerName, word: string): Target {
-  return { target: { kind: 'server', name: server }, label: `${literal(server)} · ${word}` };
+  return { target: { kind: 'server', name: server }, label: joinFacts([literal(server), word]) };
 }
 
 /** The servers with a copy of a stream. */

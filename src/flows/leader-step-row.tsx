@@ -1,5 +1,6 @@
 import type { LeaderMove } from '../domain/balance/leaders';
 import type { Mark } from '../domain/cluster/model';
+import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
 import { readRate, textOf } from '../widgets/format';
 import { literal } from '../widgets/literal';
@@ -20,6 +21,7 @@ export interface LeaderStepRowProps {
 export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps) {
   const { t } = useTranslation();
   const { mark, word } = words(t, state);
+  const from = <Name text={step.from} />;
   return (
     <li
       className="flex flex-col gap-0.5 border-t border-line py-1.5"
@@ -35,10 +37,13 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
             <>
               <Name text={move.stream.accountName} className="text-text-2" /> · <Name text={move.stream.name} />
               {move.consumer !== null && (
-                <>
+                <span className="text-text-3">
                   {' '}
-                  <span className="text-text-3">{t('leaders:consumer')}</span> <Name text={move.consumer.name} />
-                </>
+                  <Message
+                    id="leaders:consumer"
+                    elements={{ name: <Name text={move.consumer.name} className="text-text" /> }}
+                  />
+                </span>
               )}
             </>
           )}
@@ -49,7 +54,13 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
       </div>
       <div className="flex items-baseline justify-between gap-2">
         <span className="type-mono min-w-0 truncate text-text-2">
-          <Name text={step.from} /> → {move !== null && steers ? <Name text={move.to} /> : t('leaders:anyone')}
+          {move !== null && steers ? (
+            <>
+              {from} → <Name text={move.to} />
+            </>
+          ) : (
+            <Message id="leaders:toAnyPeer" elements={{ from }} />
+          )}
         </span>
         {state.kind !== 'waiting' && <Status mark={mark} word={word} />}
       </div>
@@ -81,10 +92,10 @@ function stopWords(t: Translate, why: StopReason): string {
     case 'failed':
       return t('actions:failed', { description: literal(why.description) });
     case 'silent':
-      return t('leaders:silent', { server: literal(why.server) });
+      return t('leaders:notResponding', { server: literal(why.server) });
     case 'called':
-      return t('leaders:called');
+      return t('leaders:cancelled');
     case 'engineLost':
-      return t('actions:lost');
+      return t('actions:workerLost');
   }
 }

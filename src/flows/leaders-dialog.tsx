@@ -9,6 +9,7 @@ import { beginWork } from '../state/under-way';
 import { useCluster, useServers } from '../state/use-rows';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
+import { joinFacts } from '../ui/locale';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation } from '../ui/translate';
@@ -136,11 +137,11 @@ function Ended({ agreed }: { readonly agreed: Agreed }) {
 function Loads({ plan }: { readonly plan: LeaderPlan }) {
   const { t } = useTranslation();
   const text = (load: LeaderLoad | undefined) =>
-    [
+    joinFacts([
       formatCount(load?.streams ?? null),
       formatCount(load?.consumers ?? null),
       textOf(readRate(load?.rate ?? null)),
-    ].join(' · ');
+    ]);
   return (
     <table className="w-full">
       <caption className="type-label pb-1 text-left text-text-3">{t('leaders:loads')}</caption>

@@ -36,14 +36,14 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
         />
       )}
       {plan.cli !== '' && <Request label={sameWords(t, effect)} text={plan.cli} />}
-      {olderCli !== '' && <Request label={t('actions:sameOlder')} text={olderCli} />}
+      {olderCli !== '' && <Request label={t('actions:cliOlder')} text={olderCli} />}
     </div>
   );
 }
 
 /** The tool asks for the quorum of a rescue itself. */
 function sameWords(t: Translate, effect: Plan['effect']): string {
-  return effect.kind === 'quorumLowers' ? t('actions:sameQuorum', { need: effect.need }) : t('actions:same');
+  return effect.kind === 'quorumLowers' ? t('actions:cliQuorum', { need: effect.need }) : t('actions:cli');
 }
 
 /** Why not, and where an account is given access. */
@@ -93,7 +93,7 @@ function Checked({ plan }: { readonly plan: Plan }) {
   if (words.length === 0) return null;
   return (
     <div className="flex flex-col gap-1">
-      <h3 className="type-label text-text-3">{t('actions:checked')}</h3>
+      <h3 className="type-label text-text-3">{t('actions:preflight.title')}</h3>
       {words.map((word) => (
         <Status key={word} mark="ok" word={word} />
       ))}
@@ -102,11 +102,13 @@ function Checked({ plan }: { readonly plan: Plan }) {
 }
 
 function checkedWords(t: Translate, { basis, effect }: Plan): readonly string[] {
-  const leads = basis.leader === null ? [] : [t('actions:leads', { leader: literal(basis.leader) })];
-  if (effect.kind === 'leaderChanges') return [...leads, t('actions:others', { count: effect.candidates.length })];
-  if (effect.kind === 'copyGoes') return [...leads, t('actions:spares', { count: effect.candidates.length })];
+  const leads = basis.leader === null ? [] : [t('actions:preflight.leader', { leader: literal(basis.leader) })];
+  if (effect.kind === 'leaderChanges')
+    return [...leads, t('actions:preflight.successors', { count: effect.candidates.length })];
+  if (effect.kind === 'copyGoes')
+    return [...leads, t('actions:preflight.eligible', { count: effect.candidates.length })];
   return effect.kind === 'replicasChange' && effect.to > effect.from
-    ? [...leads, t('actions:servers', { count: effect.candidates.length })]
+    ? [...leads, t('actions:preflight.eligible', { count: effect.candidates.length })]
     : leads;
 }
 

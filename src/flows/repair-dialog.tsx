@@ -34,7 +34,7 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
       actions={<Button onClick={onClose}>{t('actions:close')}</Button>}
     >
       <div className="flex flex-col gap-4">
-        <p>{t('actions:repair.lead', { count: replicas })}</p>
+        <p>{t('actions:repair.lead', { replicas })}</p>
         <Notice
           tone="warn"
           title={t('actions:repair.backup')}
@@ -50,7 +50,7 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
         <Step title={t('actions:repair.first')}>
           <Scale stream={stream} replicas={1} onVerified={() => setSingle(true)} />
         </Step>
-        <Step title={t('actions:repair.second', { count: replicas })}>
+        <Step title={t('actions:repair.second', { replicas })}>
           {single ? (
             <Scale stream={stream} replicas={replicas} onVerified={() => undefined} />
           ) : (

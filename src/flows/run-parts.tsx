@@ -33,16 +33,16 @@ export function Confirm({ plan, command, typed, onConfirm }: ConfirmProps) {
   const { t } = useTranslation();
   const wanted = mustBeTyped(plan);
   const refused = refusalWords(t, plan, command, typed);
-  const server = targetOf(plan);
+  const target = targetOf(plan);
   return (
     <Button
       look={wanted === null ? 'primary' : 'danger'}
       {...(refused === null ? {} : { refused })}
       onClick={() => onConfirm(plan)}
     >
-      {server === null
+      {target === null
         ? t(`actions:button.${wordOf(plan.command)}`)
-        : t(`actions:confirm.${wordOf(plan.command)}`, { server: shorten(literal(server), 24) })}
+        : t(`actions:confirm.${wordOf(plan.command)}`, { target: shorten(literal(target), 24) })}
     </Button>
   );
 }

@@ -3,6 +3,7 @@ import type { ServerName } from '../domain/ids';
 import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
 import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice';
+import { nameList } from './name-list';
 import { RescueChecks } from './rescue-checks';
 import { targetText } from '../widgets/command-words';
 import { literal } from '../widgets/literal';
@@ -32,7 +33,7 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
       const candidates = plan?.effect.kind === 'leaderChanges' ? plan.effect.candidates : [];
       const chosen = command.preferred;
       const options = [
-        { value: '', label: t('actions:anyone') },
+        { value: '', label: t('actions:anyPeer') },
         ...[...new Set([...(chosen === null ? [] : [chosen]), ...candidates])].map(optionOf),
       ];
       const choose = (value: string) =>
@@ -41,14 +42,14 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
     }
     case 'streamPeerRemove': {
       const choose = ({ target }: Target) => target.kind === 'server' && onChange({ ...command, server: target.name });
-      return <Among label={t('actions:copyOn')} value={command.server} targets={targets} onChoose={choose} />;
+      return <Among label={t('actions:replicaOn')} value={command.server} targets={targets} onChoose={choose} />;
     }
     case 'streamMove': {
       const { kind, stream, from } = command;
       const choose = ({ target }: Target) => target.kind === 'server' && onChange({ kind, stream, from: target.name });
       return (
         <>
-          <Among label={t('actions:copyOn')} value={from} targets={targets} onChoose={choose} />
+          <Among label={t('actions:replicaOn')} value={from} targets={targets} onChoose={choose} />
           <PlaceChoice command={command} plan={plan} onChange={onChange} />
         </>
       );
@@ -57,7 +58,7 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
       const options = allReplicas.map((value) => ({ value, label: t('actions:replicas', { count: Number(value) }) }));
       const choose = (value: string) => onChange({ ...command, replicas: Number(value) });
       const value = String(command.replicas);
-      return <Select label={t('actions:copies')} value={value} options={options} onValue={choose} />;
+      return <Select label={t('actions:replicaCount')} value={value} options={options} onValue={choose} />;
     }
     case 'serverRemove': {
       const choose = ({ target }: Target) => onChange({ ...command, target, givenUp: { streams: 0, accounts: [] } });
@@ -112,20 +113,18 @@ function PlaceChoice({ command, plan, onChange }: PlaceProps) {
     { value: '', label: t('moves:anyServer') },
     ...[...tags, ...others].map(({ tag, servers }) => ({
       value: tag,
-      label: t('moves:serverWithTag', { tag: literal(tag), servers: namesOf(servers) }),
+      label: t(servers.length === 0 ? 'moves:anyWithTag' : 'moves:serverWithTag', {
+        tag: literal(tag),
+        servers: nameList(servers, most, 'comma'),
+      }),
     })),
   ];
   const choose = (tag: string) => onChange(tag === '' ? anywhere : { ...anywhere, tag });
-  return <Select label={t('moves:goesTo')} value={chosen ?? ''} options={options} onValue={choose} />;
+  return <Select label={t('moves:target')} value={chosen ?? ''} options={options} onValue={choose} />;
 }
 
 /** Names written out before the rest is counted. */
 const most = 4;
-
-function namesOf(servers: readonly ServerName[]): string {
-  const rest = servers.length - most;
-  return [...servers.slice(0, most).map(literal), ...(rest > 0 ? [`+${String(rest)}`] : [])].join(', ');
-}
 
 type MetaStepDown = Extract<Command, { kind: 'metaStepDown' }>;
 
@@ -142,7 +141,7 @@ function MetaLeaderChoice({ command, plan, onChange }: MetaLeaderProps) {
   const { kind, domain } = command;
   const anyone: MetaStepDown = { kind, domain, preferred: null };
   const choices = [
-    { choice: anyone, label: t('actions:anyone') },
+    { choice: anyone, label: t('actions:anyPeer') },
     ...(effect?.places ?? []).map((within) => ({ choice: { ...anyone, within }, label: placeText(t, within) })),
     // While a cluster or a tag is chosen, its servers alone are the candidates.
     ...(effect?.candidates ?? []).map((name) => ({ choice: { ...anyone, preferred: name }, label: literal(name) })),

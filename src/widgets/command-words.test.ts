@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import type { VerifiedResult } from '../domain/command/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/ids';
-import { objectText } from './command-words';
+import { englishWords } from '../testing/words';
+import { objectText, outcomeWords } from './command-words';
 
 it('what a change is about begins with what its account is called', () => {
   const [account, domain] = [accountId('AKEY'), domainName('')];
@@ -10,4 +12,16 @@ it('what a change is about begins with what its account is called', () => {
   expect(objectText({ kind: 'streamCreate', account, domain, config: '{"name":"N"}' }, nameOf)).toBe('my shop/N');
   const consumer = consumerKey(stream, consumerName('C'));
   expect(objectText({ kind: 'consumerDelete', consumer }, nameOf)).toBe('my shop/S/C');
+});
+
+it('an action that was not sent gives the reason as a sentence', async () => {
+  const { text } = outcomeWords(await englishWords(), { kind: 'aborted', reason: 'leaderSilent' });
+  expect(text).toBe('Not sent. The leader is not responding.');
+});
+
+it('connection ids and sequences have no digit separators', async () => {
+  const t = await englishWords();
+  const textOf = (result: VerifiedResult) => outcomeWords(t, { kind: 'verified', result, tookMs: 5 }).text;
+  expect(textOf({ kind: 'clientGone', cid: 12_345 })).toContain('#12345');
+  expect(textOf({ kind: 'reset', next: 12_345 })).toContain('sequence 12345');
 });

@@ -1,13 +1,11 @@
 import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/command/command';
 import { nameIn } from '../domain/command/name-in';
 import { consumerPlace, streamPlace } from '../domain/ids';
-import { formatMoment } from '../ui/locale';
+import { formatList, formatMoment, joinSentences } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
 import { formatCount, formatDuration } from './format';
 import { literal } from './literal';
-
-const list = new Intl.ListFormat('en-GB');
 
 /** A member of the meta group as a person names it. */
 export function targetText(target: PeerTarget): string {
@@ -70,13 +68,13 @@ export function outcomeWords(t: Translate, outcome: Outcome): { readonly tone: T
     case 'verified':
       return { tone: 'ok', text: verifiedWords(t, outcome.result, outcome.tookMs) };
     case 'notVerified': {
-      const fields = list.format((outcome.fields ?? []).map(literal));
+      const fields = formatList((outcome.fields ?? []).map(literal));
       return { tone: 'unknown', text: t(`actions:notVerified.${outcome.reason}`, { fields }) };
     }
     case 'failed':
       return { tone: 'crit', text: t('actions:failed', { description: literal(outcome.description) }) };
     case 'aborted':
-      return { tone: 'warn', text: t('actions:aborted', { reason: t(`actions:refused.${outcome.reason}`) }) };
+      return { tone: 'warn', text: joinSentences([t('actions:notSent'), t(`actions:refused.${outcome.reason}`)]) };
   }
 }
 
@@ -84,13 +82,13 @@ function verifiedWords(t: Translate, result: VerifiedResult, tookMs: number): st
   const took = formatDuration(tookMs);
   switch (result.kind) {
     case 'leads':
-      return t('actions:verified.leads', { leader: literal(result.leader), took });
+      return t('actions:verified.leader', { leader: literal(result.leader), took });
     case 'copies':
-      return t('actions:verified.copies', { members: list.format(result.members.map(literal)), took });
+      return t('actions:verified.replicas', { servers: formatList(result.members.map(literal)), took });
     case 'removed':
-      return t('actions:verified.removed', { of: result.of, took });
+      return t('actions:verified.removed', { count: result.of, took });
     case 'emptied':
-      return t('actions:verified.emptied', { server: literal(result.server), took });
+      return t('actions:verified.evacuated', { server: literal(result.server), took });
     case 'deleted':
       return t('actions:verified.deleted', { took });
     case 'settled':
@@ -98,25 +96,25 @@ function verifiedWords(t: Translate, result: VerifiedResult, tookMs: number): st
     case 'configured':
       return t('actions:verified.configured', { took });
     case 'restored':
-      return t('actions:verified.restored', { messages: formatCount(result.messages), took });
+      return t('actions:verified.restored', { count: result.messages, took });
     case 'purged':
       return t('actions:verified.purged', { left: formatCount(result.left), took });
     case 'messageGone':
-      return t('actions:verified.messageGone', { took });
+      return t('actions:verified.messageDeleted', { took });
     case 'consumerDeleted':
-      return t(result.isBack ? 'actions:verified.consumerBack' : 'actions:verified.consumerDeleted', { took });
+      return t(result.isBack ? 'actions:verified.consumerRecreated' : 'actions:verified.consumerDeleted', { took });
     case 'paused':
       return result.until === null
         ? t('actions:verified.resumed', { took })
         : t('actions:verified.paused', { until: formatMoment(result.until), took });
     case 'reset':
-      return t('actions:verified.reset', { next: formatCount(result.next), took });
+      return t('actions:verified.reset', { next: String(result.next), took });
     case 'unpinned':
       return result.client === null
         ? t('actions:verified.unpinned', { took })
-        : t('actions:verified.pinnedAnew', { client: literal(result.client), took });
+        : t('actions:verified.repinned', { client: literal(result.client), took });
     case 'clientGone':
-      return t('actions:verified.clientGone', { cid: result.cid, took });
+      return t('actions:verified.disconnected', { cid: String(result.cid), took });
     case 'reloaded': {
       const changed = result.changed === null ? 'unknown' : result.changed ? 'other' : 'same';
       return t(`actions:verified.reloaded.${changed}`, { took });

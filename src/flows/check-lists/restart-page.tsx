@@ -40,7 +40,7 @@ export function RestartPage() {
   );
   const newest = cluster === null ? null : newestStart(cluster, domain);
   const isWhole = list?.steps.every(({ state }) => state === 'done') === true;
-  const refused = newest === null ? t('checks:unknown') : isWhole ? undefined : t('checks:restart.notWhole');
+  const refused = newest === null ? t('checks:unknown') : isWhole ? undefined : t('checks:restart.notReady');
   return (
     <Page
       title={t('checks:restart.title')}
@@ -91,7 +91,8 @@ export function RestartPage() {
 /** Whose turn it is; without anybody, whether all is whole. */
 function Turn({ list: { current, steps } }: { readonly list: RollingRestart }) {
   const { t } = useTranslation();
-  const title = current === null ? t('checks:restart.whole') : t('checks:restart.turn', { server: literal(current) });
+  const title =
+    current === null ? t('checks:restart.overall') : t('checks:restart.current', { server: literal(current) });
   return (
     <Panel title={title} padding="none">
       <StepList

@@ -13,7 +13,7 @@ export const RestartScreen = lazy(async () => ({ default: (await import('./resta
 export function TakeOutLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();
   const key = useClusterKey();
-  return <ButtonLink href={paths.takeOut(key, server)}>{t('checks:takeOut.link')}</ButtonLink>;
+  return <ButtonLink href={paths.takeOut(key, server)}>{t('checks:decommission.link')}</ButtonLink>;
 }
 
 /** What can be done to all servers, one after the other. */

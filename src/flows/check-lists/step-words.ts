@@ -1,13 +1,14 @@
 import type { CheckStep, Hindrance, OwnWord, StepState } from '../../domain/check-list/model';
 import type { Leaving, Presence, StreamModel } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
+import { withLabel } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { formatAge } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { leftWords } from '../evacuation/evacuation-words';
+import { nameList } from '../name-list';
 
-const list = new Intl.ListFormat('en-GB');
 /** Names written out before the rest is counted. */
 const most = 4;
 
@@ -31,7 +32,7 @@ export interface StepContext {
 export function stepWords(t: Translate, step: CheckStep, { server, now }: StepContext): readonly string[] {
   if (step.state === 'locked') return [];
   const name = { server: literal(server ?? '') };
-  if (step.id === 'copies' && step.hidden) return [t('checks:copies.hidden', name)];
+  if (step.id === 'copies' && step.hidden) return [t('checks:replicas.unknown', name)];
   if (step.state === 'unknown') return [t('checks:unknown')];
   switch (step.id) {
     case 'ready':
@@ -53,7 +54,7 @@ export function stepWords(t: Translate, step: CheckStep, { server, now }: StepCo
       ];
     case 'remove': {
       const { have, need, of } = step.quorum ?? { have: null, need: 0, of: 0 };
-      if (step.state === 'done') return [t('checks:remove.done', { of })];
+      if (step.state === 'done') return [t('checks:remove.done', { count: of })];
       return [
         ...(step.state === 'blocked' ? [t('checks:hindrance.noMetaLeader')] : []),
         t('checks:remove.open', { ...name, have: have ?? '?', need, of }),
@@ -70,16 +71,18 @@ function wholeWords(
   name: { readonly server: string },
 ): readonly string[] {
   if (state === 'done') return [t(`checks:${id}.done`, name)];
-  return [...hindrances.map((one) => hindranceWords(t, one)), ...(state === 'busy' ? [t('checks:waits')] : [])];
+  return [...hindrances.map((one) => hindranceWords(t, one)), ...(state === 'busy' ? [t('checks:waiting')] : [])];
 }
 
 /** What the servers say of themselves, and which of them do not. */
 function ownWords(t: Translate, { healthy, untold, asOf }: OwnWord, now: number): readonly string[] {
-  if (asOf === null) return [t('checks:ownWord.none')];
+  if (asOf === null) return [t('checks:health.none')];
   const age = formatAge(Math.max(0, now - asOf));
   return [
-    ...(healthy > 0 ? [t('checks:ownWord.healthy', { count: healthy, age })] : []),
-    ...(untold.length > 0 ? [t('checks:ownWord.untold', { count: untold.length, servers: serverNames(untold) })] : []),
+    ...(healthy > 0 ? [t('checks:health.healthy', { count: healthy, age })] : []),
+    ...(untold.length > 0
+      ? [t('checks:health.unreported', { count: untold.length, servers: serverNames(untold) })]
+      : []),
   ];
 }
 
@@ -97,13 +100,13 @@ function copyWords(
   { state, verdict, moving, staying }: StepOf<'copies'>,
   name: { readonly server: string },
 ): readonly string[] {
-  if (state === 'done') return [t('checks:copies.done')];
-  if (verdict.kind === 'notKnown') return [t('checks:copies.stoppedEarly', name)];
+  if (state === 'done') return [t('checks:replicas.done')];
+  if (verdict.kind === 'notKnown') return [t('checks:replicas.stoppedEarly', name)];
   const left = leftWords(t, verdict);
   return [
-    ...(left === null ? [] : [t('checks:copies.left', { left })]),
-    ...(moving > 0 ? [t('checks:copies.moving', { count: moving })] : []),
-    ...(staying > 0 ? [t('checks:copies.staying', { count: staying })] : []),
+    ...(left === null ? [] : [withLabel(t('checks:replicas.remaining'), left)]),
+    ...(moving > 0 ? [t('checks:replicas.moving', { count: moving })] : []),
+    ...(staying > 0 ? [t('checks:replicas.blocked', { count: staying })] : []),
   ];
 }
 
@@ -115,17 +118,17 @@ function stopWords(
 ): readonly string[] {
   if (presence.kind === 'silent') return [silentWords(t, presence, name, state === 'done', now)];
   if (presence.kind === 'answering' && presence.leaving) return [leavingWords(t, presence.leaving, name, now)];
-  if (state === 'done') return [t('checks:stop.never', name)];
+  if (state === 'done') return [t('checks:stop.notResponding', name)];
   return [
-    ...lossWords(t, 'unreachable', unreachable),
-    ...lossWords(t, 'stopping', stopping),
+    ...lossWords(t, 'unavailable', unreachable),
+    ...lossWords(t, 'noWrites', stopping),
     t('checks:stop.open', name),
   ];
 }
 
 function leavingWords(t: Translate, { since }: Leaving, name: { readonly server: string }, now: number): string {
   if (since === null) return t('checks:stop.offline', name);
-  return t('checks:stop.leaving', { ...name, age: formatAge(Math.max(0, now - since)) });
+  return t('checks:stop.draining', { ...name, age: formatAge(Math.max(0, now - since)) });
 }
 
 function silentWords(
@@ -137,10 +140,10 @@ function silentWords(
 ): string {
   const words = { ...name, age: formatAge(Math.max(0, now - since)) };
   if (announced !== null) return t(`checks:stop.${announced}`, words);
-  return t(isSure ? 'checks:stop.silent' : 'checks:stop.missed', words);
+  return t(isSure ? 'checks:stop.stopped' : 'checks:stop.missedPoll', words);
 }
 
-function lossWords(t: Translate, kind: 'unreachable' | 'stopping', streams: readonly StreamModel[]): readonly string[] {
+function lossWords(t: Translate, kind: 'unavailable' | 'noWrites', streams: readonly StreamModel[]): readonly string[] {
   return streams.length === 0
     ? []
     : [t(`checks:stop.${kind}`, { count: streams.length, streams: streamNames(streams) })];
@@ -185,17 +188,10 @@ function hindranceWords(t: Translate, hindrance: Hindrance): string {
 }
 
 function serverNames(servers: readonly ServerName[]): string {
-  return named(servers.map((server) => literal(server)));
+  return nameList(servers, most);
 }
 
 function streamNames(streams: readonly StreamModel[]): string {
-  return named(
-    streams.slice(0, most).map(({ accountName, name }) => `${literal(accountName)}/${literal(name)}`),
-    streams.length,
-  );
-}
-
-function named(names: readonly string[], of = names.length): string {
-  const shown = names.slice(0, most);
-  return list.format(of > shown.length ? [...shown, `+${String(of - shown.length)}`] : shown);
+  const names = streams.map(({ accountName, name }) => `${accountName}/${name}`);
+  return nameList(names, most);
 }

@@ -31,10 +31,12 @@ export function TakeOutPage({ server: name }: { readonly server: ServerName }) {
   const server = cluster?.servers.find((one) => one.name === name);
   return (
     <Page
-      title={t('checks:takeOut.title', { server: literal(name) })}
-      lead={t('checks:takeOut.lead')}
+      title={t('checks:decommission.title', { server: literal(name) })}
+      lead={t('checks:decommission.lead')}
       actions={
-        <ButtonLink href={paths.server(key, name)}>{t('checks:takeOut.back', { server: literal(name) })}</ButtonLink>
+        <ButtonLink href={paths.server(key, name)}>
+          {t('checks:decommission.back', { server: literal(name) })}
+        </ButtonLink>
       }
     >
       {cluster === null && <Skeleton label={t('model:loading')} lines={8} />}
@@ -45,8 +47,8 @@ export function TakeOutPage({ server: name }: { readonly server: ServerName }) {
           data-state={list.ended ? 'ended' : 'open'}
         >
           {list.ended && (
-            <Notice tone="ok" title={t('checks:takeOut.ended', { server: literal(name) })} announce>
-              {t(list.known ? 'checks:takeOut.endedBody' : 'checks:takeOut.unknownBody')}
+            <Notice tone="ok" title={t('checks:decommission.ended', { server: literal(name) })} announce>
+              {t(list.known ? 'checks:decommission.endedBody' : 'checks:decommission.unknownBody')}
             </Notice>
           )}
           <Panel title={t('checks:steps')} padding="none">

@@ -31,7 +31,7 @@ export function EvacuationControls({ place, cluster, known, run, onAsk }: Evacua
       )}
       {!isDriven && known.verdict.kind !== 'safe' && (
         <Button look="primary" {...(refused === null ? {} : { refused })} onClick={() => onAsk('start')}>
-          {t(goesOn ? 'evacuate:goOn' : 'evacuate:start')}
+          {t(goesOn ? 'evacuate:resume' : 'evacuate:start')}
         </Button>
       )}
     </>

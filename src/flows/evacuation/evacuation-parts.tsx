@@ -24,7 +24,7 @@ export function VerdictView({ server, known: { verdict }, run }: KnownProps & { 
   const body =
     verdict.kind === 'left'
       ? leftWords(t, verdict)
-      : t(verdict.kind === 'safe' ? 'evacuate:safeBody' : 'evacuate:notKnownBody', name);
+      : t(verdict.kind === 'safe' ? 'evacuate:safeBody' : 'evacuate:unknownBody', name);
   const tone: Tone = verdict.kind === 'safe' ? 'ok' : verdict.kind === 'notKnown' ? 'unknown' : 'warn';
   return (
     <div data-testid="evacuation-verdict" data-state={verdict.kind}>
@@ -69,8 +69,8 @@ export function Progress({ known: { rows }, run }: KnownProps) {
         </Notice>
       )}
       {staying > 0 && (
-        <Notice tone="warn" title={t('evacuate:stays', { count: staying })}>
-          {t('evacuate:staysBody')}
+        <Notice tone="warn" title={t('evacuate:blocked', { count: staying })}>
+          {t('evacuate:blockedBody')}
         </Notice>
       )}
     </div>
@@ -96,7 +96,7 @@ export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, o
     );
   return (
     <div className="flex flex-col gap-2 text-text-2">
-      <p>{t('evacuate:lead', { server: literal(server), most: mostAtOnce })}</p>
+      <p>{t('evacuate:lead', { server: literal(server), count: mostAtOnce })}</p>
       {verdict.kind === 'left' && verdict.leadsMeta && <p>{t('evacuate:metaFirst')}</p>}
       {offersAll && (
         <Segmented
@@ -109,7 +109,7 @@ export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, o
           onChoose={onPace}
         />
       )}
-      {offersAll && pace === 'allAtOnce' && <p>{t('evacuate:wholeLead')}</p>}
+      {offersAll && pace === 'allAtOnce' && <p>{t('evacuate:allAtOnceLead')}</p>}
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { compareNames } from '../../lib/compare-names';
 import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
@@ -80,7 +81,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
     },
     {
       id: 'copies',
-      header: t('evacuate:column.copies'),
+      header: t('evacuate:column.replicas'),
       width: '9rem',
       priority: 2,
       cell: (row) => <Copies row={row} />,
@@ -106,8 +107,8 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
 function Copies({ row: { stream, leads } }: { readonly row: EvacuationRow }) {
   const { t } = useTranslation();
   const copies = stream.replicas ?? stream.copies.length;
-  const notes = [...(copies === 1 ? [t('evacuate:only')] : []), ...(leads && copies > 1 ? [t('evacuate:leads')] : [])];
-  return <>{[`R${String(copies)}`, ...notes].join(' · ')}</>;
+  const notes = [...(copies === 1 ? [t('evacuate:only')] : []), ...(leads && copies > 1 ? [t('evacuate:leader')] : [])];
+  return <>{joinFacts([`R${String(copies)}`, ...notes])}</>;
 }
 
 function candidateText(t: Translate, [first, ...rest]: readonly ServerName[]): string {

@@ -1,13 +1,12 @@
 import type { Alarm, EvacuationRow, Phase, Verdict } from '../../domain/evacuate/model';
 import { streamPlace, type StreamKey } from '../../domain/ids';
 import type { EvacuationAnswer } from '../../state/use-evacuation';
+import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { outcomeWords } from '../../widgets/command-words';
 import { formatDuration, formatShare } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
-
-const list = new Intl.ListFormat('en-GB');
 
 /** What a stream of an evacuation is at: the tone of its mark, and its words. */
 export function phaseWords(t: Translate, phase: Phase): { readonly tone: Tone; readonly text: string } {
@@ -17,35 +16,30 @@ export function phaseWords(t: Translate, phase: Phase): { readonly tone: Tone; r
     case 'stays':
       return { tone: 'warn', text: stayWords(t, phase.why) };
     case 'moves': {
-      const step = phase.desired?.description ?? phase.desired?.status ?? null;
-      const parts = [step === null ? null : literal(step), fillingWords(t, phase.filling)];
-      return { tone: 'busy', text: joined(t('evacuate:phase.moves'), parts) };
+      const step = literal(phase.desired?.description ?? phase.desired?.status ?? '');
+      return { tone: 'busy', text: joinFacts([t('evacuate:phase.moves'), step, fillingWords(t, phase.filling)]) };
     }
     case 'fills':
-      return { tone: 'busy', text: joined(t('evacuate:phase.fills'), [fillingWords(t, phase.filling)]) };
+      return { tone: 'busy', text: joinFacts([t('evacuate:phase.fills'), fillingWords(t, phase.filling)]) };
     case 'gone':
       return { tone: 'ok', text: t('evacuate:phase.gone') };
     case 'failed':
-      return { tone: 'crit', text: joined(t('evacuate:phase.failed'), [outcomeWords(t, phase.outcome).text]) };
+      return { tone: 'crit', text: joinFacts([t('evacuate:phase.failed'), outcomeWords(t, phase.outcome).text]) };
   }
 }
 
 function stayWords(t: Translate, why: Extract<Phase, { kind: 'stays' }>['why']): string {
   return why.kind === 'tags'
-    ? t('evacuate:stay.tags', { tags: list.format(why.tags.map(literal)) })
+    ? t('evacuate:stay.tags', { tags: formatList(why.tags.map(literal)) })
     : t(`evacuate:stay.${why.kind}`);
 }
 
-function fillingWords(t: Translate, filling: Extract<Phase, { kind: 'fills' }>['filling']): string | null {
-  if (filling === null || filling.share === null) return null;
+function fillingWords(t: Translate, filling: Extract<Phase, { kind: 'fills' }>['filling']): string {
+  if (filling === null || filling.share === null) return '';
   const words = { share: formatShare(filling.share), server: literal(filling.server) };
   return filling.left === null
-    ? t('evacuate:filling', words)
-    : t('evacuate:fillingLeft', { ...words, left: formatDuration(filling.left) });
-}
-
-function joined(first: string, rest: readonly (string | null)[]): string {
-  return [first, ...rest.filter((part) => part !== null)].join(' · ');
+    ? t('evacuate:progress', words)
+    : t('evacuate:progressLeft', { ...words, left: formatDuration(filling.left) });
 }
 
 /** Why an evacuation stopped by itself, or does not begin. */
@@ -57,7 +51,7 @@ export function alarmWords(t: Translate, alarm: EvacuationAnswer | Alarm, nameOf
     case 'moveFailed':
       return t(`evacuate:alarm.${alarm.kind}`, { name: streamText(alarm.stream, nameOf) });
     case 'requestFailed':
-      return t('evacuate:alarm.requestFailed', { why: outcomeWords(t, alarm.outcome).text });
+      return joinSentences([t('evacuate:alarm.requestFailed'), outcomeWords(t, alarm.outcome).text]);
     case 'linkNotLive':
     case 'memberUnknown':
     case 'noMetaLeader':
@@ -83,7 +77,7 @@ export function leftWords(t: Translate, verdict: Verdict): string | null {
   const parts = (['copies', 'onlyCopies', 'leads', 'consumers', 'filling'] as const).flatMap((key) =>
     counted[key] > 0 ? [t(`evacuate:leftover.${key}`, { count: counted[key] })] : [],
   );
-  return [...parts, ...(leadsMeta ? [t('evacuate:leftover.leadsMeta')] : [])].join(' · ');
+  return joinFacts([...parts, leadsMeta ? t('evacuate:leftover.leadsMeta') : '']);
 }
 
 /** How many rows are in which state. */

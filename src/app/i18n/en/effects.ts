@@ -1,146 +1,158 @@
-/** What a change will do, sentence by sentence, and what is still to be chosen of it. */
+/** What an action will do, one paragraph per message, and the options that it offers. */
 export default {
   metaStepDown:
-    'The present leader {{leader}} gives up. The members elect another one of {{candidates}}; until then, usually well below a second, nothing can be created or changed. Streams and consumers go on.',
+    '{{leader}} steps down as meta leader, and the peers elect {{candidates}}. Until then (usually well under a second), nothing can be created or changed. Existing streams and consumers keep working.',
   streamStepDown:
-    'The present leader {{leader}} gives up. The members elect another one of {{candidates}}; until then, usually 0.1 s, publishers get no acknowledgement.',
+    '{{leader}} steps down as leader, and the peers elect {{candidates}}. Until then (usually 0.1 s), publishers receive no acknowledgements.',
   consumerStepDown:
-    'The present leader {{leader}} gives up. The members elect another one of {{candidates}}; until then, up to about a second, nothing is delivered. Some messages may be delivered twice.',
+    '{{leader}} steps down as leader, and the peers elect {{candidates}}. Until then (up to about a second), no messages are delivered. Some messages may be delivered twice.',
   streamPeerRemove:
-    'The copy on {{server}} is taken out of the group. The meta leader has a new one made on one of {{candidates}}, from those on {{left}}.',
+    'Removes the replica on {{server}} from the stream. The meta leader creates a new one on {{candidates}}, using the data on {{left}}.',
   streamMove:
-    'A new copy is made on one of {{candidates}}; when it is complete, the one on {{server}} is dropped. The stream goes on meanwhile.',
-  moveLeader: 'It leads: another server takes over, for which publishers wait a moment.',
-  amount: 'To be copied: {{messages}} messages, {{bytes}}.',
-  choice: 'The meta leader chooses the server; by the rules that are known it takes the first named.',
-  streamCancelMove: 'The change that is under way ends, and the group goes back to the members it had.',
-  status: 'Now: {{status}}',
+    'Creates a new replica on {{candidates}} and, once it is in sync, removes the one on {{server}}. The stream stays available.',
+  moveLeader: 'This replica is the leader. Another server takes over, which briefly delays publishers.',
+  amount: 'Messages to replicate: {{messages}} ({{bytes}}).',
+  choice: 'The meta leader chooses the server. Under the known placement rules, it picks the first one listed.',
+  streamCancelMove: 'Cancels the replica change in progress. The stream returns to its previous peers.',
+  status: 'Current status: {{status}}',
   streamDelete:
-    'The stream goes for good, with its {{messages}} messages ({{bytes}}) and its {{consumers}} consumers. Nothing brings them back but a backup: nats backup stream.',
+    'Permanently deletes the stream with all its messages and consumers. Messages: {{messages}} ({{bytes}}). Consumers: {{consumers}}. Only a backup can restore them (nats backup stream).',
   unseen:
-    'No server that answers has a copy of it. It goes all the same, and what its silent servers still hold is deleted when they return.',
+    'No responding server has a replica of this stream. It is deleted anyway, and servers that are not responding delete their data for it when they return.',
   serverEvacuate_one:
-    'The copy of {{count}} stream on {{server}} is made anew on another server, and then dropped. The meta leader chooses where.',
+    'Re-creates the replica of {{count}} stream on another server, then removes it from {{server}}. The meta leader chooses the target.',
   serverEvacuate_other:
-    'The copies of {{count}} streams on {{server}} are made anew on other servers, all at once, and then dropped. The meta leader chooses where.',
+    'Re-creates the replicas of {{count}} streams on other servers, all at once, then removes them from {{server}}. The meta leader chooses the targets.',
   serverRemove:
-    '{{server}} is taken out of the meta group, which then has {{of}} members and needs {{need}} of them (now {{need0}} of {{of0}}).',
-  neverReturns:
-    'Only for a server that does not come back. One that is only switched off for a while catches up by itself; one that is removed and returns is emptied.',
-  rebuilt_zero: 'No stream that is known has a copy there.',
-  rebuilt_one: '{{count}} replicated stream gets a new copy on another server.',
-  rebuilt_other: '{{count}} replicated streams get a new copy on other servers.',
+    'Removes {{server}} from the meta group. Quorum will be {{need}} of {{of}} (currently {{need0}} of {{of0}}).',
+  serverRemoveWarning:
+    'Do this only if the server will never return. A server that is down temporarily catches up automatically; one that returns after removal loses its JetStream data.',
+  rebuilt_zero: 'No known stream has a replica on this server.',
+  rebuilt_one: '{{count}} replicated stream gets a new replica on another server.',
+  rebuilt_other: '{{count}} replicated streams each get a new replica on another server.',
   consumersReset:
-    'Consumers whose only replica is there lose their state: what they had acknowledged is delivered again. Which ones is not known.',
-  short_one: '{{count}} of them stays short of a copy: no other server could take it.',
-  short_other: '{{count}} of them stay short of a copy: no other server could take it.',
+    'Consumers whose only replica is on this server lose their state, so messages they had acknowledged are delivered again. Conclave cannot determine which consumers are affected.',
+  underReplicated_one: '{{count}} of these streams stays under-replicated: no other server is eligible.',
+  underReplicated_other: '{{count}} of these streams stay under-replicated: no other server is eligible.',
   lost_one:
-    '{{count}} stream may have a copy there, and has no complete one on a server that answers. What only dead servers have of it is lost: it begins again with what is left, or empty. With copies on several dead servers that may happen only when the last of them is removed:',
+    '{{count}} stream may have a replica on this server and has no complete replica on a responding server. Data that exists only on failed servers is lost: the stream restarts with what remains, or empty. If it has replicas on several failed servers, this may not happen until the last of them is removed. Affected stream:',
   lost_other:
-    '{{count}} streams may have a copy there, and have no complete one on a server that answers. What only dead servers have of them is lost: they begin again with what is left, or empty. With copies on several dead servers that may happen only when the last of them is removed:',
-  unplaced: 'no server tells where it is',
+    '{{count}} streams may have a replica on this server and have no complete replica on a responding server. Data that exists only on failed servers is lost: the streams restart with what remains, or empty. If they have replicas on several failed servers, this may not happen until the last of them is removed. Affected streams:',
+  unplaced: 'placement not reported',
   unknownAccounts:
-    'Which streams these accounts have is not known, and some may have their only copy there: {{accounts}}. Give the system account access to them, or give them up by name.',
+    'The streams of these accounts are unknown, and some may have their only replica on this server: {{accounts}}. Give the system account access to these accounts, or type their names below to accept the loss.',
   notLoaded:
-    'Accounts that no server has loaded are not known here, and some of their streams may have their only copy there. In operator mode that may be so for accounts without clients: connect one of each to see what they have. The others are given up as {{all}}, typed among the accounts.',
-  scaleUp_one: '{{count}} more copy is made, on one of {{candidates}}. The stream goes on meanwhile.',
-  scaleUp_other: '{{count}} more copies are made, on {{candidates}}. The stream goes on meanwhile.',
+    'Accounts that no server has loaded are not visible here, and some of their streams may have their only replica on this server. In operator mode, this can apply to accounts without clients: connect a client to each one to see its streams. To accept the loss for the rest, add {{all}} to the account names below.',
+  scaleUp_one: 'Adds {{count}} replica. Eligible servers: {{candidates}}. The stream stays available.',
+  scaleUp_other: 'Adds {{count}} replicas. Eligible servers: {{candidates}}. The stream stays available.',
   scaleDown_one:
-    '{{count}} of the copies on {{present}} is dropped. Which ones remain is the choice of the servers; they try to keep that of the leader.',
+    'Removes {{count}} of the replicas on {{present}}. The servers decide which to keep and prefer the leader’s.',
   scaleDown_other:
-    '{{count}} of the copies on {{present}} are dropped. Which ones remain is the choice of the servers; they try to keep that of the leader.',
-  single:
-    'With a single copy, the stream stops with its server, and a lost disk is lost data. Make a backup first: nats backup stream.',
-  sizes_one:
-    'It then writes with {{need}} of {{of}} copies (now {{need0}} of {{of0}}): {{spare}} server with a copy may fail.',
-  sizes_other:
-    'It then writes with {{need}} of {{of}} copies (now {{need0}} of {{of0}}): {{spare}} servers with a copy may fail.',
-  sizes_zero:
-    'It then writes with {{need}} of {{of}} copies (now {{need0}} of {{of0}}): no server with a copy may fail.',
-  even: 'An even number gains nothing: with {{of}} copies no more servers may fail than with {{less}}, and one more has to confirm each write.',
-  onlyReplicas: 'Everything else of the configuration goes back as it was read.',
-  client: '{{client}} is connected with {{server}} as {{user}} of the account {{account}}.',
-  leafNode: '{{client}} is a leaf node. It is connected with {{server}} for the account {{account}}.',
+    'Removes {{count}} of the replicas on {{present}}. The servers decide which to keep and prefer the leader’s.',
+  singleReplica:
+    'With a single replica, the stream is unavailable whenever its server is down, and losing the disk loses the data. Back up the stream first (nats backup stream).',
+  quorum_zero:
+    'Writes will need {{need}} of {{of}} replicas (currently {{need0}} of {{of0}}). The stream will not tolerate any server failure.',
+  quorum_one:
+    'Writes will need {{need}} of {{of}} replicas (currently {{need0}} of {{of0}}). The stream will tolerate {{count}} server failure.',
+  quorum_other:
+    'Writes will need {{need}} of {{of}} replicas (currently {{need0}} of {{of0}}). The stream will tolerate {{count}} server failures.',
+  noGain: 'R{{of}} tolerates no more failures than R{{less}}, and one more replica must confirm each write.',
+  onlyReplicas: 'All other settings are sent back exactly as they were read.',
+  client: '{{client}} is connected to {{server}} as user {{user}} of account {{account}}.',
+  leafNode: '{{client}} is a leaf node. It is connected to {{server}} for account {{account}}.',
   leafNodeClose:
-    'This connection ends at once. Clients of the account at the leaf node and here no longer reach each other until it connects again; by default it does so within seconds.',
+    'Closes the connection immediately. The account’s clients on the leaf node and on this side cannot reach each other until the leaf node reconnects, by default within seconds.',
   metaRescue:
-    '{{survivors}} alone elect a leader then: {{need}} votes are enough instead of {{need0}} of {{of0}}, for five minutes.',
+    'Lowers the quorum from {{need0}} of {{of0}} to {{need}} for five minutes, so that {{survivors}} can elect a leader without the other peers.',
   emptyVotes:
-    '{{survivors}} answer, enough for an election, and nobody leads: the vote of a server that came back with an empty disk does not count. For five minutes it does, and {{need}} votes elect a leader.',
+    'Enough peers are responding for an election ({{survivors}}), but there is no leader: the vote of a server that restarted with an empty disk does not count. The rescue makes such votes count for five minutes, with a quorum of {{need}}.',
   emptyVotesThen:
-    'Decisions of the group that only lost disks had are gone. Then remove the dead servers here, one by one; only then do streams with a majority of dead copies find a leader. What returns later is emptied.',
-  rescueSplit:
-    'If one of {{missing}} is still running somewhere, out of sight, there are two meta groups then, and each of them decides. Data may be lost.',
-  nameless_one: '{{count}} member that nobody can name',
-  nameless_other: '{{count}} members that nobody can name',
+    'Meta group changes that were stored only on the lost disks are lost. After the rescue, remove the failed servers here, one at a time. Only then can streams with most of their replicas on failed servers elect a leader. A removed server that returns loses its JetStream data.',
+  splitBrain:
+    'If {{missing}} is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+  splitBrainUnidentified_one:
+    'If the {{count}} unidentified peer is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+  splitBrainUnidentified_other:
+    'If any of the {{count}} unidentified peers is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+  splitBrainMixed_one:
+    'If {{missing}} or the {{count}} unidentified peer is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
+  splitBrainMixed_other:
+    'If {{missing}} or any of the {{count}} unidentified peers is still running somewhere unreachable, there will be two meta groups making independent decisions (split brain). Data may be lost.',
   rescueThen:
-    'Within those five minutes the dead servers have to be removed here, one by one; only then do streams with a majority of dead copies find a leader. What returns later is emptied.',
-  leaderless: 'There has been no leader for {{duration}}.',
+    'Within those five minutes, you must remove the failed servers here, one at a time. Only then can streams with most of their replicas on failed servers elect a leader. A removed server that returns loses its JetStream data.',
+  leaderless: 'The meta group has had no leader for {{duration}}.',
   clientNudge:
-    'It is told that its server is about to go. Some clients then connect elsewhere, others only take note: nobody is cut off.',
-  clientClose: 'Its connection ends at once. Clients usually connect again by themselves, here or elsewhere.',
+    'Sends the client a lame duck mode notice, as if its server were about to shut down. Some clients then reconnect to another server; others stay connected. The server does not close the connection.',
+  clientClose: 'Closes the connection immediately. Clients usually reconnect automatically, to this server or another.',
   serverReload:
-    '{{server}} reads its configuration file again. What changed takes effect at once; connections of users that changed end. On an error it goes on with the old one.',
+    '{{server}} reloads its configuration file. Changes take effect immediately, and users whose settings changed are disconnected. If the reload fails, the server keeps its current configuration.',
   reloadCheck:
-    'Check the file on its host before: nats-server -t -c followed by the file. Other servers are not reloaded.',
-  dead: 'Only for a server that does not come back. One that is only switched off for a while catches up by itself.',
-  streamCreate_one: 'A new stream, with {{count}} copy.',
-  streamCreate_other: 'A new stream, with {{count}} copies.',
-  streamPlaced: 'Servers that could take a copy: {{candidates}}. The meta leader chooses.',
-  problems: 'A server would refuse these settings: {{fields}}.',
-  notJson: 'This is no configuration: it cannot be read as JSON.',
+    'Validate the file on the host first: run nats-server -t -c with the path of the file. Other servers are not reloaded.',
+  peerRemoveWarning:
+    'Do this only if the server will never return. A server that is down temporarily catches up automatically.',
+  streamCreate_one: 'Creates a stream with {{count}} replica.',
+  streamCreate_other: 'Creates a stream with {{count}} replicas.',
+  streamPlaced: 'Eligible servers: {{candidates}}. The meta leader decides the placement.',
+  problems: 'The server would reject these settings: {{fields}}.',
+  notJson: 'The configuration is not valid JSON.',
   change: '{{field}}: {{before}} → {{after}}',
-  defaultValue: 'default',
-  final: 'Not to be undone: {{fields}}.',
-  sealed: 'Sealing is for good: nothing is added to the stream any more, and no message can be taken out of it.',
-  deletesCounted_one: 'The tighter limit deletes {{count}} message at once.',
-  deletesCounted_other: 'The tighter limit deletes {{messages}} messages at once.',
-  deletesSome: 'The tighter limit deletes messages at once; how many is not known.',
-  moves: 'Copies are made or dropped for it: the stream goes on meanwhile.',
-  purge_one: '{{messages}} message is deleted, of the {{of}} that the stream holds.',
-  purge_other: '{{messages}} messages are deleted, of the {{of}} that the stream holds.',
-  purgeAtMost_one: 'At most {{messages}} message is deleted, of the {{of}} that the stream holds.',
-  purgeAtMost_other: 'At most {{messages}} messages are deleted, of the {{of}} that the stream holds.',
-  purgeUncounted: 'How many messages are deleted is not known, of the {{of}} that the stream holds.',
-  purgeThen: 'Sequences go on as before. Mirrors and streams that copied them keep theirs.',
-  purgeConsumers_one: '{{count}} consumer no longer gets what it has not been given yet.',
-  purgeConsumers_other: '{{count}} consumers no longer get what they have not been given yet.',
-  message: 'The message of {{subject}}, stored {{time}}, with {{bytes}}.',
-  messageErase: 'Its bytes on the disks are overwritten before they are given up.',
-  messageKeep: 'Its bytes stay on the disks until the space is used again.',
-  consumerCreate: 'A new consumer of this stream.',
-  consumerUpdate: 'What was delivered and acknowledged stays as it is.',
-  consumerDelete:
-    'The consumer goes, with what it knows of deliveries and acknowledgements. The messages stay in the stream.',
+  changeFromDefault: '{{field}}: default → {{after}}',
+  changeToDefault: '{{field}}: {{before}} → default',
+  moreChanges_one: '{{count}} more setting changes.',
+  moreChanges_other: '{{count}} more settings change.',
+  final: 'Cannot be undone: {{fields}}.',
+  sealed: 'Sealing is permanent: no messages can be added to the stream or removed from it afterwards.',
+  deletesCounted_one: 'The lower limit immediately deletes {{count}} message.',
+  deletesCounted_other: 'The lower limit immediately deletes {{count}} messages.',
+  deletesSome: 'The lower limit immediately deletes an unknown number of messages.',
+  moves: 'This change adds or removes replicas. The stream stays available.',
+  purge_one: 'Deletes {{count}} message out of {{of}} in the stream.',
+  purge_other: 'Deletes {{count}} messages out of {{of}} in the stream.',
+  purgeAtMost_one: 'Deletes at most {{count}} message out of {{of}} in the stream.',
+  purgeAtMost_other: 'Deletes at most {{count}} messages out of {{of}} in the stream.',
+  purgeUncounted: 'Deletes an unknown number of messages out of {{of}} in the stream.',
+  purgeThen:
+    'Sequence numbers are not reset. Mirrors and streams that source from this stream keep the messages they already have.',
+  purgeConsumers_one: '{{count}} consumer will never receive purged messages that have not been delivered to it yet.',
+  purgeConsumers_other:
+    '{{count}} consumers will never receive purged messages that have not been delivered to them yet.',
+  message: 'Deletes the message on {{subject}}, stored at {{time}} ({{bytes}}).',
+  messageErase: 'The message data is overwritten on disk before the space is freed.',
+  messageKeep: 'The message data remains on disk until the space is reused.',
+  consumerCreate: 'Creates a consumer on this stream.',
+  consumerUpdate: 'Delivery and acknowledgement state is preserved.',
+  consumerDelete: 'Deletes the consumer and its delivery and acknowledgement state. The messages stay in the stream.',
   consumerDeleteInterest:
-    'The consumer goes, with what it knows of deliveries and acknowledgements. The stream keeps messages by interest: those that no other consumer is interested in go with it.',
-  consumerDeleteCounts_one:
-    '{{ackPending}} message is delivered and not acknowledged, {{pending}} not delivered yet. Requests that wait: {{waiting}}.',
-  consumerDeleteCounts_other:
-    '{{ackPending}} messages are delivered and not acknowledged, {{pending}} not delivered yet. Requests that wait: {{waiting}}.',
-  consumerBound: 'A client is bound to it now.',
-  consumerAgain: 'A client that makes its consumer when it is missing makes it anew, from its beginning.',
-  consumerUnread: 'It does not answer: what it still has to deliver is not known.',
-  consumerPause: 'Nothing is delivered until {{until}}. What clients have got they may still acknowledge.',
-  consumerPauseLeft: 'By the clock of its server that is in {{left}}.',
-  consumerPausedUntil: 'It is paused now, until {{until}}.',
-  consumerResume: 'It delivers again at once. Messages that wait: {{pending}}.',
+    'Deletes the consumer and its delivery and acknowledgement state. The stream uses interest retention, so messages that no other consumer is interested in are deleted too.',
+  consumerDeleteCounts:
+    'Outstanding acks: {{ackPending}}. Unprocessed messages: {{pending}}. Waiting pulls: {{waiting}}.',
+  consumerBound: 'A client is currently bound to this consumer.',
+  consumerRecreated:
+    'A client that creates its consumer when it is missing will re-create it and start from the beginning.',
+  consumerUnread: 'The consumer is not responding, so its backlog is unknown.',
+  consumerPause:
+    'No messages are delivered until {{until}}. Clients can still acknowledge messages they have already received.',
+  consumerPauseLeft: 'That is {{left}} from now, according to the server’s clock.',
+  consumerPausedUntil: 'The consumer is currently paused until {{until}}.',
+  consumerResume: 'Delivery resumes immediately. Unprocessed messages: {{pending}}.',
   consumerReset:
-    'Delivery begins again at sequence {{to}}, or at the first after it that is for this consumer. What was acknowledged from there on comes again.',
+    'Delivery restarts at sequence {{to}}, or at the next message after it that matches this consumer. From there on, messages that were already acknowledged are delivered again.',
   consumerResetBefore:
-    'Now: delivered up to {{delivered}}, all acknowledged up to {{floor}}, {{ackPending}} not acknowledged.',
-  consumerUnpin:
-    'The group {{group}} is pinned to {{client}}{{since}}. It gives way: the next client that asks is pinned.',
-  pinnedSince: ' since {{at}}',
+    'Last delivered sequence: {{delivered}}. Ack floor: {{floor}}. Outstanding acks: {{ackPending}}.',
+  consumerUnpin: 'Group {{group}} is pinned to {{client}}. After unpinning, the next client that pulls is pinned.',
+  consumerUnpinSince:
+    'Group {{group}} has been pinned to {{client}} since {{since}}. After unpinning, the next client that pulls is pinned.',
   rescue: {
-    refused: '{{server}} refused: {{description}}.',
+    refused: '{{server}} rejected the request: {{description}}.',
     remove:
-      'Remove the dead servers now, one by one. Five minutes after the request it takes a majority of all members again: where too few answer, the leader is lost.',
-    checks: 'Seen to, by you',
+      'Remove the failed servers now, one at a time. Five minutes after the request, quorum returns to a majority of all peers. If too few are responding then, the meta group loses its leader.',
+    checks: 'Confirm before continuing',
     check: {
-      off: 'The missing servers are switched off: their processes have ended, not only their network.',
-      stayOff: 'They cannot start by themselves: no supervisor, orchestrator or reboot brings them back.',
-      noneElsewhere: 'They do not run on the other side of a broken network, and their disks are saved or given up.',
+      off: 'The missing servers are shut down: their processes have exited and are not just cut off from the network.',
+      stayOff: 'They cannot restart automatically: no supervisor, orchestrator or reboot will start them.',
+      noneElsewhere:
+        'They are not running on the other side of a network partition, and their disks are backed up or written off.',
     },
   },
   pick: {
@@ -151,24 +163,24 @@ export default {
       shift: '8 hours',
       day: '24 hours',
       week: '7 days',
-      other: 'until…',
+      other: 'Custom…',
     },
     pauseUntil: 'Until',
-    pauseUntilHint: 'By the clock of this browser.',
-    resetTo: 'Deliver again',
-    resetFloor: 'what is not acknowledged',
-    resetSequence: 'from a sequence on',
+    pauseUntilHint: 'In this browser’s local time.',
+    resetTo: 'Redeliver from',
+    resetFloor: 'The ack floor',
+    resetSequence: 'A specific sequence',
     sequence: 'Sequence',
-    purgeSubject: 'Of the subject',
-    purgeSubjectHint: 'Wildcards are allowed. Left empty: of every subject.',
-    purgeWhat: 'Delete',
-    purgeAll: 'all',
-    purgeUpTo: 'all before a sequence',
-    purgeKeep: 'all but the newest',
-    purgeSequence: 'The first sequence that stays',
-    purgeKept: 'Messages that stay',
-    deletion: 'How',
-    deletePlain: 'delete',
-    deleteErase: 'delete and overwrite on disk',
+    purgeSubject: 'Subject',
+    purgeSubjectHint: 'Wildcards are allowed. Leave empty for all subjects.',
+    purgeWhat: 'Messages to purge',
+    purgeAll: 'All',
+    purgeUpTo: 'All before a sequence',
+    purgeKeep: 'All but the newest',
+    purgeSequence: 'First sequence to keep',
+    purgeKept: 'Messages to keep',
+    deletion: 'Method',
+    deletePlain: 'Delete',
+    deleteErase: 'Delete and overwrite on disk',
   },
 } as const;

@@ -1,11 +1,12 @@
-/** Where a copy goes that is moved. */
+/** Choosing the target of a replica move. */
 export default {
-  goesTo: 'Goes to',
-  anyServer: 'whichever the meta leader takes',
-  serverWithTag: 'one with the tag {{tag}}: {{servers}}',
-  tagged: 'Only a server with the tag {{tag}} takes it; the placement of the stream stays as it is.',
+  target: 'Move to',
+  anyServer: 'Let the meta leader choose',
+  serverWithTag: 'A server tagged {{tag}} ({{servers}})',
+  anyWithTag: 'A server tagged {{tag}}',
+  tagged: 'The replica can only move to a server tagged {{tag}}. The stream’s placement settings do not change.',
   notByName:
-    'Servers take no name of where it is to go, only a tag. Those that could take it do not differ in one: it cannot be chosen.',
+    'You cannot choose the target: NATS selects it by tag, not by server name, and no tag distinguishes the eligible servers.',
   notByTag:
-    'Where it goes cannot be chosen: servers below 2.11 take a tag for it only where the stream has no placement of its own.',
+    'You cannot choose the target: servers before 2.11 accept a target tag only for streams without placement settings.',
 } as const;
