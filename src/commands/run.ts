@@ -1,29 +1,29 @@
 import { accountOf } from '../domain/access/account-of';
-import type { ClusterModel } from '../domain/cluster/model';
 import type { Command, Outcome, Plan } from '../domain/command/command';
-import { mayPass, type RefusalReason } from '../domain/command/refusal';
 import { nothingLooked, type Looked } from '../domain/command/looked';
+import { mayPass, type RefusalReason } from '../domain/command/refusal';
 import { withoutPaths } from '../domain/command/without-paths';
-import { consumerPlace, streamPlace } from '../domain/ids';
-import { changesMembers, lookOf, planCommand, stillHolds, verdictOf } from '../domain/permit/actions';
+import {
+  changesMembers,
+  lookOf,
+  planCommand,
+  replyKindOf,
+  stillHolds,
+  verdictOf,
+  verifyDeadlineOf,
+} from '../domain/permit/actions';
 import { defaultMaxAge, type Verdict } from '../domain/permit/context';
 import type { DurationMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import { isToken } from '../transport/subject';
 import type { TransportError } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
-import { changeReply } from '../wire/ops/change';
+import { changeReplies } from '../wire/ops/change';
 import type { PipeDeps, Reading } from './deps';
 import { lookFor } from './look';
 
 /** Leaders answer in 2 to 9 ms; one that does not is silent, not slow (ms). */
 export const replyDeadline: DurationMs = 5000;
-/** An election after a step-down takes some 20 ms; after that of a dead leader up to 9 s (ms). */
-const electionDeadline: DurationMs = 10_000;
-/** A client that goes when it is told to goes at once (ms). */
-const nudgeDeadline: DurationMs = 3000;
-/** Some MB are copied in 1 to 3 s; what takes longer goes on, and the page shows how far it is (ms). */
-const copyDeadline: DurationMs = 30_000;
 /** Right before sending, liveness may be one round old, and everything else is read anew (ms). */
 const freshAge: DurationMs = 4000;
 /** A server that misses one round is heard again with the next, 2 s later: until then it is waited for before sending (ms). */
@@ -62,7 +62,7 @@ export async function runCommand(
   isCalledOff: () => boolean = () => false,
   deliver: Deliver | null = null,
 ): Promise<Outcome> {
-  const reading = readingOf(deps.model(), plan.command);
+  const reading = readingOf(plan.command);
   const waitsUntil = deps.clock.now() + patience;
   let checked = await check(deps, plan, reading);
   while (
@@ -124,7 +124,7 @@ export async function send(deps: PipeDeps, { command, request }: Plan): Promise<
   if (request === null || command.kind === 'streamRestore') return { kind: 'aborted', reason: 'unsendable' };
   const answer = await deps.senders.change(request, replyDeadline);
   if (answer.ok) {
-    const reply = changeReply(command.kind).read(answer.value.payload);
+    const reply = changeReplies[replyKindOf(command.kind)].read(answer.value.payload);
     if (reply.ok || reply.error.kind === 'undecodable') return null;
     return failed(reply.error.refusal);
   }
@@ -165,7 +165,7 @@ async function verified(
   { sentAt, since }: { readonly sentAt: number; readonly since: number },
   isCalledOff: () => boolean,
 ): Promise<Outcome> {
-  const deadline = deadlineOf(plan);
+  const deadline = verifyDeadlineOf(plan);
   let between = firstPause;
   for (;;) {
     await deps.read(reading);
@@ -193,47 +193,10 @@ function stillOpen(verdict: Extract<Verdict, { kind: 'open' }> | null): Outcome 
   return { kind: 'notVerified', reason, ...(fields === undefined ? {} : { fields }) };
 }
 
-function deadlineOf({ command, effect }: Plan): DurationMs {
-  if (command.kind === 'clientNudge') return nudgeDeadline;
-  if (command.kind === 'streamRestore') return copyDeadline;
-  return changesMembers(command, effect) ? copyDeadline : electionDeadline;
-}
-
-function readingOf(model: ClusterModel | null, command: Command): Reading {
-  switch (command.kind) {
-    case 'metaStepDown':
-    case 'serverRemove':
-    case 'metaRescue':
-    case 'clientNudge':
-    case 'clientClose':
-    case 'serverReload':
-    case 'serverEvacuate':
-      return { kind: 'meta' };
-    case 'streamCreate':
-    case 'streamRestore':
-      return { kind: 'account', account: command.account };
-    case 'consumerStepDown': {
-      const stream = model?.consumers.get(command.consumer)?.stream;
-      return stream === undefined ? { kind: 'meta' } : { kind: 'account', account: streamPlace(stream).account };
-    }
-    case 'streamStepDown':
-    case 'streamPeerRemove':
-    case 'streamMove':
-    case 'streamCancelMove':
-    case 'streamDelete':
-    case 'streamScale':
-    case 'streamUpdate':
-    case 'streamPurge':
-    case 'messageDelete':
-    case 'consumerCreate':
-      return { kind: 'account', account: streamPlace(command.stream).account };
-    case 'consumerUpdate':
-    case 'consumerDelete':
-    case 'consumerPause':
-    case 'consumerReset':
-    case 'consumerUnpin':
-      return { kind: 'account', account: streamPlace(consumerPlace(command.consumer).stream).account };
-  }
+/** The account that a command changes, or the meta group if it changes none. */
+function readingOf(command: Command): Reading {
+  const account = accountOf(command);
+  return account === null ? { kind: 'meta' } : { kind: 'account', account };
 }
 
 function unknown(command: Command, madeAt: Plan['madeAt']): Plan {

@@ -5,7 +5,7 @@ import { streamPlace, type StreamKey } from '../../domain/ids';
 import type { DurationMs, ServerMs } from '../../domain/time';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
-import { changeReply } from '../../wire/ops/change';
+import { successReply } from '../../wire/ops/change';
 import { runAudited } from '../audited';
 import type { PipeDeps } from '../deps';
 import { lookFor } from '../look';
@@ -117,7 +117,7 @@ async function remove(deps: PipeDeps, stream: StreamKey, whose: () => Promise<'o
       return ok({ kind: 'aborted', reason: 'planChanged' });
     }
     const answer = await deps.senders.change(request, deleteDeadline);
-    const reply = answer.ok ? changeReply('streamDelete').read(answer.value.payload) : null;
+    const reply = answer.ok ? successReply.read(answer.value.payload) : null;
     if (reply?.ok === true) state.left = 'removed';
     else if (reply?.error.kind === 'refused')
       state.left = reply.error.refusal.errorCode === streamNotFound ? 'nothing' : 'there';

@@ -3,9 +3,10 @@ import { commandIn } from '../asset-config/shell';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, CommandKind, Effect, Plan } from '../command/command';
 import { noLook, nothingLooked, type Look, type Looked } from '../command/looked';
+import type { DurationMs } from '../time';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
-import type { Action, PermitContext, Verdict } from './context';
+import type { Action, PermitContext, ReplyKind, Verdict } from './context';
 import { sameBasis } from './group';
 import { metaRescue } from './meta-rescue';
 import { metaStepDown } from './meta-step-down';
@@ -16,8 +17,8 @@ import { streamCreate, streamUpdate } from './stream-config';
 import { messageDelete, streamPurge } from './stream-content';
 import { streamCancelMove, streamPeerRemove } from './stream-copies';
 import { streamDelete } from './stream-delete';
-import { streamRestore } from './stream-restore';
 import { streamMove } from './stream-move';
+import { streamRestore } from './stream-restore';
 import { streamScale } from './stream-scale';
 import { consumerStepDown, streamStepDown } from './stream-step-down';
 
@@ -77,6 +78,22 @@ export function lookOf(model: ClusterModel, command: Command): Look {
 export function changesMembers({ kind }: Command, effect: Effect | null = null): boolean {
   const { changesMembers: changes } = actions[kind];
   return typeof changes === 'boolean' ? changes : effect !== null && changes(effect);
+}
+
+export function replyKindOf(kind: CommandKind): ReplyKind {
+  return actions[kind].reply;
+}
+
+/** An election takes about 20 ms after a step-down, and up to 9 s after a leader has died. */
+const electionDeadline: DurationMs = 10_000;
+/** A few MB are replicated in 1 to 3 s. A larger stream continues after this, and its page shows the progress. */
+const replicationDeadline: DurationMs = 30_000;
+
+/** How long to keep reading for the outcome of a plan after its request was sent. */
+export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
+  return (
+    actions[command.kind].verifyWithin ?? (changesMembers(command, effect) ? replicationDeadline : electionDeadline)
+  );
 }
 
 /** Whether what a plan rests on is still so, by one that was made of it later. */

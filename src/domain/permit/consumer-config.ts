@@ -15,6 +15,7 @@ type Update = Extract<Command, { kind: 'consumerUpdate' }>;
 
 /** Makes a consumer, with a name by which it can be found again. */
 export const consumerCreate: Action<Create> = {
+  reply: 'info',
   changesMembers: false,
   look: (_model, command) => ({ kind: 'consumerAgainst', consumer: keyOf(command), config: command.config }),
   plan: (model, command, context) => {
@@ -34,6 +35,7 @@ export const consumerCreate: Action<Create> = {
 
 /** Gives a consumer a whole configuration. What it has delivered stays as it is. */
 export const consumerUpdate: Action<Update> = {
+  reply: 'info',
   changesMembers: false,
   look: (_model, { consumer, config }) => ({ kind: 'consumerAgainst', consumer, config }),
   plan: (model, command, context) => {

@@ -22,6 +22,7 @@ const open: Verdict = { kind: 'open', reason: 'timeout' };
 
 /** Deletes a consumer, also one that does not answer. A client that is told to make it when it is missing makes it anew. */
 export const consumerDelete: Action<Delete> = {
+  reply: 'success',
   changesMembers: false,
   look: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
   plan: (model, command, context) => {
@@ -53,6 +54,7 @@ export const consumerDelete: Action<Delete> = {
 
 /** Delivers nothing until a moment, or delivers again at once. What clients have, they may still acknowledge. */
 export const consumerPause: Action<Pause> = {
+  reply: 'info',
   changesMembers: false,
   look: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
   plan: (model, command, context) => {
@@ -85,6 +87,7 @@ export const consumerPause: Action<Pause> = {
 
 /** Delivers again from another sequence on: what was delivered and acknowledged since is forgotten. */
 export const consumerReset: Action<Reset> = {
+  reply: 'info',
   changesMembers: false,
   look: (_model, { consumer }) => ({ kind: 'consumer', consumer, start: true }),
   plan: (model, command, context) => {
@@ -121,6 +124,7 @@ export const consumerReset: Action<Reset> = {
 
 /** The client that a priority group is pinned to gives way: the next that asks is pinned instead. */
 export const consumerUnpin: Action<Unpin> = {
+  reply: 'info',
   changesMembers: false,
   look: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
   plan: (model, command, context) => {

@@ -20,6 +20,10 @@ export interface PermitContext {
 
 /** One kind of command: what it needs, does and leads to. Pure. */
 export interface Action<C extends Command> {
+  /** How a server accepts the request. */
+  readonly reply: ReplyKind;
+  /** How long to keep reading for the outcome. Default: as long as an election or a change of peers can take. */
+  readonly verifyWithin?: DurationMs;
   /** Of a group: one such change at a time, and what is read afterwards may take as long as copying does. */
   readonly changesMembers: boolean | ((effect: Effect) => boolean);
   /** Comes to the same whoever leads and wherever the copies are: a change of these calls nothing off. */
@@ -31,6 +35,9 @@ export interface Action<C extends Command> {
   /** Has what was planned come about, by what was read since? */
   readonly verdict: (model: ClusterModel, plan: Plan, command: C, looked: Looked) => Verdict;
 }
+
+/** `success`: `{success: true}`. `info`: any JetStream API reply without an error. `server`: the reply of a single server. */
+export type ReplyKind = 'success' | 'info' | 'server';
 
 export type Verdict =
   | { readonly kind: 'done'; readonly result: VerifiedResult }

@@ -23,6 +23,7 @@ export const rescueAfter: DurationMs = 600_000;
  * then the quorum stays as it is.
  */
 export const metaRescue: Action<MetaRescue> = {
+  reply: 'info',
   changesMembers: true,
   plan: (model, command, context) => {
     const meta = model.metas.get(command.domain);

@@ -16,6 +16,9 @@ type ServerReload = Extract<Command, { kind: 'serverReload' }>;
  * came of it is whether the client went.
  */
 export const clientNudge: Action<ClientNudge> = {
+  reply: 'server',
+  // A client that obeys disconnects at once.
+  verifyWithin: 3000,
   changesMembers: false,
   look: lookAtClient,
   plan: (model, command, context) => clientPlan(model, command, context, 'LDM'),
@@ -24,6 +27,7 @@ export const clientNudge: Action<ClientNudge> = {
 
 /** Ends one connection of a client at once. Clients usually connect again, here or elsewhere. */
 export const clientClose: Action<ClientClose> = {
+  reply: 'server',
   changesMembers: false,
   look: lookAtClient,
   plan: (model, command, context) => clientPlan(model, command, context, 'KICK'),
@@ -32,6 +36,7 @@ export const clientClose: Action<ClientClose> = {
 
 /** The server reads its configuration file again. On an error it goes on with the old one. */
 export const serverReload: Action<ServerReload> = {
+  reply: 'server',
   changesMembers: false,
   look: (model, { server }) => {
     const id = idOf(model, server);

@@ -16,6 +16,7 @@ type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
  * drops copies (R3 to 2, R5 of five to 4) and leaves those that tags pin (2.15.1). So: only if every stream has a place to go.
  */
 export const serverEvacuate: Action<ServerEvacuate> = {
+  reply: 'success',
   changesMembers: true,
   plan: (model, command, context) => {
     const meta = model.metas.get(command.domain);

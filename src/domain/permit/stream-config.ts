@@ -16,6 +16,7 @@ type Update = Extract<Command, { kind: 'streamUpdate' }>;
 
 /** Makes a stream. What is asked for is held against all that is known beforehand; the server has the last word. */
 export const streamCreate: Action<Create> = {
+  reply: 'info',
   changesMembers: false,
   look: (_model, command) => ({ kind: 'streamAgainst', stream: comingKey(command), config: command.config }),
   plan: (model, command, context) => {
@@ -34,6 +35,7 @@ export const streamCreate: Action<Create> = {
  * it is done when the copies are.
  */
 export const streamUpdate: Action<Update> = {
+  reply: 'info',
   changesMembers: (effect) => effect.kind === 'streamChanges' && effect.moves,
   look: (_model, { stream, config }) => ({ kind: 'streamAgainst', stream, config }),
   plan: (model, command, context) => {

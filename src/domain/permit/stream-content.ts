@@ -16,6 +16,7 @@ type MessagesGo = Extract<Effect, { kind: 'messagesGo' }>;
 
 /** Deletes many messages at once: all, those of some subjects, those before a sequence, or all but the newest. */
 export const streamPurge: Action<Purge> = {
+  reply: 'success',
   changesMembers: false,
   look: (_model, { stream, filter }) => ({ kind: 'streamContent', stream, filter }),
   plan: (model, command, context) => {
@@ -55,6 +56,7 @@ export const streamPurge: Action<Purge> = {
 
 /** Deletes one message; with `erase` its bytes on disk are overwritten, too. */
 export const messageDelete: Action<MessageDelete> = {
+  reply: 'success',
   changesMembers: false,
   look: (_model, { stream, sequence }) => ({ kind: 'message', stream, sequence }),
   plan: (model, command, context) => {

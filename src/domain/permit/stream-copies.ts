@@ -22,6 +22,7 @@ type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;
  * could take its place: up to 2.10 the leader answers that with error 10075 and removes the copy all the same.
  */
 export const streamPeerRemove: Action<PeerRemove> = {
+  reply: 'success',
   changesMembers: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
@@ -39,6 +40,7 @@ export const streamPeerRemove: Action<PeerRemove> = {
 
 /** Ends the change of members that is under way; from 2.15 on also one of the replicas or the retention. */
 export const streamCancelMove: Action<CancelMove> = {
+  reply: 'info',
   changesMembers: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);

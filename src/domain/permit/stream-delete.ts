@@ -15,6 +15,7 @@ type StreamDelete = Extract<Command, { kind: 'streamDelete' }>;
  * the same (2.10, 2.15): only reading tells.
  */
 export const streamDelete: Action<StreamDelete> = {
+  reply: 'success',
   changesMembers: false,
   isForAnyGroup: true,
   look: (_model, { stream: key }) => {

@@ -16,6 +16,7 @@ type Move = Extract<Command, { kind: 'streamMove' }>;
  * Neither takes the name of a server to go to; the latter takes tags that the new server must have, for this move alone.
  */
 export const streamMove: Action<Move> = {
+  reply: 'info',
   changesMembers: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);

@@ -15,6 +15,8 @@ type Restore = Extract<Command, { kind: 'streamRestore' }>;
 
 /** Makes a stream out of a backup, with what making one needs: nothing of that name is ever replaced. */
 export const streamRestore: Action<Restore> = {
+  reply: 'info',
+  verifyWithin: 30_000,
   changesMembers: false,
   look: (_model, command) => ({ kind: 'streamAgainst', stream: comingKey(command), config: command.config }),
   plan: (model, command, context) => {

@@ -15,6 +15,7 @@ type Scale = Extract<Command, { kind: 'streamScale' }>;
  * update lacks falls back to its default. Which copies go is the servers' choice: they try to keep the leader's.
  */
 export const streamScale: Action<Scale> = {
+  reply: 'info',
   changesMembers: true,
   look: (model, { stream: key }) => {
     const stream = model.streams.get(key);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandKind } from '../../domain/command/command';
+import { replyKindOf } from '../../domain/permit/actions';
 import { bytes } from '../fixtures/fixtures';
-import { changeReply, serverReply, streamReply, successReply } from './change';
+import { changeReplies, serverReply, streamReply, successReply } from './change';
 
 const refusal = '{"error":{"code":404,"err_code":10059,"description":"stream not found"}}';
 
@@ -41,6 +42,6 @@ describe('the reply to a change', () => {
       ...(['consumerUnpin'] as const).map((kind) => [kind, streamReply] as const),
       ...(['clientNudge', 'clientClose', 'serverReload'] as const).map((kind) => [kind, serverReply] as const),
     ]);
-    for (const [kind, family] of kinds) expect(changeReply(kind), kind).toBe(family);
+    for (const [kind, family] of kinds) expect(changeReplies[replyKindOf(kind)], kind).toBe(family);
   });
 });

@@ -1,4 +1,4 @@
-import type { CommandKind } from '../../domain/command/command';
+import type { ReplyKind } from '../../domain/permit/context';
 import { serverName, type ServerName } from '../../domain/ids';
 import { apiFamily, refusable } from '../family';
 import { field, fields, flag, Mismatch, named } from '../decode';
@@ -44,35 +44,9 @@ export function isDecision(payload: Uint8Array): boolean {
   return reply.ok || reply.error.kind !== 'refused' || reply.error.refusal.errorCode !== unavailable;
 }
 
-export function changeReply(kind: CommandKind): Family<Accepted> {
-  switch (kind) {
-    case 'metaStepDown':
-    case 'streamStepDown':
-    case 'consumerStepDown':
-    case 'streamPeerRemove':
-    case 'streamDelete':
-    case 'serverRemove':
-    case 'serverEvacuate':
-    case 'streamPurge':
-    case 'messageDelete':
-    case 'consumerDelete':
-      return successReply;
-    case 'streamMove':
-    case 'streamCancelMove':
-    case 'streamScale':
-    case 'metaRescue':
-    case 'streamCreate':
-    case 'streamRestore':
-    case 'streamUpdate':
-    case 'consumerCreate':
-    case 'consumerUpdate':
-    case 'consumerPause':
-    case 'consumerReset':
-    case 'consumerUnpin':
-      return streamReply;
-    case 'clientNudge':
-    case 'clientClose':
-    case 'serverReload':
-      return serverReply;
-  }
-}
+/** The decoder for each way in which a server accepts a change. */
+export const changeReplies: Readonly<Record<ReplyKind, Family<Accepted>>> = {
+  success: successReply,
+  info: streamReply,
+  server: serverReply,
+};
