@@ -1,0 +1,135 @@
+// @ts-check
+/**
+ * Finds sentences that are put together from parts, which a translator cannot reorder. Messages that each stand alone are
+ * combined by `src/ui/locale.ts`, and elements go into a message through `<Message>`.
+ */
+import ts from 'typescript';
+import { descendants, locationOf } from './sources.mjs';
+
+/** @param {import('./catalogues.mjs').Messages} messages */
+export function fragmentsInCatalogue(messages) {
+  return [...messages]
+    .filter(([, text]) => /^(\s|[,;:，；：、]|(and|or|but) )|(\s|[,;，；、]| (and|or|but|of|the))$/.test(text))
+    .map(([key]) => `${key}: a fragment: it starts or ends in the middle of a sentence`);
+}
+
+/** @param {ts.SourceFile} source */
+export function fragmentsInCode(source) {
+  return descendants(source).flatMap((node) => {
+    const problem = problemOf(node);
+    return problem === null ? [] : [`${locationOf(node)}: ${problem}`];
+  });
+}
+
+/** @param {ts.Node} node */
+function problemOf(node) {
+  if (partsJoinedBy(node).some(isMessage)) return 'a fragment: a message is joined to other text';
+  if (isTranslation(node) && valuesOf(node).some(isMessage)) return 'a fragment: a message is put into another one';
+  if ((ts.isJsxElement(node) || ts.isJsxFragment(node)) && runsOn(node.children))
+    return 'a fragment: a message is followed or preceded by other text';
+  if (isHardCoded(node)) return 'text outside the catalogues';
+  return null;
+}
+
+/**
+ * @param {ts.Node} node
+ * @returns {node is ts.CallExpression}
+ */
+function isTranslation(node) {
+  return ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 't';
+}
+
+/**
+ * Whether an expression can be the result of `t`, directly or through a constant in scope.
+ * @param {ts.Node | undefined} node
+ * @returns {boolean}
+ */
+function isMessage(node) {
+  if (node === undefined) return false;
+  if (ts.isIdentifier(node)) return isMessage(initializerOf(node));
+  if (ts.isParenthesizedExpression(node) || ts.isSpreadElement(node)) return isMessage(node.expression);
+  if (ts.isConditionalExpression(node)) return isMessage(node.whenTrue) || isMessage(node.whenFalse);
+  if (ts.isBinaryExpression(node)) return isMessage(node.right);
+  if (ts.isArrayLiteralExpression(node)) return node.elements.some(isMessage);
+  if (ts.isArrowFunction(node)) return isMessage(node.body);
+  if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
+    const { expression, name } = node.expression;
+    return name.text === 'filter'
+      ? isMessage(expression)
+      : /^(map|flatMap)$/.test(name.text) && isMessage(node.arguments[0]);
+  }
+  return isTranslation(node);
+}
+
+/** @param {ts.Identifier} name */
+function initializerOf(name) {
+  for (let scope = name.parent; !ts.isSourceFile(scope); scope = scope.parent) {
+    if (ts.isFunctionLike(scope) && scope.parameters.some((one) => one.name.getText() === name.text)) break;
+    if (!ts.isBlock(scope) && !ts.isCaseClause(scope)) continue;
+    const declaration = scope.statements
+      .filter(ts.isVariableStatement)
+      .flatMap((statement) => statement.declarationList.declarations)
+      .find((one) => one.name.getText() === name.text && one.end <= name.pos);
+    if (declaration !== undefined) return declaration.initializer;
+  }
+  return undefined;
+}
+
+/**
+ * What a template, `+` or `join` strings together. Separate lines are not one sentence.
+ * @param {ts.Node} node
+ * @returns {readonly ts.Node[]}
+ */
+function partsJoinedBy(node) {
+  if (ts.isTemplateExpression(node)) return node.templateSpans.map((span) => span.expression);
+  if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken)
+    return [node.left, node.right];
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return [];
+  const isJoin = node.expression.name.text === 'join' && node.arguments[0]?.getText() !== String.raw`'\n'`;
+  return isJoin ? [node.expression.expression] : [];
+}
+
+/** @param {ts.CallExpression} call */
+function valuesOf(call) {
+  const values = call.arguments[1];
+  if (values === undefined || !ts.isObjectLiteralExpression(values)) return [];
+  return values.properties.map((property) =>
+    ts.isPropertyAssignment(property) ? property.initializer : property.name,
+  );
+}
+
+/**
+ * Whether a message continues in its neighbour: `{t('a')} {count}`, `{t('a')}: <Name />`. A middle dot separates.
+ * @param {readonly ts.JsxChild[]} children
+ */
+function runsOn(children) {
+  const isGlue = (/** @type {ts.JsxChild | undefined} */ child) =>
+    child !== undefined &&
+    (ts.isJsxText(child)
+      ? !child.containsOnlyTriviaWhiteSpaces && !child.text.includes('·')
+      : child.getText() === "{' '}");
+  return children.some(
+    (child, index) =>
+      ts.isJsxExpression(child) &&
+      isMessage(child.expression) &&
+      (isGlue(children[index - 1]) || isGlue(children[index + 1])),
+  );
+}
+
+/**
+ * Words in markup. Keys of the keyboard and code are the same in every language.
+ * @param {ts.Node} node
+ */
+function isHardCoded(node) {
+  if (ts.isJsxText(node)) {
+    const tag = ts.isJsxElement(node.parent) ? node.parent.openingElement.tagName.getText() : '';
+    return /[a-z]{2}/.test(node.text) && !/^(Kbd|code)$/.test(tag);
+  }
+  return (
+    ts.isJsxAttribute(node) &&
+    /^(title|label|alt|aria-label|aria-description)$/.test(node.name.getText()) &&
+    node.initializer !== undefined &&
+    ts.isStringLiteral(node.initializer) &&
+    /[a-z]{2}/.test(node.initializer.text)
+  );
+}

@@ -1,0 +1,40 @@
+// @ts-check
+/** Every language has every English message, with the same placeholders and with the plural forms that it needs. */
+import { placeholdersOf, stemOf } from './catalogues.mjs';
+
+/**
+ * @param {import('./catalogues.mjs').Messages} english
+ * @param {string} language
+ * @param {import('./catalogues.mjs').Messages} messages
+ */
+export function incompleteTranslation(english, language, messages) {
+  const forms = new Intl.PluralRules(language).resolvedOptions().pluralCategories;
+  const expected = new Set(
+    [...english.keys()].flatMap((key) =>
+      key === stemOf(key) || key.endsWith('_zero') ? [key] : forms.map((form) => `${stemOf(key)}_${form}`),
+    ),
+  );
+  const original = placeholdersOf(english);
+  const listed = (/** @type {Set<string>} */ names) => [...names].sort().join(', ');
+  return [
+    ...[...expected].filter((key) => !messages.get(key)).map((key) => `${key}: missing`),
+    ...[...messages.keys()].filter((key) => !expected.has(key)).map((key) => `${key}: not needed`),
+    ...[...placeholdersOf(messages)].flatMap(([key, names]) => {
+      const wanted = listed(original.get(key) ?? names);
+      return listed(names) === wanted ? [] : [`${key}: has placeholders {${listed(names)}}, English has {${wanted}}`];
+    }),
+    ...[...messages]
+      .filter(([key, text]) => isUntranslated(language, text, english.get(key)))
+      .map(([key]) => `${key}: not translated`),
+  ];
+}
+
+/**
+ * Names and keywords stay as they are in English, but three words of prose in a row do not.
+ * @param {string} language
+ * @param {string} text
+ * @param {string | undefined} original
+ */
+function isUntranslated(language, text, original) {
+  return language !== 'en' && text === original && /\b[A-Za-z][a-z]+ [a-z]+ [a-z]+\b/.test(text);
+}

@@ -1,0 +1,46 @@
+// @ts-check
+/**
+ * A key that the code uses must exist and get its values; a key that exists must be used. Keys are literals
+ * (`t('overview:title')`) or templates with a literal start (`t(`model:health.${health}`)`), which use every key with that start.
+ */
+import ts from 'typescript';
+import { placeholdersOf } from './catalogues.mjs';
+import { descendants, locationOf } from './sources.mjs';
+
+/**
+ * @param {import('./catalogues.mjs').Messages} english
+ * @param {readonly ts.SourceFile[]} sources
+ */
+export function wrongUses(english, sources) {
+  const placeholders = placeholdersOf(english);
+  const keys = [...placeholders.keys()];
+  const namespaces = new Set(keys.map((key) => key.split(':')[0]));
+  const unused = new Set(keys);
+  const problems = [];
+  for (const node of sources.flatMap((source) => descendants(source))) {
+    const isPrefix = ts.isTemplateExpression(node);
+    const text = isPrefix ? node.head.text : ts.isStringLiteralLike(node) ? node.text : '';
+    if (!(isPrefix ? /^[a-z-]+:/ : /^[a-z-]+:[a-zA-Z]/).test(text) || !namespaces.has(text.split(':')[0])) continue;
+    const used = keys.filter((key) => (isPrefix ? key.startsWith(text) : key === text));
+    if (used.length === 0) problems.push(`${locationOf(node)}: no message ${text}${isPrefix ? '…' : ''}`);
+    for (const key of used) unused.delete(key);
+    const given = isPrefix ? null : valuesGivenWith(node);
+    for (const name of placeholders.get(text) ?? []) {
+      if (given?.includes(name) === false) problems.push(`${locationOf(node)}: no value for {{${name}}} of ${text}`);
+    }
+  }
+  return [...problems, ...[...unused].map((key) => `unused message ${key}`)];
+}
+
+/**
+ * @param {ts.Node} key
+ * @returns {string[] | null} the names in `t(key, { ... })`; `null` where they cannot be read from the call
+ */
+function valuesGivenWith(key) {
+  const call = key.parent;
+  if (!ts.isCallExpression(call) || call.expression.getText() !== 't') return null;
+  const values = call.arguments[1];
+  if (values === undefined) return [];
+  if (!ts.isObjectLiteralExpression(values) || values.properties.some(ts.isSpreadAssignment)) return null;
+  return values.properties.map((property) => property.name?.getText() ?? '');
+}
