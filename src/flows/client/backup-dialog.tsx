@@ -15,9 +15,10 @@ import { Button, ButtonLink } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
 import { CodeBlock } from '../../ui/code-block';
 import { Dialog } from '../../ui/dialog';
+import { joinFacts } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes, formatCount } from '../../widgets/format';
+import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { BackupState } from './backup-state';
 import { ConnectionNotice } from './connection-notice';
@@ -106,15 +107,15 @@ function Amount({ model }: { readonly model: StreamModel | null }) {
   const { t } = useTranslation();
   const state = model?.state ?? null;
   if (state === null) return null;
-  const amount = {
-    messages: formatCount(state.messages),
-    bytes: formatBytes(state.bytes),
-    consumers: formatCount(model?.consumers?.count ?? state.consumers),
-  };
+  const amount = joinFacts([
+    t('messages:count', { count: state.messages }),
+    formatBytes(state.bytes),
+    t('backup:consumerCount', { count: model?.consumers?.count ?? state.consumers }),
+  ]);
   return (
     <div className="flex flex-col gap-1">
-      <h3 className="type-label text-text-3">{t('backup:holds')}</h3>
-      <p>{t('backup:amount', amount)}</p>
+      <h3 className="type-label text-text-3">{t('backup:contents')}</h3>
+      <p>{amount}</p>
       {approximate(state.bytes) > mostBackup && (
         <Notice tone="warn" title={t('backup:large', { limit: formatBytes(mostBackup) })} />
       )}

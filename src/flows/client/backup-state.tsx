@@ -6,12 +6,13 @@ import type { JobControl } from '../../state/use-job';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
 import { CodeBlock } from '../../ui/code-block';
+import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { useSaveOnce } from '../../ui/use-save-once';
-import { formatBytes, formatCount } from '../../widgets/format';
+import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { backupFaultWords, failureWords } from './failure-words';
 
@@ -91,7 +92,6 @@ function Done({ stream, report, content }: DoneProps) {
   const { t } = useTranslation();
   const { domain } = streamPlace(stream);
   const { contents, name } = report;
-  const consumers = formatCount(contents?.consumers ?? null);
   return (
     <>
       <Notice
@@ -105,14 +105,17 @@ function Done({ stream, report, content }: DoneProps) {
         }
       >
         <p className="type-mono wrap-anywhere">
-          {t('backup:kept', { name: literal(name), size: formatBytes(content.size) })}
+          {t('client:file.chosen', { name: literal(name), size: formatBytes(content.size) })}
         </p>
         <p>
-          {contents?.messages == null
-            ? t('backup:countedFiles', { consumers })
-            : t('backup:counted', { messages: formatCount(contents.messages.count), consumers })}{' '}
-          {t('backup:saved')}
+          {joinFacts([
+            contents?.messages == null
+              ? t('backup:streamFiles')
+              : t('messages:count', { count: contents.messages.count }),
+            contents === null ? '' : t('backup:consumerCount', { count: contents.consumers }),
+          ])}
         </p>
+        <p>{t('backup:saved')}</p>
       </Notice>
       <div className="flex flex-col gap-1.5">
         <h3 className="type-label text-text-3">{t('backup:restoreTitle')}</h3>

@@ -25,7 +25,7 @@ export function ConnectionNotice({ account, name, own }: ConnectionNoticeProps) 
       title={t(`client:connection.${own}`, values)}
       actions={
         <ButtonLink href={paths.access(cluster, { account })} data-testid="needs-connection">
-          {own === 'none' ? t('client:connection.open', values) : t('client:connection.look')}
+          {own === 'none' ? t('client:connection.open', values) : t('client:connection.view')}
         </ButtonLink>
       }
     >

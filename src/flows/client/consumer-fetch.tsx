@@ -8,7 +8,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatCount, formatDuration } from '../../widgets/format';
+import { formatDuration } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { ConnectionNotice } from './connection-notice';
 import { DeliveryRow } from './delivery-row';
@@ -113,7 +113,7 @@ function policyWords(t: Translate, model: ConsumerModel | undefined): string {
 }
 
 function outcomeWords(t: Translate, outcome: FetchOutcome): string {
-  if (outcome.kind === 'givenUp') return t('client:fetch.givenUp');
+  if (outcome.kind === 'givenUp') return t('client:fetch.cancelled');
   if (outcome.kind === 'failed') return failureWords(t, outcome.failure);
   const { end, count, text } = outcome;
   switch (end) {
@@ -121,7 +121,7 @@ function outcomeWords(t: Translate, outcome: FetchOutcome): string {
     case 'empty':
     case 'expired':
       // i18next takes `_zero` for none where there is such a form.
-      return t(`client:fetch.end.${end}`, { count, shown: formatCount(count) });
+      return t(`client:fetch.end.${end}`, { count });
     case 'refused':
       return t('client:fetch.end.refused', { text: literal(text) });
     case 'consumerDeleted':

@@ -56,10 +56,10 @@ export const DeliveryRow = memo(function DeliveryRow({ row, canSettle, ackWait, 
           {formatMoment(delivery.at)}
         </span>
         <span className={delivery.times > 1 ? 'text-warn-ink' : 'text-text-3'}>
-          {t('client:fetch.times', { count: delivery.times })}
+          {delivery.times === 1 ? t('client:fetch.firstDelivery') : t('client:fetch.times', { count: delivery.times })}
         </span>
         <span className="text-text-3">{formatBytes(delivery.body.byteLength)}</span>
-        <span className="text-text-3">{t('client:fetch.pending', { count: formatCount(delivery.pending) })}</span>
+        <span className="text-text-3">{t('client:fetch.pending', { messages: delivery.pending })}</span>
         {isOpen && ackWait !== null && <Due at={row.since + ackWait} />}
         {state.kind !== 'open' && (
           <span className="ml-auto">

@@ -1,6 +1,7 @@
 import { mostBackup, type BackupFault } from '../../domain/backup/backup';
 import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../engine/protocol';
+import { joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
@@ -32,9 +33,9 @@ export function failureWords(t: Translate, failure: InsideFailure | OpError): st
       const { code, description } = failure;
       const text = literal(description);
       if (code === null) return t('client:failure.refused', { text });
-      const said = t('client:failure.refusedCode', { text, code });
+      const refusal = t('client:failure.refusedCode', { text, code: String(code) });
       const plain = known.find((one) => one === String(code));
-      return plain === undefined ? said : `${t(`client:error.${plain}`)} ${said}`;
+      return plain === undefined ? refusal : joinSentences([t(`client:error.${plain}`), refusal]);
     }
     case 'noAccess':
     case 'needsConnection':

@@ -4,6 +4,7 @@ import { fetchLimits, longestWait, mostFetched } from '../../domain/inside/consu
 import type { DurationMs } from '../../domain/time';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
+import { formatNumber, joinSentences, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 
@@ -64,7 +65,7 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
           label={t('client:fetch.batch')}
           inputMode="numeric"
           value={batchText}
-          error={wanted === null ? t('client:fetch.batchInvalid', { most: limits.batch }) : undefined}
+          error={wanted === null ? t('client:fetch.batchInvalid', { max: limits.batch }) : undefined}
           onChange={(event) => setBatch(event.target.value)}
         />
       </div>
@@ -74,12 +75,12 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
           inputMode="numeric"
           title={t('client:fetch.waitHint')}
           value={waitText}
-          error={seconds === null ? t('client:fetch.waitInvalid', { most: limits.wait }) : undefined}
+          error={seconds === null ? t('client:fetch.waitInvalid', { max: limits.wait }) : undefined}
           onChange={(event) => setWait(event.target.value)}
         />
       </div>
       {isFetching ? (
-        <Button onClick={onGiveUp}>{t('client:fetch.giveUp')}</Button>
+        <Button onClick={onGiveUp}>{t('client:fetch.cancel')}</Button>
       ) : (
         <Button type="submit" look="primary" data-testid="fetch" disabled={disabled}>
           {t('client:fetch.fetch')}
@@ -87,10 +88,12 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
       )}
       {children}
       <p className="w-full text-text-2 empty:hidden">
-        {[
-          ...(limits.batch < mostFetched ? [t('client:fetch.limitedBatch', { count: limits.batch })] : []),
-          ...(limits.wait < longestWait ? [t('client:fetch.limitedWait', { most: limits.wait })] : []),
-        ].join(' ')}
+        {joinSentences([
+          limits.batch < mostFetched ? t('client:fetch.limitedBatch', { count: limits.batch }) : '',
+          limits.wait < longestWait
+            ? t('client:fetch.limitedWait', { wait: withUnit(formatNumber(limits.wait), 's') })
+            : '',
+        ])}
       </p>
     </form>
   );

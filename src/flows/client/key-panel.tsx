@@ -49,7 +49,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
     // Of a key that is not among those watched nothing else tells that it was written.
     forgetInside('keyHistory');
   };
-  const unread = t(answer === null && canWrite ? 'buckets:keys.valueReading' : 'buckets:keys.valueNotKnown');
+  const unread = t(answer === null && canWrite ? 'buckets:keys.valueReading' : 'buckets:keys.valueUnknown');
   const refused = !canWrite ? t('client:connection.refused') : entries === null ? unread : undefined;
   return (
     <div className="flex min-w-0 flex-col gap-4">
@@ -99,7 +99,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
         </div>
       </Panel>
       <Panel title={t('buckets:keys.history')} meta={formatCount(entries?.length ?? null)} padding="none">
-        {entries === null ? <EmptyState title={t('buckets:keys.historyNotKnown')} /> : <History entries={entries} />}
+        {entries === null ? <EmptyState title={t('buckets:keys.historyUnknown')} /> : <History entries={entries} />}
       </Panel>
       {open === 'write' && (
         <KeyWriteDialog
@@ -123,7 +123,7 @@ function Unread({ canWrite }: { readonly canWrite: boolean }) {
   return canWrite ? (
     <Skeleton label={t('model:loading')} lines={3} />
   ) : (
-    <p className="text-text-2">{t('buckets:keys.valueNotKnown')}</p>
+    <p className="text-text-2">{t('buckets:keys.valueUnknown')}</p>
   );
 }
 

@@ -54,7 +54,7 @@ it('a file that no message could hold is refused unread, and nothing is written 
   const asked = show();
   const read = vi.fn<() => Promise<ArrayBuffer>>();
   await userEvent.upload(screen.getByLabelText('Or from a file'), fileOf(65 * mebibyte, read));
-  await shown(/dump\.bin has 65.*MiB, more than the 64.*MiB/);
+  await shown(/dump\.bin is 65.*MiB, over the 64.*MiB limit/);
   await write();
   expect(read).not.toHaveBeenCalled();
   expect(asked).toEqual([]);

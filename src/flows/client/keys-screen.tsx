@@ -141,9 +141,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
               {failureWords(t, failure)}
             </p>
           )}
-          {keys.cut && (
-            <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { most: formatCount(mostKeys) })}</p>
-          )}
+          {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: mostKeys })}</p>}
           <DataTable
             label={t('buckets:keys.list')}
             rows={shown}
@@ -191,7 +189,7 @@ function stateWord(isLive: boolean, isOver: boolean, isComplete: boolean) {
 
 /** Silence is no answer: only a bucket that was read to its end has no keys. */
 function emptyWord(isKnown: boolean, known: number) {
-  if (!isKnown) return 'notKnown';
+  if (!isKnown) return 'unknown';
   return known === 0 ? 'none' : 'noneFiltered';
 }
 

@@ -12,6 +12,7 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { sortOf, sortText, type Column } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
+import { joinSentences } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
@@ -98,8 +99,10 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
           )}
           {found !== null && (found.unreadable > 0 || found.cut) && (
             <p className="px-3 py-2 text-warn-ink" data-testid="objects-unreadable" data-count={found.unreadable}>
-              {found.unreadable > 0 && t('buckets:objects.unreadable', { count: found.unreadable })}{' '}
-              {found.cut && t('buckets:objects.cut', { count: rows.length })}
+              {joinSentences([
+                found.unreadable > 0 ? t('buckets:objects.unreadable', { count: found.unreadable }) : '',
+                found.cut ? t('buckets:objects.cut', { count: rows.length }) : '',
+              ])}
             </p>
           )}
           {isLive && list === null ? (
@@ -122,7 +125,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
           )}
         </Panel>
         {chosen === undefined ? (
-          <Panel title={t('buckets:objects.name')} padding="none">
+          <Panel title={t('buckets:objects.details')} padding="none">
             <EmptyState title={t(`buckets:objects.${at.object === '' || told === null ? 'choose' : 'noneChosen'}`)} />
           </Panel>
         ) : (
@@ -138,7 +141,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
 
 /** Silence is no answer: only a store that was read has no objects. */
 function emptyWord(known: number | null) {
-  if (known === null) return 'notKnown';
+  if (known === null) return 'unknown';
   return known === 0 ? 'none' : 'noneFiltered';
 }
 

@@ -3,6 +3,7 @@ import type { StreamKey } from '../../domain/ids';
 import { forgetInside, useAskInside, useInside } from '../../state/use-inside';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
+import { joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
@@ -23,7 +24,7 @@ export function OwnerlessPieces({ stream }: { readonly stream: StreamKey }) {
   const [left, setLeft] = useState(0);
   if (answer?.ok !== true) return null;
   const found = answer.value;
-  if (found === null) return <p className="text-text-2">{t('buckets:objects.pieces.unknown')}</p>;
+  if (found === null) return <p className="text-text-2">{t('buckets:objects.orphaned.unknown')}</p>;
   const { old, young, isCut } = found;
   const bytes = formatBytes(old.bytes);
   const remove = async () => {
@@ -37,21 +38,23 @@ export function OwnerlessPieces({ stream }: { readonly stream: StreamKey }) {
       {old.uploads > 0 && (
         <Notice
           tone="warn"
-          title={t(isCut ? 'buckets:objects.pieces.oldMore' : 'buckets:objects.pieces.old', { bytes })}
-          actions={<Button onClick={() => setRemoving(true)}>{t('buckets:objects.pieces.remove')}</Button>}
+          title={t(isCut ? 'buckets:objects.orphaned.oldMore' : 'buckets:objects.orphaned.old', { bytes })}
+          actions={<Button onClick={() => setRemoving(true)}>{t('buckets:objects.orphaned.remove')}</Button>}
         >
-          {t('buckets:objects.pieces.oldBody', { count: old.uploads })}{' '}
-          {left > 0 && t('buckets:objects.pieces.left', { count: left })}
+          {joinSentences([
+            t('buckets:objects.orphaned.oldBody', { count: old.uploads }),
+            left > 0 ? t('buckets:objects.orphaned.left', { count: left }) : '',
+          ])}
         </Notice>
       )}
       {young.uploads > 0 && (
-        <p className="text-text-2">{t('buckets:objects.pieces.young', { bytes: formatBytes(young.bytes) })}</p>
+        <p className="text-text-2">{t('buckets:objects.orphaned.young', { bytes: formatBytes(young.bytes) })}</p>
       )}
       {isRemoving && (
         <ConfirmDialog
-          title={t('buckets:objects.pieces.removeTitle', { bytes })}
-          body={t('buckets:objects.pieces.removeBody')}
-          confirm={t('buckets:objects.pieces.removeDo')}
+          title={t('buckets:objects.orphaned.removeTitle', { bytes })}
+          body={t('buckets:objects.orphaned.removeBody')}
+          confirm={t('buckets:objects.orphaned.removeDo')}
           onConfirm={remove}
           onClose={() => setRemoving(false)}
         />

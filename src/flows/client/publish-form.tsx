@@ -5,9 +5,10 @@ import { mostPublications } from '../../domain/inside/publish';
 import { isTaken, type DraftFaults, type PublishDraft } from '../../domain/inside/publish-draft';
 import { Button, IconButton } from '../../ui/button';
 import { TextArea, TextField } from '../../ui/field';
+import { formatList } from '../../ui/locale';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes, formatCount } from '../../widgets/format';
+import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { BodyFileField } from './body-file-field';
 
@@ -49,10 +50,12 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
   const { subject } = draft;
   const wrong = subject !== '' && faults.fields.subject !== undefined;
   const foreign = !wrong && subject !== '' && subjects.length > 0 && !isTaken(subjects, subject);
-  const takes =
+  const hint =
     subjects.length === 0
-      ? t('client:publish.takesNone')
-      : t('client:publish.takes', { subjects: shorten(subjects.slice(0, 12).map(literal).join(', '), 300) });
+      ? t('client:publish.noSubjects')
+      : t('client:publish.streamSubjects', {
+          subjects: shorten(formatList(subjects.slice(0, 12).map(literal), 'comma'), 300),
+        });
   return (
     <>
       <TextField
@@ -60,7 +63,7 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
         mono
         value={subject}
         list={list}
-        {...(model?.config == null ? {} : { hint: takes })}
+        {...(model?.config == null ? {} : { hint })}
         error={wrong ? t('client:publish.subjectInvalid') : foreign ? t('client:publish.subjectForeign') : undefined}
         onChange={(event) => onChange({ subject: event.target.value })}
       />
@@ -79,7 +82,7 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
 function BodyField({ draft, onChange }: PublishFormProps) {
   const { t } = useTranslation();
   const { file, body, mode } = draft;
-  const marks = '{{n}}, {{time}}';
+  const marks = { numberMark: '{{n}}', timeMark: '{{time}}' };
   const onFile = (chosen: PublishDraft['file']) => onChange({ file: chosen });
   if (file !== null && mode === 'one')
     return <BodyFileField label={t('client:publish.body')} file={file} onFile={onFile} />;
@@ -92,7 +95,7 @@ function BodyField({ draft, onChange }: PublishFormProps) {
         value={body}
         hint={
           mode === 'many'
-            ? t('client:publish.templateHint', { marks })
+            ? t('client:publish.templateHint', marks)
             : t('client:publish.bodyHint', { size: formatBytes(new Blob([body]).size) })
         }
         onChange={(event) => onChange({ body: event.target.value })}
@@ -112,11 +115,7 @@ function ManyFields({ draft, faults, onChange }: PublishFormProps) {
         label={t('client:publish.count')}
         inputMode="numeric"
         value={draft.count}
-        error={
-          fields.count === undefined
-            ? undefined
-            : t('client:publish.countInvalid', { most: formatCount(mostPublications) })
-        }
+        error={fields.count === undefined ? undefined : t('client:publish.countInvalid', { max: mostPublications })}
         onChange={(event) => onChange({ count: event.target.value })}
       />
       <TextField

@@ -38,7 +38,7 @@ export function PublishProgress({ control, onGoOn }: PublishProgressProps) {
           report !== null &&
           onGoOn !== null && (
             <Button size="small" onClick={() => onGoOn(next, rest)} data-testid="publish-go-on">
-              {t('client:publish.goOn', { n: formatCount(next) })}
+              {t('client:publish.resume', { number: next })}
             </Button>
           )
         )
@@ -56,11 +56,11 @@ export function PublishProgress({ control, onGoOn }: PublishProgressProps) {
         {report !== null && (
           <>
             <Bar
-              label={t('client:publish.counted', { sent: formatCount(report.sent), count: formatCount(report.count) })}
+              label={t('client:publish.counted', { sent: report.sent, total: report.count })}
               used={report.sent}
               limit={report.count}
             />
-            <p>{t('client:publish.counted', { sent: formatCount(report.sent), count: formatCount(report.count) })}</p>
+            <p>{t('client:publish.counted', { sent: report.sent, total: report.count })}</p>
             <KeyValues
               items={[
                 { label: t('client:publish.storedCount'), value: formatCount(report.stored) },

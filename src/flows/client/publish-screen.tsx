@@ -148,7 +148,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
             onGoOn={canSend && isFaultless(faults) ? (from, count) => start({ from, count }) : null}
           />
         )}
-        <Panel title={t('client:publish.acknowledged')} padding="none">
+        <Panel title={t('client:publish.results')} padding="none">
           <Answers answers={answers} />
         </Panel>
       </div>

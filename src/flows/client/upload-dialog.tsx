@@ -37,7 +37,12 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
       actions={
         <>
           <Button onClick={onClose}>{t('buckets:cancel')}</Button>
-          <Button type="submit" form={form} look="primary" refused={isReady ? undefined : t('buckets:objects.file')}>
+          <Button
+            type="submit"
+            form={form}
+            look="primary"
+            refused={isReady ? undefined : t('buckets:objects.incomplete')}
+          >
             {t('buckets:objects.uploadDo')}
           </Button>
         </>

@@ -2,12 +2,13 @@ import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
 import { useCallback, useEffect, useRef } from 'react';
 import type { Count } from '../../domain/count';
 import { streamPlace, type StreamKey } from '../../domain/ids';
-import type { Message } from '../../domain/inside/messages';
+import type { Message as StoredMessage } from '../../domain/inside/messages';
 import { forgetInside, useInside } from '../../state/use-inside';
 import { Button, IconButton } from '../../ui/button';
 import { isTyping } from '../../ui/keys';
 import { KeyValues } from '../../ui/key-values';
-import { formatExact } from '../../ui/locale';
+import { formatExact, joinFacts } from '../../ui/locale';
+import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { saveFile } from '../../ui/save-file';
@@ -16,7 +17,7 @@ import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { BodyView } from '../../widgets/body/body-view';
 import { HexView } from '../../widgets/body/hex-view';
-import { formatBytes, formatCount } from '../../widgets/format';
+import { formatBytes, formatCount, readBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { CommandButton } from '../command-button';
@@ -104,7 +105,7 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
   );
 }
 
-function Whole({ message, stream }: { readonly message: Message; readonly stream: StreamKey }) {
+function Whole({ message, stream }: { readonly message: StoredMessage; readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const { subject, time, timeText, body, opened, headers } = message;
   const file = (bytes: Uint8Array, ending: string) =>
@@ -119,16 +120,21 @@ function Whole({ message, stream }: { readonly message: Message; readonly stream
           {
             label: t('messages:stored'),
             value: (
-              <>
-                {formatExact(time)}{' '}
-                <span className="text-text-3">
-                  (<Age at={time} ago />)
-                </span>
-              </>
+              <Message
+                id="messages:storedAt"
+                values={{ time: formatExact(time) }}
+                elements={{
+                  age: (
+                    <span className="text-text-3">
+                      <Age at={time} ago />
+                    </span>
+                  ),
+                }}
+              />
             ),
             title: literal(timeText),
           },
-          { label: t('messages:size'), value: formatBytes(body.length), title: `${formatCount(body.length)} B` },
+          { label: t('messages:size'), value: formatBytes(body.length), title: readBytes(body.length).exact },
         ]}
       />
       <Headers headers={headers} />
@@ -166,7 +172,13 @@ function Whole({ message, stream }: { readonly message: Message; readonly stream
 }
 
 /** What was done about the packing of a body. */
-function OpenedWords({ opened, packed }: { readonly opened: NonNullable<Message['opened']>; readonly packed: number }) {
+function OpenedWords({
+  opened,
+  packed,
+}: {
+  readonly opened: NonNullable<StoredMessage['opened']>;
+  readonly packed: number;
+}) {
   const { t } = useTranslation();
   const { packing } = opened;
   if (opened.kind !== 'opened') {
@@ -176,7 +188,7 @@ function OpenedWords({ opened, packed }: { readonly opened: NonNullable<Message[
   return <p className="text-text-2">{t(opened.whole ? 'messages:body.opened' : 'messages:body.openedPart', sizes)}</p>;
 }
 
-function Headers({ headers }: Pick<Message, 'headers'>) {
+function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
   const { t } = useTranslation();
   if (headers.kind === 'unreadable') {
     return (
@@ -191,7 +203,7 @@ function Headers({ headers }: Pick<Message, 'headers'>) {
   return (
     <section className="flex shrink-0 flex-col gap-1">
       <h3 className="type-label text-text-3">
-        {t('messages:headers.title')} · {headers.fields.length}
+        {joinFacts([t('messages:headers.title'), formatCount(headers.fields.length)])}
       </h3>
       <dl className="type-mono grid max-h-60 grid-cols-[fit-content(50%)_1fr] gap-x-4 gap-y-1 overflow-y-auto">
         {headers.fields.map(([name, value], index) => (

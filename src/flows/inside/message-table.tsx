@@ -106,9 +106,5 @@ function sequenceText(row: Row): string {
 }
 
 function goneText(t: Translate, { kind, from, to }: Exclude<Row, { kind: 'message' }>): string {
-  const size = add(subtract(to, from), 1);
-  const count = Number(size);
-  return kind === 'deleted'
-    ? t('messages:deleted.row', { count, messages: formatCount(size) })
-    : t('messages:live.skipped', { count, messages: formatCount(size) });
+  return t(kind === 'deleted' ? 'messages:deleted' : 'messages:live.skipped', { count: add(subtract(to, from), 1) });
 }

@@ -9,6 +9,7 @@ import { useInside } from '../../state/use-inside';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
+import { Message } from '../../ui/message';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -46,9 +47,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
       fill
       title={<Name text={place.name} />}
       lead={
-        <>
-          <Name text={place.account} className="text-text" /> · {t('messages:lead')}
-        </>
+        <Message id="messages:account" elements={{ account: <Name text={place.account} className="text-text" /> }} />
       }
       actions={
         <CommandButton
@@ -139,11 +138,11 @@ function ListStatus({ list, search, set }: Pick<PartProps, 'search' | 'set'> & {
   const isFull = messages >= mostListed;
   return (
     <>
-      <span data-testid="listed">{t('messages:listed', { count: messages, messages: formatCount(messages) })}</span>
+      <span data-testid="listed">{t('messages:count', { count: messages })}</span>
       <span>{loading ? t('ui:loading') : isFull ? t('messages:ended.many') : endWords(t, last, search.order)}</span>
       {!loading && (isFull || last.ended !== 'end') && (
         <Button size="small" onClick={isFull ? () => set({ seq: String(last.next), time: '' }) : list.more}>
-          {t('messages:goOn')}
+          {t('messages:loadMore')}
         </Button>
       )}
     </>
@@ -189,7 +188,7 @@ function Live(common: PartProps) {
           <span>{t(tail.failure === null ? 'messages:live.on' : 'messages:live.failing')}</span>
           {waiting > 0 && (
             <Button size="small" onClick={() => hold(null)}>
-              {t('messages:live.waiting', { count: waiting, messages: formatCount(waiting) })}
+              {t('messages:live.waiting', { count: waiting })}
             </Button>
           )}
         </>

@@ -48,12 +48,12 @@ const streamNotFound = 10059;
 
 /** One sentence; the server's own text is not in it. */
 function problemWords(t: Translate, problem: InsideFailure | OpError): string {
-  if ('code' in problem && !('kind' in problem)) return t('messages:problem.engine');
+  if ('code' in problem && !('kind' in problem)) return t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });
   if (problem.kind !== 'refused') return t(`messages:problem.${problem.kind}`);
   if (problem.code === streamNotFound) return t('messages:problem.gone');
   if (problem.code === noLeader) return t('messages:problem.noLeader');
   return problem.code === null
     ? t('messages:problem.refusedPlain')
-    : t('messages:problem.refused', { code: problem.code });
+    : t('messages:problem.refused', { code: String(problem.code) });
 }

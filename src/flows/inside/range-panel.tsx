@@ -46,20 +46,15 @@ export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
         <span>
           {t('messages:range.span', { first: formatCount(state.firstSeq), last: formatCount(state.lastSeq) })}
         </span>
-        <span>
-          {t('messages:range.messages', { messages: formatCount(state.messages), bytes: formatBytes(state.bytes) })}
-        </span>
+        <span>{t('messages:range.messages', { count: state.messages, bytes: formatBytes(state.bytes) })}</span>
         {state.deleted > 0 && (
           <span>
-            {t('messages:range.deleted', { count: state.deleted, messages: formatCount(state.deleted) })}
-            {known?.map.kind === 'tooMany' && `, ${t('messages:range.tooMany')}`}
+            {t(known?.map.kind === 'tooMany' ? 'messages:range.deletedTooMany' : 'messages:range.deleted', {
+              count: state.deleted,
+            })}
           </span>
         )}
-        {state.lost > 0 && (
-          <span className="text-crit-ink">
-            {t('messages:range.lost', { count: state.lost, messages: formatCount(state.lost) })}
-          </span>
-        )}
+        {state.lost > 0 && <span className="text-crit-ink">{t('messages:range.lost', { count: state.lost })}</span>}
         {known !== null && <Ranges known={known} onJump={onJump} />}
       </p>
     </section>
@@ -79,7 +74,7 @@ function Ranges({ known, onJump }: { readonly known: DeletedMap; readonly onJump
   return (
     <>
       <Button size="small" look="quiet" className="-my-1" aria-expanded={isOpen} onClick={() => open(!isOpen)}>
-        {t('messages:range.ranges', { count: rangeCount, ranges: formatCount(rangeCount) })}
+        {t('messages:range.ranges', { count: rangeCount })}
       </Button>
       {isOpen && (
         <span className="flex max-h-32 basis-full flex-wrap gap-1 overflow-y-auto">
@@ -87,7 +82,7 @@ function Ranges({ known, onJump }: { readonly known: DeletedMap; readonly onJump
             <Button key={String(range.from)} size="small" onClick={() => onJump(range.from)}>
               {range.from === range.to
                 ? formatCount(range.from)
-                : `${formatCount(range.from)}–${formatCount(range.to)} (${formatCount(lengthOf(range))})`}
+                : t('messages:range.item', { first: range.from, last: range.to, length: lengthOf(range) })}
             </Button>
           ))}
           {rangeCount > ranges.length && <span className="self-center">{t('messages:range.longest')}</span>}

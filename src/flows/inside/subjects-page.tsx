@@ -12,6 +12,7 @@ import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
+import { Message } from '../../ui/message';
 import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
@@ -52,9 +53,7 @@ export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
       fill
       title={<Name text={place.name} />}
       lead={
-        <>
-          <Name text={place.account} className="text-text" /> · {t('messages:tree.lead')}
-        </>
+        <Message id="messages:account" elements={{ account: <Name text={place.account} className="text-text" /> }} />
       }
     >
       <StreamTabs current="subjects" hrefs={streamHrefs(cluster, place)} />
@@ -227,7 +226,7 @@ function subjectColumns(
     },
     {
       id: 'open',
-      header: t('messages:tree.look'),
+      header: t('messages:tree.browse'),
       width: '7rem',
       align: 'end',
       priority: 3,

@@ -28,9 +28,9 @@ it('of a million subjects the first are shown as such, and more are read when th
       <SubjectsStatus query={query} last={last} rows={0} loading={false} account={account} onRead={onRead} />
     </EngineProvider>,
   );
-  expect(screen.getByText(/The first 100,000 of 1,000,000 subjects/)).toBeDefined();
+  expect(screen.getByText(/Only the first 100,000 of 1,000,000 subjects/)).toBeDefined();
   expect(request).not.toHaveBeenCalled();
-  fireEvent.click(screen.getByRole('button', { name: 'Read more' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Load more' }));
   await vi.waitFor(() => expect(onRead).toHaveBeenCalledWith(200_000));
   expect(request.mock.calls[0]?.[1]).toMatchObject({ name: 'subjects', args: { wanted: 100_001 } });
 });

@@ -5,7 +5,6 @@ import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { formatCount } from '../../widgets/format';
 import { InsideProblem } from './problem';
 import type { Problem } from './use-paged';
 import { mostRows, type SubjectsQuery } from './use-subjects';
@@ -33,25 +32,18 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
         className="type-small flex min-h-8 flex-wrap items-center gap-x-3 pt-1 text-text-3"
         data-testid="subjects-status"
       >
-        <span>{t('messages:tree.subjects', { count: last.subjects, subjects: formatCount(last.subjects) })}</span>
-        <span>{t('messages:tree.messages', { messages: formatCount(last.messages) })}</span>
+        <span>{t('messages:tree.subjects', { count: last.subjects })}</span>
+        <span>{t('messages:count', { count: last.messages })}</span>
         {isPartial && (
-          <span className="text-warn-ink">
-            {t('messages:tree.partial', { read: formatCount(last.read), total: formatCount(last.total) })}
-          </span>
+          <span className="text-warn-ink">{t('messages:tree.partial', { read: last.read, total: last.total })}</span>
         )}
         {isPartial && last.read < mostSubjects && (
           <Button size="small" disabled={isReading} onClick={readMore}>
-            {t(isReading ? 'messages:tree.readingMore' : 'messages:tree.readMore')}
+            {t(isReading ? 'messages:tree.loadingMore' : 'messages:loadMore')}
           </Button>
         )}
         {rows < last.count && (
-          <span>
-            {t(rows >= mostRows ? 'messages:tree.many' : 'messages:tree.shown', {
-              rows: formatCount(rows),
-              count: formatCount(last.count),
-            })}
-          </span>
+          <span>{t(rows >= mostRows ? 'messages:tree.many' : 'messages:tree.shown', { rows, total: last.count })}</span>
         )}
         <span>{loading ? t('ui:loading') : <Age at={last.asOf} ago />}</span>
       </p>

@@ -37,7 +37,7 @@ export function Toolbar({ search, set, onAgain }: ToolbarProps & { readonly onAg
           </Button>
         )}
         {!isLive && (
-          <IconButton label={t('messages:again')} onClick={onAgain}>
+          <IconButton label={t('messages:refresh')} onClick={onAgain}>
             <RefreshCw size={14} aria-hidden />
           </IconButton>
         )}

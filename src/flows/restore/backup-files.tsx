@@ -1,6 +1,7 @@
 import { useState, type DragEvent } from 'react';
 import { mostBackup, type BackupFault, type ChosenFile } from '../../domain/backup/backup';
 import { droppedFiles, namedFiles } from '../../ui/dropped-files';
+import { formatList, formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
@@ -59,10 +60,13 @@ export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
       {files.length > 0 && (
         <p className="type-small wrap-anywhere text-text-3">
           {t('restore:chosen', {
-            names: [
-              ...files.slice(0, mostNames).map(({ name }) => shorten(literal(name), 60)),
-              ...(files.length > mostNames ? [`+${String(files.length - mostNames)}`] : []),
-            ].join(', '),
+            names: formatList(
+              [
+                ...files.slice(0, mostNames).map(({ name }) => shorten(literal(name), 60)),
+                ...(files.length > mostNames ? [`+${formatNumber(files.length - mostNames)}`] : []),
+              ],
+              'comma',
+            ),
             size: formatBytes(files.reduce((sum, { content }) => sum + content.size, 0)),
           })}
         </p>

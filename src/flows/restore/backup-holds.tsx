@@ -1,6 +1,6 @@
 import type { BackupFacts } from '../../domain/backup/backup';
 import { KeyValues } from '../../ui/key-values';
-import { formatExact } from '../../ui/locale';
+import { formatExact, formatList, formatNumber, joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
@@ -17,17 +17,17 @@ export function BackupHolds({ facts }: { readonly facts: BackupFacts }) {
   const rest = config.subjects.length - mostSubjects;
   const subjects = [
     ...config.subjects.slice(0, mostSubjects).map((subject) => shorten(literal(subject), 60)),
-    ...(rest > 0 ? [`+${String(rest)}`] : []),
+    ...(rest > 0 ? [`+${formatNumber(rest)}`] : []),
   ];
   const bytes = formatBytes(holding.bytes);
   const range = { first: formatCount(holding.firstSeq), last: formatCount(holding.lastSeq) };
   return (
-    <Panel title={t('restore:holds')}>
+    <Panel title={t('restore:contents')}>
       <div data-testid="restore-holds">
         <KeyValues
           items={[
             { label: t('restore:stream'), value: <Name text={config.name} /> },
-            { label: t('restore:messages'), value: `${formatCount(holding.messages)} · ${bytes}` },
+            { label: t('restore:messages'), value: joinFacts([formatCount(holding.messages), bytes]) },
             { label: t('restore:sequences'), value: t('restore:range', range) },
             ...(firstTime !== null && lastTime !== null && holding.messages !== 0
               ? [
@@ -39,9 +39,12 @@ export function BackupHolds({ facts }: { readonly facts: BackupFacts }) {
               : []),
             {
               label: t('restore:consumers'),
-              value: t('restore:consumersHint', { count: holding.consumers }),
+              value: t('restore:consumersHint', { consumers: holding.consumers }),
             },
-            { label: t('restore:subjects'), value: subjects.length === 0 ? t('restore:none') : subjects.join(', ') },
+            {
+              label: t('restore:subjects'),
+              value: subjects.length === 0 ? t('restore:none') : formatList(subjects, 'comma'),
+            },
             { label: t('restore:size'), value: formatBytes(size) },
             { label: t('restore:kind'), value: t(`restore:${format}Kind`) },
           ]}

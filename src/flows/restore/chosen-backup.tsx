@@ -9,7 +9,6 @@ import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { backupFaultWords } from '../client/failure-words';
 import { BackupFiles } from './backup-files';
@@ -79,7 +78,7 @@ export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart
       <Panel title={t('restore:file')}>
         {before !== null && (
           <p className="pb-3 text-text-2" data-testid="restore-again">
-            {t('restore:again', { stream: literal(before.original), messages: formatCount(before.holding.messages) })}
+            {t('restore:again', { stream: literal(before.original), count: before.holding.messages })}
           </p>
         )}
         <BackupFiles files={choice?.files ?? []} onFiles={(files) => void take(files)} onFault={refuse} />
@@ -117,7 +116,7 @@ export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart
         >
           {t('restore:otherBackupBody', {
             stream: literal(facts.config.name),
-            messages: formatCount(facts.holding.messages),
+            count: facts.holding.messages,
           })}
         </Notice>
       )}

@@ -9,11 +9,13 @@ import {
   type RestoreDraft,
 } from '../../domain/backup/restore-draft';
 import { mostReplicas, type Plan } from '../../domain/command/command';
+import { streamFields } from '../../domain/stream-config/fields';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';
 import { Button } from '../../ui/button';
 import { CheckField, RadioField } from '../../ui/choice-field';
 import { Select, TextField } from '../../ui/field';
+import { formatList, joinFacts } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -22,6 +24,7 @@ import { Confirm, Planned } from '../run-parts';
 import { nothingTyped } from '../typed-words';
 import { BackupHolds } from './backup-holds';
 import type { Place } from './chosen-backup';
+import { WithKey } from './with-key';
 
 interface RestoreFormProps {
   readonly place: Place;
@@ -71,46 +74,54 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
   const where = placementWords(t, facts);
   return (
     <div className="flex flex-col gap-4">
-      <div className="grid gap-4 @xl:grid-cols-[1fr_8rem]">
-        <TextField
-          label={t('restore:name')}
-          mono
-          value={draft.name}
-          disabled={!mayRename(facts)}
-          hint={t(mayRename(facts) ? 'restore:nameHint' : 'restore:nameFixed')}
-          onChange={(event) => {
-            const name = event.target.value;
-            onChange({ name, subjects: name === config.name ? 'kept' : 'own' });
-          }}
-        />
-        <Select
-          label={t('restore:replicas')}
-          value={String(draft.replicas)}
-          options={Array.from({ length: mostReplicas }, (_, less) => ({
-            value: String(less + 1),
-            label: String(less + 1),
-          }))}
-          onValue={(value) => onChange({ replicas: Number(value) })}
-        />
+      <div className="grid gap-4 @xl:grid-cols-[1fr_11rem]">
+        <WithKey configKey={streamFields.name.wire} layout="field">
+          <TextField
+            label={t('restore:name')}
+            mono
+            value={draft.name}
+            disabled={!mayRename(facts)}
+            hint={t(mayRename(facts) ? 'restore:nameHint' : 'restore:nameFixed')}
+            onChange={(event) => {
+              const name = event.target.value;
+              onChange({ name, subjects: name === config.name ? 'kept' : 'own' });
+            }}
+          />
+        </WithKey>
+        <WithKey configKey={streamFields.replicas.wire} layout="field">
+          <Select
+            label={t('restore:replicas')}
+            value={String(draft.replicas)}
+            options={Array.from({ length: mostReplicas }, (_, less) => ({
+              value: String(less + 1),
+              label: String(less + 1),
+            }))}
+            onValue={(value) => onChange({ replicas: Number(value) })}
+          />
+        </WithKey>
       </div>
       {isOther && config.mirror === null && (
-        <RadioField
-          label={t('restore:subjectsChoice')}
-          value={draft.subjects}
-          options={[
-            { value: 'own', label: t('restore:own'), help: t('restore:ownHint') },
-            { value: 'kept', label: t('restore:kept'), help: t('restore:keptHint') },
-          ]}
-          onValue={(subjects) => onChange({ subjects })}
-        />
+        <WithKey configKey={streamFields.subjects.wire} layout="group" caption={t('restore:subjectsChoice')}>
+          <RadioField
+            label={t('restore:subjectsChoice')}
+            value={draft.subjects}
+            options={[
+              { value: 'own', label: t('restore:own'), help: t('restore:ownHint') },
+              { value: 'kept', label: t('restore:kept'), help: t('restore:keptHint') },
+            ]}
+            onValue={(subjects) => onChange({ subjects })}
+          />
+        </WithKey>
       )}
       {where !== null && (
-        <CheckField
-          label={t('restore:placement')}
-          hint={where}
-          checked={draft.keepsPlacement}
-          onChecked={(keepsPlacement) => onChange({ keepsPlacement })}
-        />
+        <WithKey configKey={streamFields.placement.wire} layout="checkbox">
+          <CheckField
+            label={t('restore:placement')}
+            hint={where}
+            checked={draft.keepsPlacement}
+            onChecked={(keepsPlacement) => onChange({ keepsPlacement })}
+          />
+        </WithKey>
       )}
     </div>
   );
@@ -119,10 +130,10 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
 function placementWords(t: Translate, { config: { placement } }: BackupFacts): string | null {
   if (placement === null) return null;
   const { cluster, tags } = placement;
-  return [
-    ...(cluster === '' ? [] : [t('restore:inCluster', { cluster: literal(cluster) })]),
-    ...(tags.length === 0 ? [] : [t('restore:withTags', { tags: tags.map(literal).join(', ') })]),
-  ].join(', ');
+  return joinFacts([
+    cluster === '' ? '' : t('restore:placementCluster', { cluster: literal(cluster) }),
+    tags.length === 0 ? '' : t('restore:placementTags', { tags: formatList(tags.map(literal), 'comma') }),
+  ]);
 }
 
 interface SendingProps extends Omit<RestoreFormProps, 'isShown' | 'before'> {

@@ -8,6 +8,7 @@ import type { JobControl } from '../../state/use-job';
 import { ok } from '../../lib/result';
 import { Bar } from '../../ui/bar';
 import { Button, ButtonLink } from '../../ui/button';
+import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
@@ -33,7 +34,7 @@ export function RestoreProgress({ job }: RestoreProgressProps) {
   const isOver = view.state === 'ended' || view.state === 'lost';
   const failure = failureOf(view);
   return (
-    <Panel title={t(isOver ? 'restore:came' : 'restore:runs', { stream: name })}>
+    <Panel title={t(isOver ? 'restore:result' : 'restore:running', { stream: name })}>
       <div className="flex flex-col gap-4" data-testid="restore-state" data-state={state}>
         {!isOver && <Stage report={report} onStop={stop} />}
         {isOver && (
@@ -93,7 +94,7 @@ function Stage({ report, onStop }: { readonly report: RestoreReport | null; read
         <>
           <Bar label={t('restore:progress', values)} used={report?.bytes ?? 0} limit={report?.size ?? 0} />
           <p className="type-small text-text-3">
-            {t('restore:progress', values)} {stage === 'sending' && t('restore:stopHint')}
+            {joinFacts([t('restore:progress', values), stage === 'sending' ? t('restore:stopHint') : ''])}
           </p>
         </>
       )}

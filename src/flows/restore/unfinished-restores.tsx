@@ -7,7 +7,7 @@ import { useAskInside, useInside } from '../../state/use-inside';
 import { useClusterKey } from '../../state/use-page-search';
 import { useAudit } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
-import { formatMoment } from '../../ui/locale';
+import { formatMoment, joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
@@ -64,7 +64,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
   const values = {
     stream: shorten(literal(place.name), 40),
     messages: formatCount(isPart ? remains.found.messages : null),
-    of: formatCount(command.holding.messages),
+    count: command.holding.messages,
   };
   const word = isPart && !remains.isSure ? 'unsure' : remains.kind;
   return (
@@ -94,7 +94,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
           </>
         }
       >
-        {t('backup:unfinished.since', { time: formatMoment(at) })} {t(`backup:unfinished.${word}Body`)}
+        {joinSentences([t('backup:unfinished.since', { time: formatMoment(at) }), t(`backup:unfinished.${word}Body`)])}
       </Notice>
     </div>
   );
@@ -112,7 +112,7 @@ function FreeName({ entry: { command }, title }: { readonly entry: RestoreEntry;
         <ConfirmDialog
           title={title}
           body={t('backup:unfinished.freeBody')}
-          confirm={t('backup:unfinished.free')}
+          confirm={t('backup:unfinished.freeDo')}
           onConfirm={() => ask('freeRestoredName', { command })}
           onClose={() => setOpen(false)}
         />

@@ -41,7 +41,7 @@ function Shown({ body, read }: { readonly body: Uint8Array; readonly read: Read 
   if (read.form === 'hex') return <HexView bytes={body} />;
   if (read.form === 'text') return <TextView bytes={body} />;
   if (read.lines === null) {
-    return <p className="text-text-2">{t('messages:body.notThat', { form: t(`messages:body.forms.${read.form}`) })}</p>;
+    return <p className="text-text-2">{t(`messages:body.invalid.${read.form}`)}</p>;
   }
   return <TreeView lines={read.lines} />;
 }

@@ -4,7 +4,6 @@ import { firstFolds, visibleLines, type Line } from '../../domain/body/lines';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { VirtualLines } from '../../ui/virtual-lines';
-import { formatCount } from '../format';
 import { literal } from '../literal';
 
 const noFolds: ReadonlySet<number> = new Set();
@@ -28,10 +27,10 @@ export function TreeView({ lines }: { readonly lines: readonly Line[] }) {
       {lines.length > 3 && (
         <div className="flex gap-2">
           <Button size="small" look="quiet" onClick={() => setFolds({ of: lines, set: noFolds })}>
-            {t('messages:body.unfold')}
+            {t('messages:body.expandAll')}
           </Button>
           <Button size="small" look="quiet" onClick={() => setFolds({ of: lines, set: containers(lines) })}>
-            {t('messages:body.fold')}
+            {t('messages:body.collapseAll')}
           </Button>
         </div>
       )}
@@ -76,7 +75,7 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
         <button
           type="button"
           aria-expanded={!folded}
-          aria-label={t(folded ? 'messages:body.unfoldOne' : 'messages:body.foldOne', { name: literal(name ?? '') })}
+          aria-label={t(folded ? 'messages:body.expand' : 'messages:body.collapse', { name: literal(name ?? '') })}
           onClick={onToggle}
           className="-my-1 flex size-6 shrink-0 items-center justify-center text-text-3 hover:text-text focus-visible:focus-ring-inset"
         >
@@ -100,8 +99,9 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
           {content.bracket}
           {content.kind === 'open' && (folded || content.size === 0) && (
             <>
-              {content.size > 0 &&
-                ` ${t('messages:body.items', { count: content.size, items: formatCount(content.size) })} `}
+              {content.size > 0 && (
+                <span className="px-[1ch]">{t('messages:body.items', { count: content.size })}</span>
+              )}
               {end}
             </>
           )}
