@@ -1,5 +1,6 @@
 import type { Misread } from '../../domain/asset-config/read';
 import type { Asset, StartFault } from '../../domain/asset-form/start';
+import { formatList, formatNumber, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 
@@ -15,18 +16,19 @@ export function faultWords(t: Translate, fault: StartFault, what: Asset): string
   if (fault.kind === 'other') return t(`wizard:start.other.${fault.what}`, { command });
   if (fault.kind === 'misread') return misreadWords(t, fault.misread);
   if (fault.kind !== 'notJson') return t(`wizard:start.fault.${fault.kind}`, { command });
-  const { line, column, found } = fault;
+  const { found } = fault;
+  const position = { line: String(fault.line), column: String(fault.column) };
   return found === ''
-    ? t('wizard:start.fault.notJsonEnd', { line, column })
-    : t('wizard:start.fault.notJson', { line, column, found: /[\r\n]/.test(found) ? '↵' : literal(found) });
+    ? t('wizard:start.fault.notJsonEnd', position)
+    : t('wizard:start.fault.notJson', { ...position, found: /[\r\n]/.test(found) ? '↵' : literal(found) });
 }
 
 function misreadWords(t: Translate, misread: readonly Misread[]): string {
   const rest = misread.length - most;
-  return [
+  return joinSentences([
     ...misread.slice(0, most).map(({ path, why }) => t(`wizard:start.misread.${why}`, { field: pathText(path) })),
-    ...(rest > 0 ? [`+${String(rest)}`] : []),
-  ].join(' ');
+    rest > 0 ? t('wizard:problems.more', { count: rest }) : '',
+  ]);
 }
 
 /** Places written out before the rest is counted. */
@@ -34,9 +36,8 @@ const most = 12;
 
 export function pathsText(places: readonly Pick<Misread, 'path'>[]): string {
   const rest = places.length - most;
-  return [...places.slice(0, most).map(({ path }) => pathText(path)), ...(rest > 0 ? [`+${String(rest)}`] : [])].join(
-    ', ',
-  );
+  const shown = places.slice(0, most).map(({ path }) => pathText(path));
+  return formatList(rest > 0 ? [...shown, `+${formatNumber(rest)}`] : shown, 'comma');
 }
 
 const pathText = (path: Misread['path']) => shorten(literal(path.join('.')), 60);

@@ -18,16 +18,16 @@ function open(): readonly Start<StreamConfig>[] {
 
 const paste = (text: string) => fireEvent.change(screen.getByLabelText('JSON'), { target: { value: text } });
 const choose = (...files: readonly File[]) =>
-  fireEvent.change(screen.getByLabelText('Or from a file:'), { target: { files } });
-const begin = () => fireEvent.click(screen.getByRole('button', { name: 'Start from it' }));
+  fireEvent.change(screen.getByLabelText('Or select a file'), { target: { files } });
+const begin = () => fireEvent.click(screen.getByRole('button', { name: 'Use this configuration' }));
 const saved = '{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "num_replicas": 3}';
 
 it('a field that servers do not know is named at once, and left out unless it is asked for', () => {
   const used = open();
   paste(saved);
-  expect(screen.getByTestId('wizard-paste').textContent).toContain('takes them: Created');
+  expect(screen.getByTestId('wizard-paste').textContent).toContain('omitted by default: Created');
   begin();
-  fireEvent.click(screen.getByLabelText('Send them all the same'));
+  fireEvent.click(screen.getByLabelText('Send these fields anyway'));
   begin();
   expect(used.map(({ unknown }) => unknown.length)).toEqual([0, 1]);
 });
@@ -35,7 +35,9 @@ it('a field that servers do not know is named at once, and left out unless it is
 it('a setting that cannot be read is named, and nothing is started without it', () => {
   const used = open();
   paste('{"name": "S", "num_replicas": "three", "max_age": "1M"}');
-  expect(screen.getByText(/num_replicas is neither a whole number.* max_age is neither/)).toBeTruthy();
+  expect(
+    screen.getByText(/num_replicas must be an unquoted integer.* max_age must be an unquoted integer/),
+  ).toBeTruthy();
   begin();
   expect(used).toEqual([]);
   paste('{"name": "S", "num_replicas": "3", "max_age": "30d"}');
@@ -46,13 +48,13 @@ it('a setting that cannot be read is named, and nothing is started without it', 
 it('a file is read whatever it is called', async () => {
   open();
   choose(new File([`\ufeff${saved}`], 'meta (1).inf.txt'));
-  expect(await screen.findByText('Read: METERS. 2 fields are set.')).toBeTruthy();
+  expect(await screen.findByText('METERS loaded: 2 fields are set.')).toBeTruthy();
 });
 
 it.each<[string, RegExp, readonly BlobPart[]]>([
   ['in an old code page', /Save it as UTF-8/, [new Uint8Array([0x7b, 0x22, 0x4d, 0xfc, 0x22, 0x7d])]],
-  ['that is empty', /There is no text/, ['\r\n']],
-  ['of more than 1 MiB', /More than 1 MiB/, [new Uint8Array(1024 * 1024 + 1)]],
+  ['that is empty', /The input is empty/, ['\r\n']],
+  ['of more than 1 MiB', /larger than 1 MiB/, [new Uint8Array(1024 * 1024 + 1)]],
 ])('a file %s is refused with what to do', async (_, words, parts) => {
   open();
   choose(new File([...parts], 'config.json'));
@@ -62,5 +64,5 @@ it.each<[string, RegExp, readonly BlobPart[]]>([
 it('of several files none is taken for all', async () => {
   open();
   choose(new File([saved], 'a.json'), new File([saved], 'b.json'));
-  expect(await screen.findByText(/Those are several/)).toBeTruthy();
+  expect(await screen.findByText(/contains several configurations/)).toBeTruthy();
 });

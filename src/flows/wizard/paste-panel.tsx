@@ -87,8 +87,8 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
           >
             {t('wizard:start.use')}
           </Button>
-          <label className="type-small text-text-2">
-            {t('wizard:start.file')}{' '}
+          <label className="type-small flex min-w-0 flex-wrap items-center gap-x-2 text-text-2">
+            {t('wizard:start.file')}
             <input
               type="file"
               onChange={({ target }) => {

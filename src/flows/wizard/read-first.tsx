@@ -49,12 +49,14 @@ function Ask<Name extends InsideName>({ ask, args, account, onFound }: AskProps<
   return (
     <Notice
       tone="unknown"
-      title={t('wizard:unread', { reason: failureWords(t, told.error) })}
+      title={t('wizard:unread')}
       actions={
         <ButtonLink href={paths.access(cluster, { account })}>
           {t('wizard:giveAccess', { account: shorten(literal(account), 24) })}
         </ButtonLink>
       }
-    />
+    >
+      {failureWords(t, told.error)}
+    </Notice>
   );
 }

@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import { ButtonLink } from '../../ui/button';
+import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 
 export const createSteps = ['start', 'essentials', 'more', 'review'] as const;
@@ -58,11 +59,11 @@ export function StepLinks({ steps, current, hrefOf }: StepsProps) {
       {before === undefined ? (
         <span />
       ) : (
-        <ButtonLink href={hrefOf(before)}>{t('wizard:back', { step: t(`wizard:step.${before}`) })}</ButtonLink>
+        <ButtonLink href={hrefOf(before)}>{withLabel(t('wizard:back'), t(`wizard:step.${before}`))}</ButtonLink>
       )}
       {after !== undefined && (
         <ButtonLink href={hrefOf(after)} look="primary">
-          {t('wizard:next', { step: t(`wizard:step.${after}`) })}
+          {withLabel(t('wizard:next'), t(`wizard:step.${after}`))}
         </ButtonLink>
       )}
     </div>

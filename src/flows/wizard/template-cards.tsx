@@ -40,7 +40,7 @@ export function TemplateCards({
               >
                 <span className="type-strong">{name}</span>
                 <span className="type-small text-text-2">{help}</span>
-                {!isKnown && <span className="type-small text-warn-ink">{t('wizard:start.since', { since })}</span>}
+                {!isKnown && <span className="type-small text-warn-ink">{t('wizard:since', { since })}</span>}
               </button>
             </li>
           );

@@ -1,6 +1,7 @@
 import { isInteger, isRecord } from '../../domain/asset-config/config';
 import type { Shape } from '../../domain/asset-config/field';
 import { deepEqual } from '../../domain/same';
+import { formatList, joinFacts, withLabel } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
@@ -28,9 +29,9 @@ export function valueWords(t: Translate, words: FormWords, field: string, shape:
     case 'count':
       return isInteger(value) ? formatCount(value) : t('wizard:review.empty');
     case 'limit':
-      return isInteger(value) ? formatCount(value) : t('wizard:review.unlimited');
+      return isInteger(value) ? formatCount(value) : t('wizard:unlimited');
     case 'byteLimit':
-      return isInteger(value) ? bytesWords(value) : t('wizard:review.unlimited');
+      return isInteger(value) ? bytesWords(value) : t('wizard:unlimited');
     case 'duration':
       return isInteger(value) && value !== 0 ? durationWords(value) : t('wizard:review.none');
     case 'choice':
@@ -38,7 +39,9 @@ export function valueWords(t: Translate, words: FormWords, field: string, shape:
     case 'entries':
       return listed(
         t,
-        Object.entries(isRecord(value) ? value : {}).map(([key, text]) => `${literal(key)}: ${literal(String(text))}`),
+        Object.entries(isRecord(value) ? value : {}).map(([key, text]) =>
+          withLabel(literal(key), literal(String(text))),
+        ),
       );
     case 'part':
       return isRecord(value) ? partWords(t, words, shape, value) : t('wizard:review.none');
@@ -46,7 +49,7 @@ export function valueWords(t: Translate, words: FormWords, field: string, shape:
       return listed(
         t,
         list(value).map((item) => (isRecord(item) ? partWords(t, words, shape, item) : '')),
-        '; ',
+        joinFacts,
       );
   }
 }
@@ -54,10 +57,12 @@ export function valueWords(t: Translate, words: FormWords, field: string, shape:
 /** Entries written out before the rest is counted. */
 const most = 12;
 
-function listed(t: Translate, items: readonly string[], between = ', '): string {
+const withCommas = (items: readonly string[]) => formatList(items, 'comma');
+
+function listed(t: Translate, items: readonly string[], join = withCommas): string {
   if (items.length === 0) return t('wizard:review.none');
   if (items.length > most) return t('wizard:review.items', { count: items.length });
-  return items.join(between);
+  return join(items);
 }
 
 function partWords(
@@ -66,10 +71,11 @@ function partWords(
   { part, fields }: Extract<Shape, { kind: 'part' | 'parts' }>,
   value: Readonly<Record<string, unknown>>,
 ): string {
-  return Object.entries(fields)
-    .filter(([key, inner]) => !deepEqual(value[key], inner.default))
-    .map(([key, inner]) => `${words.partLabel(part, key)}: ${valueWords(t, words, key, inner, value[key])}`)
-    .join(', ');
+  return withCommas(
+    Object.entries(fields)
+      .filter(([key, inner]) => !deepEqual(value[key], inner.default))
+      .map(([key, inner]) => withLabel(words.partLabel(part, key), valueWords(t, words, key, inner, value[key]))),
+  );
 }
 
 const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

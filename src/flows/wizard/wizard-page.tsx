@@ -2,6 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
 import type { Fields } from '../../domain/asset-config/field';
 import { Button } from '../../ui/button';
+import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
@@ -114,11 +115,7 @@ function Kept({ restoredAt, undo, restart }: Pick<WizardForm<Fields>, 'restoredA
     <div data-testid="wizard-restored">
       <Notice
         tone="ok"
-        title={
-          <>
-            {t('wizard:draft.restored')} <Age at={restoredAt} ago />
-          </>
-        }
+        title={<Message id="wizard:draft.restored" elements={{ age: <Age at={restoredAt} /> }} />}
         actions={<Button onClick={restart}>{t('wizard:draft.restart')}</Button>}
       />
     </div>

@@ -30,7 +30,8 @@ beforeAll(async () => {
   t = await englishWords();
 });
 
-const names = (record: object) => Object.keys(record).sort();
+const names = (record: object) =>
+  [...new Set(Object.keys(record).map((key) => key.replace(/_(one|other)$/, '')))].sort();
 
 describe('every field has words', () => {
   it.each([
@@ -84,13 +85,26 @@ describe('every rule has words', () => {
     expect(names(english['consumer-rules'])).toEqual(names(consumerRules));
   });
 
+  it('with singular and plural forms where they count something', () => {
+    const backoff = (steps: number) => consumerWords(t).rule('backoffLongerThanDeliveries', { steps });
+    expect(backoff(1)).toBe('With 1 backoff interval, “Maximum deliveries” must be at least 1.');
+    expect(backoff(4)).toBe('With 4 backoff intervals, “Maximum deliveries” must be at least 4.');
+    expect(streamWords(t).rule('placementUnknown', { unknown: 1 })).toContain('of 1 server is');
+    expect(streamWords(t).rule('placementUnknown', { unknown: 2 })).toContain('of 2 servers is');
+  });
+
+  it('with the reason why a destination is invalid as a second sentence', () => {
+    expect(streamWords(t).rule('transformDestination', { fault: 'noSuchWildcard', token: '$2' })).toBe(
+      'The destination is invalid. “$2” refers to a wildcard that the source does not have.',
+    );
+  });
+
   const servers = ['a', 'b', 'c'].map((zone, index) =>
     aServer({ name: `n${index + 1}`, tags: [`az:${zone}`], leads: index === 0, totals: {} }),
   );
   const room = { fit: fitContext(servers), domain: domainName(''), cluster: clusterName('C1') };
   /** Nothing is left to be filled in, and nothing is filled in with nothing. */
-  const isWhole = (text: string) =>
-    text !== '' && !/[{}]|undefined|NaN|\[object/.test(text.replace(/\{\{[^}]*\}\}\)/g, ')'));
+  const isWhole = (text: string) => text !== '' && !/[{}]|undefined|NaN|\[object/.test(text);
 
   it.each(Object.keys(streamBreakages) as (keyof typeof streamBreakages)[])('streams, broken: %s', (rule) => {
     const words = streamWords(t);
@@ -98,7 +112,9 @@ describe('every rule has words', () => {
       const tried = brokenStream(rule, new Random(seed));
       for (const found of validateStream(tried.config, contextOf(tried, worldLimits, room, '2.15.1'))) {
         const text = words.rule(found.rule, found.parameters);
-        expect(isWhole(text), text).toBe(true);
+        // A transform's own token may contain braces.
+        const own = text.replace(`“${String(found.parameters['token'])}”`, '');
+        expect(isWhole(own), text).toBe(true);
       }
     }
   });

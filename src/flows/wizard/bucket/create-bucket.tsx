@@ -17,6 +17,7 @@ import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
 import { usePageSearch } from '../../../state/use-page-search';
 import { useCluster } from '../../../state/use-rows';
+import { joinSentences } from '../../../ui/locale';
 import { Page } from '../../../ui/page';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
@@ -94,10 +95,10 @@ function Wizard<F extends Fields>({ kind, fields, beginning, streamOf, keys }: W
   return (
     <WizardPage
       title={t(`bucket-fields:title.${kind}`)}
-      lead={[
+      lead={joinSentences([
         t('wizard:stream.lead', { account: shorten(literal(name), 40) }),
         ...(config['name'] === '' ? [] : [t('bucket-fields:made', { name: shorten(literal(stream.name), 60) })]),
-      ].join(' ')}
+      ])}
       steps={bucketSteps}
       step={search.step}
       hrefOf={(step) => paths.createBucket(cluster.key, kind, { ...search, step })}

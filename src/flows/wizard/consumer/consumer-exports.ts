@@ -5,6 +5,7 @@ import { kubernetesConsumer } from '../../../domain/consumer-config/kubernetes';
 import { natsConsumerAdd, natsConsumerEdit } from '../../../domain/consumer-config/nats-command';
 import { terraformConsumer } from '../../../domain/consumer-config/terraform';
 import { consumerSettings } from '../../../domain/consumer-config/wire';
+import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormWords } from '../form/words';
@@ -19,7 +20,7 @@ export function consumerExports(
   unknown: readonly Unknown[],
   isEdit: boolean,
 ): Readonly<Record<ExportForm, ExportText>> {
-  const named = (fields: readonly string[]) => fields.map(words.label).join(', ');
+  const named = (fields: readonly string[]) => formatList(fields.map(words.label), 'comma');
   const note = (missing: readonly string[]) =>
     missing.length === 0 ? '' : t('wizard:review.missing', { fields: named(missing) });
   const add = natsConsumerAdd(stream, config);

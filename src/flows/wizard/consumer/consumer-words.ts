@@ -20,7 +20,7 @@ export function consumerWords(t: Translate): FormWords {
     partLabel: (_, field) => field,
     partHelp: () => '',
     rule: (rule, parameters) =>
-      isRule(rule) ? t(`consumer-rules:${rule}`, parameterWords(t, parameters, false)) : rule,
+      isRule(rule) ? t(`consumer-rules:${rule}`, parameterWords(parameters, false, parameters['steps'])) : rule,
   };
 }
 

@@ -11,18 +11,18 @@ export function DeliveryPicture({ config }: { readonly config: ConsumerConfig })
   const { t } = useTranslation();
   const fates = deliveries(config);
   return (
-    <Panel title={t('wizard:picture.title')}>
+    <Panel title={t('consumer-fields:preview.title')}>
       <div className="flex flex-col gap-3">
-        <ol aria-label={t('wizard:picture.label')} className="grid grid-cols-10 gap-0.5">
+        <ol aria-label={t('consumer-fields:preview.label')} className="grid grid-cols-10 gap-0.5">
           {fates.map((fate) => (
             <Cell key={fate.example.sequence} fate={fate} />
           ))}
         </ol>
         <div aria-hidden className="type-small -mt-2 grid grid-cols-10 gap-0.5 text-text-3">
-          <span className="col-span-8 border-t border-line pt-0.5">{t('wizard:picture.first')}</span>
-          <span className="col-span-2 border-t border-line pt-0.5">{t('wizard:picture.later')}</span>
+          <span className="col-span-8 border-t border-line pt-0.5">{t('consumer-fields:preview.first')}</span>
+          <span className="col-span-2 border-t border-line pt-0.5">{t('consumer-fields:preview.later')}</span>
         </div>
-        <p className="type-small text-text-3">{t('wizard:picture.note')}</p>
+        <p className="type-small text-text-3">{t('consumer-fields:preview.note')}</p>
         <Acks config={config} />
       </div>
     </Panel>
@@ -55,7 +55,7 @@ function Cell({ fate }: { readonly fate: Fate }) {
 
 function fateWords(t: Translate, { example, order, why }: Fate): string {
   const values = { sequence: example.sequence, subject: example.subject, number: order ?? 0 };
-  return t(`wizard:picture.fate.${why}`, values);
+  return t(`consumer-fields:preview.fate.${why}`, values);
 }
 
 function Acks({ config }: { readonly config: ConsumerConfig }) {
@@ -66,18 +66,18 @@ function Acks({ config }: { readonly config: ConsumerConfig }) {
   const time = (ns: number | bigint) => formatDuration(approximate(ns) / 1e6);
   return (
     <div className="flex flex-col gap-1">
-      <h3 className="type-label text-text-3">{t('wizard:picture.acks')}</h3>
-      <p className="text-text-2">{t(`wizard:picture.ack.${ackPolicy}`)}</p>
+      <h3 className="type-label text-text-3">{t('consumer-fields:preview.acks')}</h3>
+      <p className="text-text-2">{t(`consumer-fields:preview.ack.${ackPolicy}`)}</p>
       {isTried && (
         <ol className="flex flex-wrap gap-x-2 gap-y-1">
-          <li className="rounded-control border border-line px-1.5">{t('wizard:picture.tryFirst')}</li>
+          <li className="rounded-control border border-line px-1.5">{t('consumer-fields:preview.firstAttempt')}</li>
           {again.map((wait, index) => (
             <li key={index} className="rounded-control border border-line px-1.5">
-              {t('wizard:picture.try', { number: index + 2, wait: time(wait) })}
+              {t('consumer-fields:preview.attempt', { number: index + 2, wait: time(wait) })}
             </li>
           ))}
           <li className="text-text-2">
-            {ends ? t('wizard:picture.givenUp') : t('wizard:picture.goesOn', { wait: time(every) })}
+            {ends ? t('consumer-fields:preview.stops') : t('consumer-fields:preview.repeats', { wait: time(every) })}
           </li>
         </ol>
       )}

@@ -8,6 +8,7 @@ import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { lowestVersion } from '../../../domain/version';
 import { useInside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
+import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { failureWords } from '../failure-words';
 
@@ -46,8 +47,8 @@ export function useConsumerContext(
         edited,
       },
       gaps: [
-        ...(noConsumers === null ? [] : [t('wizard:gap.consumers', { reason: noConsumers })]),
-        ...(noLimits === null ? [] : [t('wizard:gap.limits', { reason: noLimits })]),
+        ...(noConsumers === null ? [] : [withLabel(t('wizard:gap.consumers'), noConsumers)]),
+        ...(noLimits === null ? [] : [withLabel(t('wizard:gap.limits'), noLimits)]),
         ...(servers.loaded && version === null ? [t('wizard:gap.version')] : []),
       ],
     };

@@ -30,12 +30,16 @@ export function ReadAgain<Name extends InsideName>({ ask, args, onTold, children
     return reason === null ? (
       <Skeleton label={t('wizard:loading')} lines={8} />
     ) : (
-      <Notice tone="unknown" title={t('wizard:unread', { reason })} />
+      <Notice tone="unknown" title={t('wizard:unread')}>
+        {reason}
+      </Notice>
     );
   return (
     <>
       {reason !== null && (
-        <Notice tone="unknown" title={t('wizard:merge.stale', { reason, time: formatClock(told.at) })} />
+        <Notice tone="unknown" title={t('wizard:merge.stale', { time: formatClock(told.at) })}>
+          {reason}
+        </Notice>
       )}
       {children}
     </>

@@ -1,7 +1,10 @@
+import { useId } from 'react';
 import { knows } from '../../../domain/asset-config/release';
 import type { Shape } from '../../../domain/asset-config/field';
-import { CheckField, RadioField } from '../../../ui/choice-field';
+import { RadioField } from '../../../ui/choice-field';
+import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
+import { ConfigKey, GroupCaption } from './config-key';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type Place } from './notes';
 import { textOf, useDraft } from './use-draft';
@@ -15,37 +18,55 @@ export function ChoiceControl({ place, shape }: { readonly place: Place; readonl
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place);
   return (
-    <RadioField
-      label={place.label}
-      field={place.path}
-      value={textOf(value) === '' ? shape.default : textOf(value)}
-      options={Object.entries(shape.options).map(([option, since]) => ({
-        value: option,
-        label: words.option(place.path, option),
-        help: knows(version, since)
-          ? words.optionHelp(place.path, option)
-          : `${words.optionHelp(place.path, option)} ${t('wizard:since', { since })}`,
-      }))}
-      disabled={notes.isLocked}
-      error={notes.error}
-      hint={<NoteLines notes={notes} />}
-      onValue={set}
-    />
+    <div className="flex min-w-0 flex-col gap-1 [&_legend]:sr-only">
+      <GroupCaption place={place} />
+      <RadioField
+        label={place.label}
+        field={place.path}
+        value={textOf(value) === '' ? shape.default : textOf(value)}
+        options={Object.entries(shape.options).map(([option, since]) => ({
+          value: option,
+          label: words.option(place.path, option),
+          help: joinSentences([
+            words.optionHelp(place.path, option),
+            knows(version, since) ? '' : t('wizard:since', { since }),
+          ]),
+        }))}
+        disabled={notes.isLocked}
+        error={notes.error}
+        hint={<NoteLines notes={notes} />}
+        onValue={set}
+      />
+    </div>
   );
 }
 
+/** A checkbox laid out like `CheckField`, with the configuration key beside its label. */
 export function FlagControl(place: Place) {
+  const id = useId();
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place);
   return (
-    <CheckField
-      label={place.label}
-      field={place.path}
-      checked={value === true}
-      disabled={notes.isLocked}
-      error={notes.error}
-      hint={<NoteLines notes={notes} />}
-      onChecked={set}
-    />
+    <div className="flex min-w-0 items-start gap-2">
+      <input
+        id={id}
+        type="checkbox"
+        className="mt-1 accent-accent"
+        checked={value === true}
+        disabled={notes.isLocked}
+        aria-invalid={notes.error === undefined ? undefined : true}
+        aria-describedby={`${id}-note`}
+        data-field={place.path}
+        onChange={({ target }) => set(target.checked)}
+      />
+      <div className="flex min-w-0 flex-wrap items-baseline gap-x-2">
+        <label htmlFor={id}>{place.label}</label>
+        <ConfigKey path={place.path} />
+        <div id={`${id}-note`} className="type-small w-full text-text-3">
+          {notes.error !== undefined && <p className="text-crit-ink">{notes.error}</p>}
+          <NoteLines notes={notes} />
+        </div>
+      </div>
+    </div>
   );
 }

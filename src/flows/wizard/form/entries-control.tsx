@@ -3,6 +3,7 @@ import { useFieldArray } from 'react-hook-form';
 import { Button, IconButton } from '../../../ui/button';
 import { TextField } from '../../../ui/field';
 import { useTranslation } from '../../../ui/translate';
+import { GroupCaption } from './config-key';
 import { NoteLines, useNotes, type Place } from './notes';
 import { textOf, useDraft } from './use-draft';
 
@@ -13,14 +14,15 @@ export function EntriesControl(place: Place) {
   const notes = useNotes(place, true);
   return (
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
-      <legend className="type-label pb-1 text-text-3">{place.label}</legend>
+      <legend className="sr-only">{place.label}</legend>
+      <GroupCaption place={place} />
       {fields.map(({ id }, index) => (
         <Entry key={id} path={`${place.path}.${index}`} number={index + 1} onRemove={() => remove(index)} />
       ))}
       <div>
         <Button size="small" data-field={place.path} onClick={() => append({ key: '', value: '' })}>
           <Plus size={14} aria-hidden />
-          {t('wizard:addEntry')}
+          {t('wizard:entry.add')}
         </Button>
       </div>
       <div className="type-small text-text-3">
@@ -41,26 +43,25 @@ function Entry({ path, number, onRemove }: EntryProps) {
   const { t } = useTranslation();
   const key = useDraft(`${path}.key`);
   const value = useDraft(`${path}.value`);
-  const name = t('wizard:entry', { number });
   return (
     <div className="grid grid-cols-[1fr_2fr_auto] items-end gap-2">
       <TextField
-        label={`${t('wizard:metadataKey')}, ${name}`}
+        label={t('wizard:entry.keyLabel', { number })}
         labelHidden
-        placeholder={t('wizard:metadataKey')}
+        placeholder={t('wizard:entry.key')}
         mono
         value={textOf(key.value)}
         data-field={path}
         onChange={({ target }) => key.set(target.value)}
       />
       <TextField
-        label={`${t('wizard:metadataValue')}, ${name}`}
+        label={t('wizard:entry.valueLabel', { number })}
         labelHidden
-        placeholder={t('wizard:metadataValue')}
+        placeholder={t('wizard:entry.value')}
         value={textOf(value.value)}
         onChange={({ target }) => value.set(target.value)}
       />
-      <IconButton label={t('wizard:remove', { name })} onClick={onRemove}>
+      <IconButton label={t('wizard:entry.remove', { number })} onClick={onRemove}>
         <X size={16} aria-hidden />
       </IconButton>
     </div>

@@ -1,6 +1,7 @@
 import type { Shape } from '../../../domain/asset-config/field';
 import { knows } from '../../../domain/asset-config/release';
-import { useTranslation } from '../../../ui/translate';
+import { joinSentences } from '../../../ui/locale';
+import { useTranslation, type Translate } from '../../../ui/translate';
 import { fieldOf } from './path';
 import { useFormFrame } from './frame';
 import { problemsAt, type ShownProblem } from './problems';
@@ -31,7 +32,7 @@ export function useNotes({ path, shape, help }: Place, whole = false): PlaceNote
   const lock = locks.get(fieldOf(path));
   const field = fields[path];
   return {
-    error: errors.length === 0 ? undefined : errors.map((problem) => problemText(t, problem)).join(' '),
+    error: errors.length === 0 ? undefined : joinSentences(errors.map((problem) => problemText(t, problem))),
     warnings: own.filter(({ severity }) => severity === 'warning'),
     isLocked: lock !== undefined,
     lines: [
@@ -43,8 +44,8 @@ export function useNotes({ path, shape, help }: Place, whole = false): PlaceNote
   };
 }
 
-function problemText(t: ReturnType<typeof useTranslation>['t'], { text, code }: ShownProblem): string {
-  return code === null ? text : `${text} (${t('wizard:code', { code })})`;
+function problemText(t: Translate, { text, code }: ShownProblem): string {
+  return code === null ? text : joinSentences([text, t('wizard:code', { code: String(code) })]);
 }
 
 /** Below a control. Inline elements only: it stands within a paragraph. */

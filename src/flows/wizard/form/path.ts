@@ -1,4 +1,5 @@
 import type { Shape, Shapes } from '../../../domain/asset-config/field';
+import type { Translate } from '../../../ui/translate';
 import type { FormWords } from './words';
 
 /** The field of the catalogue that a dotted path begins with. */
@@ -7,7 +8,7 @@ export function fieldOf(path: string): string {
 }
 
 /** What a place in the form is called, from the outside in: `Sources 2 › Stream`. */
-export function labelOfPath(fields: Shapes, words: FormWords, path: string): string {
+export function labelOfPath(t: Translate, fields: Shapes, words: FormWords, path: string): string {
   const [key = '', ...rest] = path.split('.');
   const shape = fields[key];
   if (shape === undefined) return path;
@@ -15,7 +16,7 @@ export function labelOfPath(fields: Shapes, words: FormWords, path: string): str
   let within: Shape | undefined = shape;
   for (const step of rest) {
     if (/^\d+$/.test(step)) {
-      parts.push(`${parts.pop() ?? ''} ${Number(step) + 1}`);
+      parts.push(t('wizard:item', { name: parts.pop() ?? '', number: Number(step) + 1 }));
       continue;
     }
     if (within?.kind !== 'part' && within?.kind !== 'parts') break;
@@ -23,4 +24,17 @@ export function labelOfPath(fields: Shapes, words: FormWords, path: string): str
     within = within.fields[step];
   }
   return parts.join(' › ');
+}
+
+/** The configuration key of a form path, from the field table: `placement.tags`, `sources[1].filter_subject`. */
+export function keyOfPath(fields: Shapes, path: string): string {
+  const keys: string[] = [];
+  let within = fields;
+  for (const step of path.split('.')) {
+    const shape = within[step];
+    // A step that is not a field is an index into a list.
+    keys.push(shape === undefined ? `${keys.pop() ?? ''}[${step}]` : shape.wire);
+    if (shape?.kind === 'part' || shape?.kind === 'parts') within = shape.fields;
+  }
+  return keys.join('.');
 }

@@ -1,3 +1,4 @@
+import { joinFacts } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
@@ -15,10 +16,10 @@ export function ProblemSummary({ problems, gaps, onGo }: ProblemSummaryProps) {
   const { t } = useTranslation();
   const errors = problems.filter(({ severity }) => severity === 'error').length;
   const warnings = problems.length - errors;
-  const counts = [
+  const counts = joinFacts([
     ...(errors > 0 ? [t('wizard:problems.errors', { count: errors })] : []),
     ...(warnings > 0 ? [t('wizard:problems.warnings', { count: warnings })] : []),
-  ].join(', ');
+  ]);
   return (
     <Panel title={t('wizard:problems.title')} padding="none">
       <p
@@ -44,7 +45,9 @@ export function ProblemSummary({ problems, gaps, onGo }: ProblemSummaryProps) {
                   <span className="type-strong">{problem.place}</span>{' '}
                   <span className="text-text-2">{problem.text}</span>
                   {problem.code !== null && (
-                    <span className="type-mono text-text-3"> {t('wizard:code', { code: problem.code })}</span>
+                    <span className="type-mono block text-text-3">
+                      {t('wizard:code', { code: String(problem.code) })}
+                    </span>
                   )}
                 </span>
               </button>

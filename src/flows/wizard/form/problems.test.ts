@@ -24,8 +24,8 @@ it('a subject that seven streams take is one problem', () => {
   const [problem, ...others] = shownProblems(t, streamFields, streamWords(t), [], found);
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ paths: ['subjects.1'], code: 10065 });
-  expect(problem?.text).toContain('of the stream A');
-  expect(problem?.text).toContain('6 more like this.');
+  expect(problem?.text).toContain('with stream A (');
+  expect(problem?.text).toContain('6 more problems like this.');
 });
 
 // Lines of one id are drawn again with each keystroke, and the old ones stay.

@@ -1,6 +1,7 @@
 import type { DraftFault } from '../../../domain/asset-form/draft';
 import type { Shapes } from '../../../domain/asset-config/field';
 import type { Parameter } from '../../../domain/asset-config/problem';
+import { joinSentences } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import { labelOfPath } from './path';
 import type { FormWords } from './words';
@@ -43,7 +44,7 @@ export function shownProblems(
     id: `${path} ${fault}`,
     severity: 'error',
     paths: [path],
-    place: labelOfPath(fields, words, path),
+    place: labelOfPath(t, fields, words, path),
     text: t(`wizard:fault.${fault}`),
     code: null,
   }));
@@ -66,8 +67,8 @@ export function shownProblems(
       id,
       severity,
       paths,
-      place: labelOfPath(fields, words, paths[0] ?? ''),
-      text: others.length === 0 ? text : `${text} ${t('wizard:problems.more', { count: others.length })}`,
+      place: labelOfPath(t, fields, words, paths[0] ?? ''),
+      text: others.length === 0 ? text : joinSentences([text, t('wizard:problems.more', { count: others.length })]),
       code,
     });
   }

@@ -9,6 +9,7 @@ import {
   parseMoment,
 } from '../../../domain/asset-form/units';
 import { approximate, type Count } from '../../../domain/count';
+import { formatList, joinFacts } from '../../../ui/locale';
 import { formatCount, formatDuration, readBytes, textOf } from '../../../widgets/format';
 
 /** What was typed, as it is understood; `null`: it is not, or says it already. */
@@ -32,7 +33,12 @@ export function readBack(shape: Shape, typed: string): string | null {
     }
     case 'durations': {
       const read = wordsOf(text).map(parseDuration);
-      return read.every((one) => one.ok) ? read.map(({ value }) => durationWords(value)).join(', ') : null;
+      return read.every((one) => one.ok)
+        ? formatList(
+            read.map(({ value }) => durationWords(value)),
+            'comma',
+          )
+        : null;
     }
     case 'time': {
       const read = parseMoment(text);
@@ -52,11 +58,11 @@ export function readBack(shape: Shape, typed: string): string | null {
   }
 }
 
-/** `10 GiB, 10,737,418,240 B` */
+/** `10 GiB · 10,737,418,240 B` */
 export function bytesWords(bytes: Count): string {
   const reading = readBytes(bytes);
   const words = textOf(reading);
-  return words === reading.exact ? words : `${words}, ${reading.exact}`;
+  return words === reading.exact ? words : joinFacts([words, reading.exact]);
 }
 
 export function durationWords(ns: Count): string {
@@ -65,7 +71,7 @@ export function durationWords(ns: Count): string {
   const exact = durationText(ns);
   // `1.0 s` and `5 min` say what `1s` and `5m` do.
   const same = words.replaceAll(' ', '').replace('.0', '').replace('min', 'm') === exact;
-  return same ? words : `${words}, ${exact}`;
+  return same ? words : joinFacts([words, exact]);
 }
 
 /** What a server takes for a field that is left empty, in the unit of the field. */

@@ -4,8 +4,10 @@ import { isRecord } from '../../../domain/asset-config/config';
 import type { Shape } from '../../../domain/asset-config/field';
 import { blankDrafts } from '../../../domain/asset-form/draft';
 import { Button, IconButton } from '../../../ui/button';
+import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { ChoiceControl, FlagControl } from './choice-controls';
+import { GroupCaption } from './config-key';
 import { EntriesControl } from './entries-control';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type Place } from './notes';
@@ -53,21 +55,20 @@ function PartControl({ place, shape }: { readonly place: Place; readonly shape: 
   const { value, set } = usePart(place.path);
   const notes = useNotes(place);
   const isThere = isRecord(value);
+  const action = t(isThere ? 'wizard:remove' : 'wizard:add');
   return (
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
       <legend className="sr-only">{place.label}</legend>
       <div className="flex items-center justify-between gap-2">
-        <span aria-hidden className="type-label text-text-3">
-          {place.label}
-        </span>
+        <GroupCaption place={place} />
         <Button
           size="small"
           data-field={place.path}
-          aria-label={`${t(isThere ? 'wizard:takeAway' : 'wizard:add')}: ${place.label}`}
+          aria-label={withLabel(action, place.label)}
           onClick={() => set(isThere ? null : blankDrafts(shape.fields))}
         >
           {isThere ? <X size={14} aria-hidden /> : <Plus size={14} aria-hidden />}
-          {t(isThere ? 'wizard:takeAway' : 'wizard:add')}
+          {action}
         </Button>
       </div>
       {isThere && <PartFields path={place.path} shape={shape} />}
@@ -87,15 +88,16 @@ function PartsControl({ place, shape }: { readonly place: Place; readonly shape:
   const addKey = shape.part === 'source' || shape.part === 'transform' ? shape.part : 'other';
   return (
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
-      <legend className="type-label pb-1 text-text-3">{place.label}</legend>
+      <legend className="sr-only">{place.label}</legend>
+      <GroupCaption place={place} />
       {fields.map(({ id }, index) => {
-        const name = t('wizard:item', { name: place.label, number: index + 1 });
+        const item = { name: place.label, number: index + 1 };
         return (
-          <div key={id} role="group" aria-label={name} className="flex items-start gap-1">
+          <div key={id} role="group" aria-label={t('wizard:item', item)} className="flex items-start gap-1">
             <div className="min-w-0 flex-1">
               <PartFields path={`${place.path}.${index}`} shape={shape} />
             </div>
-            <IconButton label={t('wizard:remove', { name })} onClick={() => remove(index)}>
+            <IconButton label={t('wizard:removeItem', item)} onClick={() => remove(index)}>
               <X size={16} aria-hidden />
             </IconButton>
           </div>

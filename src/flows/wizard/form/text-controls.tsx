@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import { TextArea, TextField } from '../../../ui/field';
 import { literal } from '../../../widgets/literal';
+import { WithConfigKey } from './config-key';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type Place } from './notes';
 import { textOf, useDraft } from './use-draft';
@@ -14,7 +15,7 @@ export function TextControl(place: Place) {
   const typed = textOf(value);
   const names = suggestions?.(place.path) ?? [];
   return (
-    <>
+    <WithConfigKey path={place.path}>
       <TextField
         label={place.label}
         hint={<NoteLines notes={notes} />}
@@ -33,7 +34,7 @@ export function TextControl(place: Place) {
           ))}
         </datalist>
       )}
-    </>
+    </WithConfigKey>
   );
 }
 
@@ -53,16 +54,18 @@ export function LinesControl(place: Place) {
   const notes = useNotes(place, true);
   const lines = textOf(value).split('\n').length;
   return (
-    <TextArea
-      label={place.label}
-      hint={<NoteLines notes={notes} />}
-      error={notes.error}
-      mono
-      rows={Math.min(Math.max(lines + 1, 2), 10)}
-      value={textOf(value)}
-      disabled={notes.isLocked}
-      data-field={place.path}
-      onChange={({ target }) => set(target.value)}
-    />
+    <WithConfigKey path={place.path}>
+      <TextArea
+        label={place.label}
+        hint={<NoteLines notes={notes} />}
+        error={notes.error}
+        mono
+        rows={Math.min(Math.max(lines + 1, 2), 10)}
+        value={textOf(value)}
+        disabled={notes.isLocked}
+        data-field={place.path}
+        onChange={({ target }) => set(target.value)}
+      />
+    </WithConfigKey>
   );
 }

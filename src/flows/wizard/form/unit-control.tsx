@@ -2,6 +2,7 @@ import type { Shape } from '../../../domain/asset-config/field';
 import type { Limit } from '../../../domain/count';
 import { TextField } from '../../../ui/field';
 import { useTranslation, type Translate } from '../../../ui/translate';
+import { WithConfigKey } from './config-key';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type Place } from './notes';
 import { readBack, standsFor } from './read-back';
@@ -16,18 +17,20 @@ export function UnitControl(place: Place) {
   const text = textOf(value);
   const read = readBack(place.shape, text);
   return (
-    <TextField
-      label={place.label}
-      hint={<NoteLines notes={notes} read={read === null ? null : t('wizard:readAs', { value: read })} />}
-      error={notes.error}
-      mono
-      inputMode="text"
-      placeholder={placeholderOf(t, place.shape, filledIn[place.path] || fields[place.path]?.serverDefault)}
-      value={text}
-      disabled={notes.isLocked}
-      data-field={place.path}
-      onChange={({ target }) => set(target.value)}
-    />
+    <WithConfigKey path={place.path}>
+      <TextField
+        label={place.label}
+        hint={<NoteLines notes={notes} read={read === null ? null : t('wizard:readAs', { value: read })} />}
+        error={notes.error}
+        mono
+        inputMode="text"
+        placeholder={placeholderOf(t, place.shape, filledIn[place.path] || fields[place.path]?.serverDefault)}
+        value={text}
+        disabled={notes.isLocked}
+        data-field={place.path}
+        onChange={({ target }) => set(target.value)}
+      />
+    </WithConfigKey>
   );
 }
 
@@ -37,7 +40,7 @@ function placeholderOf(t: Translate, shape: Shape, serverDefault: Limit | undefi
   switch (shape.kind) {
     case 'limit':
     case 'byteLimit':
-      return shape.default === 'unlimited' ? t('wizard:unlimited') : t('wizard:left');
+      return shape.default === 'unlimited' ? t('wizard:unlimited') : t('wizard:serverDefault');
     case 'count':
       return shape.default === 0 ? '' : String(shape.default);
     case 'duration':

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { estimate } from '../../../domain/asset-form/estimate';
+import { estimate, type Estimate } from '../../../domain/asset-form/estimate';
 import { parseBytes, parseCount } from '../../../domain/asset-form/units';
 import { approximate } from '../../../domain/count';
 import { freeBytes } from '../../../domain/placement/fit';
@@ -8,8 +8,9 @@ import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { fittingServers } from '../../../domain/stream-config/fitting';
 import { TextField } from '../../../ui/field';
 import { KeyValues } from '../../../ui/key-values';
+import { joinFacts } from '../../../ui/locale';
 import { Panel } from '../../../ui/panel';
-import { useTranslation } from '../../../ui/translate';
+import { useTranslation, type Translate } from '../../../ui/translate';
 import { formatBytes, formatDuration, unknownText } from '../../../widgets/format';
 
 interface EstimatesProps {
@@ -32,9 +33,6 @@ export function Estimates({ config, context }: EstimatesProps) {
       : null;
   const copies = Math.max(Number(config.replicas), 1);
   const least = leastFree(config, context);
-  const time = (seconds: number) =>
-    seconds * 1000 > ages ? t('wizard:estimate.ever') : formatDuration(seconds * 1000);
-  const bytesText = (value: number) => formatBytes(Math.round(value));
   return (
     <Panel title={t('wizard:estimate.title')}>
       <div className="flex flex-col gap-3" data-testid="wizard-estimate">
@@ -68,35 +66,47 @@ export function Estimates({ config, context }: EstimatesProps) {
             },
             {
               label: t('wizard:estimate.settled'),
-              value:
-                told === null
-                  ? unknownText
-                  : told.settled === null || told.by === null
-                    ? t(told.isLimitedPerSubject ? 'wizard:estimate.growsBySubjects' : 'wizard:estimate.grows')
-                    : t(told.fullAfter === null ? 'wizard:estimate.settledNoTime' : 'wizard:estimate.settledValue', {
-                        one: bytesText(told.settled),
-                        time: told.fullAfter === null ? '' : time(told.fullAfter),
-                        limit: t(`wizard:estimate.limit.${told.by}`),
-                      }),
+              value: told === null ? unknownText : whenFull(t, told),
             },
           ]}
         />
         {told !== null && least !== null && (
           <p className={told.settled !== null && told.settled > least ? 'text-warn-ink' : 'text-text-2'}>
-            {told.settled !== null && told.settled > least
-              ? t('wizard:estimate.tooMuch', { free: bytesText(least) })
-              : told.settled === null && !told.isLimitedPerSubject && told.bytesPerDay > 0
-                ? t('wizard:estimate.fullIn', {
-                    free: bytesText(least),
-                    time: time((least / told.bytesPerDay) * 86_400),
-                  })
-                : t('wizard:estimate.room', { free: bytesText(least) })}
+            {capacityNote(t, told, least)}
           </p>
         )}
         <p className="type-small text-text-3">{t('wizard:estimate.perServer')}</p>
       </div>
     </Panel>
   );
+}
+
+const bytesText = (value: number) => formatBytes(Math.round(value));
+
+/** The size at which the stream stops growing, which limit stops it, and when. */
+function whenFull(t: Translate, { settled, by, fullAfter, isLimitedPerSubject }: Estimate): string {
+  if (settled === null || by === null)
+    return t(isLimitedPerSubject ? 'wizard:estimate.growsBySubjects' : 'wizard:estimate.grows');
+  const facts = [t('wizard:estimate.perReplica', { size: bytesText(settled) }), t(`wizard:estimate.limitedBy.${by}`)];
+  if (fullAfter === null) return joinFacts(facts);
+  const ms = fullAfter * 1000;
+  return joinFacts([
+    ...facts,
+    ms > ages
+      ? t('wizard:estimate.reachedAfterYears')
+      : t('wizard:estimate.reachedAfter', { time: formatDuration(ms) }),
+  ]);
+}
+
+/** How the estimate compares with the free space of the fullest eligible server. */
+function capacityNote(t: Translate, { settled, bytesPerDay, isLimitedPerSubject }: Estimate, least: number): string {
+  const free = bytesText(least);
+  if (settled !== null && settled > least) return t('wizard:estimate.tooMuch', { free });
+  if (settled !== null || isLimitedPerSubject || bytesPerDay <= 0) return t('wizard:estimate.room', { free });
+  const ms = (least / bytesPerDay) * 86_400_000;
+  return ms > ages
+    ? t('wizard:estimate.fullInYears', { free })
+    : t('wizard:estimate.fullIn', { free, time: formatDuration(ms) });
 }
 
 /** Free bytes of the fullest server that could hold a copy; `null`: none has a limit, or none is known. */

@@ -3,6 +3,7 @@ import { deepEqual } from '../../../domain/same';
 import type { Room, StreamContext } from '../../../domain/stream-config/context';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { fittingServers, type Candidate } from '../../../domain/stream-config/fitting';
+import { joinFacts, joinSentences } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
@@ -31,15 +32,17 @@ export function PlacementPreview({ config, context }: PlacementPreviewProps) {
           <p>{t('wizard:placement.keeps')}</p>
         ) : (
           <p>
-            {cluster === null
-              ? t('wizard:placement.noServer')
-              : t('wizard:placement.cluster', {
-                  cluster: literal(cluster),
-                  sure,
-                  count: candidates.length,
-                  replicas: needed,
-                })}{' '}
-            {silent > 0 && t('wizard:placement.silentToo', { count: silent })}
+            {joinSentences([
+              cluster === null
+                ? t('wizard:placement.noServer')
+                : t('wizard:placement.cluster', {
+                    cluster: literal(cluster),
+                    sure,
+                    count: candidates.length,
+                    replicas: needed,
+                  }),
+              silent > 0 ? t('wizard:placement.notResponding', { count: silent }) : '',
+            ])}
           </p>
         )}
       </div>
@@ -63,7 +66,7 @@ function Row({ candidate, room, config }: { candidate: Candidate; room: Room; co
   const fits = obstacles.length === 0;
   const words = fits
     ? [
-        t('wizard:placement.could'),
+        t('wizard:placement.eligible'),
         free === null
           ? ''
           : free === 'unlimited'
@@ -76,8 +79,7 @@ function Row({ candidate, room, config }: { candidate: Candidate; room: Room; co
     <li className="flex gap-2 border-b border-line px-3 py-1 last:border-b-0" data-server={server} data-fits={fits}>
       <Mark tone={tone} className="mt-1" />
       <span className="min-w-0">
-        <Name text={server} className="type-strong" />{' '}
-        <span className="text-text-2">{words.filter((word) => word !== '').join(', ')}</span>
+        <Name text={server} className="type-strong" /> <span className="text-text-2">{joinFacts(words)}</span>
       </span>
     </li>
   );

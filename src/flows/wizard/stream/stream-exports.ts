@@ -6,6 +6,7 @@ import { kubernetesStream } from '../../../domain/stream-config/kubernetes';
 import { natsStreamAdd, natsStreamEdit } from '../../../domain/stream-config/nats-command';
 import { terraformStream } from '../../../domain/stream-config/terraform';
 import { streamRequest } from '../../../domain/stream-config/wire';
+import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormWords } from '../form/words';
@@ -19,7 +20,7 @@ export function streamExports(
   unknown: readonly Unknown[],
   isEdit: boolean,
 ): Readonly<Record<ExportForm, ExportText>> {
-  const named = (fields: readonly string[]) => fields.map(words.label).join(', ');
+  const named = (fields: readonly string[]) => formatList(fields.map(words.label), 'comma');
   const note = (missing: readonly string[]) =>
     missing.length === 0 ? '' : t('wizard:review.missing', { fields: named(missing) });
   const add = natsStreamAdd(config);

@@ -1,5 +1,6 @@
 import { streamFields, type StreamField } from '../../../domain/stream-config/fields';
 import { streamRules, type StreamRule } from '../../../domain/stream-config/rules';
+import { joinSentences } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import { parameterWords } from '../form/parameter-words';
 import { partField } from '../form/part-fields';
@@ -26,10 +27,26 @@ export function streamWords(t: Translate): FormWords {
       const key = partField(part, field);
       return key === undefined ? '' : t(`stream-fields:partHelp.${key}`, braces);
     },
-    rule: (rule, parameters) =>
-      isRule(rule) ? t(`stream-rules:${rule}`, parameterWords(t, parameters, inBytes.has(rule))) : rule,
+    rule: (rule, parameters) => {
+      if (!isRule(rule)) return rule;
+      const values = parameterWords(parameters, inBytes.has(rule), parameters['unknown']);
+      const fault = transformFaults.find((known) => known === parameters['fault']);
+      return joinSentences([
+        t(`stream-rules:${rule}`, values),
+        fault === undefined ? '' : t(`stream-fields:transformFault.${fault}`, values),
+      ]);
+    },
   };
 }
+
+/** Why a destination subject is invalid. Each reason is a sentence that follows the rule's own. */
+const transformFaults = [
+  'badDestination',
+  'unknownFunction',
+  'badArguments',
+  'noSuchWildcard',
+  'wildcardsDiffer',
+] as const;
 
 /** Subject transforms are written with what messages are filled in by. */
 const braces = { open: '{{', close: '}}' };

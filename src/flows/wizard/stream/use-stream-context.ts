@@ -6,6 +6,7 @@ import { lowestVersion } from '../../../domain/version';
 import { useStatus } from '../../../state/use-engine-state';
 import { useInside, type Inside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
+import { withLabel } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { failureWords } from '../failure-words';
 
@@ -61,13 +62,13 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
 }
 
 function streamGaps(t: Translate, streams: Inside<'accountStreams'> | null): readonly string[] {
-  if (streams === null) return [t('wizard:gap.streams', { reason: t('wizard:gap.reading') })];
-  if (!streams.ok) return [t('wizard:gap.streams', { reason: failureWords(t, streams.error) })];
+  if (streams === null) return [withLabel(t('wizard:gap.streams'), t('wizard:gap.reading'))];
+  if (!streams.ok) return [withLabel(t('wizard:gap.streams'), failureWords(t, streams.error))];
   const missing = streams.value.total - streams.value.streams.length;
   return streams.value.complete ? [] : [t('wizard:gap.streamsPartly', { count: Math.max(missing, 1) })];
 }
 
 function limitGaps(t: Translate, limits: Inside<'accountLimits'> | null): readonly string[] {
-  if (limits === null) return [t('wizard:gap.limits', { reason: t('wizard:gap.reading') })];
-  return limits.ok ? [] : [t('wizard:gap.limits', { reason: failureWords(t, limits.error) })];
+  if (limits === null) return [withLabel(t('wizard:gap.limits'), t('wizard:gap.reading'))];
+  return limits.ok ? [] : [withLabel(t('wizard:gap.limits'), failureWords(t, limits.error))];
 }

@@ -1,0 +1,90 @@
+// @vitest-environment jsdom
+import { cleanup, render, screen, within } from '@testing-library/react';
+import { FormProvider, useForm, type FieldValues } from 'react-hook-form';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import type { EditLimit, Fields, Shape, Shapes } from '../../../domain/asset-config/field';
+import { blankDrafts } from '../../../domain/asset-form/draft';
+import { consumerFields } from '../../../domain/consumer-config/fields';
+import { keyValueFields, objectFields } from '../../../domain/stream-config/buckets';
+import { streamFields } from '../../../domain/stream-config/fields';
+import { speakEnglish } from '../../../testing/words';
+import { useTranslation, type Translate } from '../../../ui/translate';
+import { bucketWords } from '../bucket/bucket-words';
+import { consumerWords } from '../consumer/consumer-words';
+import { streamWords } from '../stream/stream-words';
+import { FormFrameProvider } from './frame';
+import { FieldGrid } from './group-list';
+import type { FormWords } from './words';
+
+beforeAll(speakEnglish);
+afterEach(cleanup);
+
+/** Drafts in which every optional part is present and every list of parts has one item. */
+function expanded(fields: Shapes): FieldValues {
+  const drafts: FieldValues = { ...blankDrafts(fields) };
+  for (const [name, shape] of Object.entries(fields)) {
+    if (shape.kind === 'part') drafts[name] = expanded(shape.fields);
+    if (shape.kind === 'parts') drafts[name] = [expanded(shape.fields)];
+  }
+  return drafts;
+}
+
+/** The key of a field, followed by the keys of everything nested in it. */
+function keysOf(shape: Shape, prefix = ''): readonly string[] {
+  const key = `${prefix}${shape.wire}`;
+  if (shape.kind !== 'part' && shape.kind !== 'parts') return [key];
+  const inner = shape.kind === 'part' ? `${key}.` : `${key}[0].`;
+  return [key, ...Object.values(shape.fields).flatMap((field) => keysOf(field, inner))];
+}
+
+interface FormProps {
+  readonly fields: Fields;
+  readonly wordsOf: (t: Translate) => FormWords;
+  readonly isLocked?: boolean;
+}
+
+function Form({ fields, wordsOf, isLocked = false }: FormProps) {
+  const { t } = useTranslation();
+  const form = useForm({ defaultValues: expanded(fields) });
+  const names = Object.keys(fields);
+  const locks = new Map<string, EditLimit>(isLocked ? names.map((name) => [name, 'stored']) : []);
+  return (
+    <FormProvider {...form}>
+      <FormFrameProvider frame={{ fields, words: wordsOf(t), problems: [], locks, version: null, isTouched: false }}>
+        <FieldGrid fields={names} />
+      </FormFrameProvider>
+    </FormProvider>
+  );
+}
+
+describe.each<[string, Fields, FormProps['wordsOf']]>([
+  ['stream', streamFields, streamWords],
+  ['consumer', consumerFields, consumerWords],
+  ['key-value bucket', keyValueFields, bucketWords],
+  ['object store', objectFields, bucketWords],
+])('the %s wizard', (_, fields, wordsOf) => {
+  it.each([false, true])('shows the key of every field, outside its label (locked: %s)', (isLocked) => {
+    const { container } = render(<Form fields={fields} wordsOf={wordsOf} isLocked={isLocked} />);
+    const shown = screen
+      .getAllByTestId('wizard-field')
+      .map((field) => [...field.querySelectorAll('code')].map(({ textContent }) => textContent));
+    expect(shown).toEqual(Object.values(fields).map((shape) => keysOf(shape)));
+    expect(container.querySelector('label code, legend code')).toBeNull();
+  });
+});
+
+it.each([
+  ['maxAge', 'textbox', 'Maximum age', 'max_age'],
+  ['subjects', 'textbox', 'Subjects', 'subjects'],
+  ['denyPurge', 'checkbox', 'Deny purge', 'deny_purge'],
+  ['discard', 'group', 'Discard policy', 'discard'],
+  ['metadata', 'group', 'Metadata', 'metadata'],
+  ['placement', 'textbox', 'Tags', 'placement.tags'],
+  ['sources', 'textbox', 'API prefix', 'sources[0].external.api'],
+])('the accessible name in %s is exactly the label', (field, role, name, key) => {
+  const fields = Object.fromEntries(Object.entries(streamFields).filter(([one]) => one === field));
+  render(<Form fields={fields} wordsOf={streamWords} />);
+  const control = within(screen.getByTestId('wizard-field'));
+  expect(control.getByRole(role, { name })).toBeDefined();
+  expect(control.getByText(key, { selector: 'code' })).toBeDefined();
+});
