@@ -35,7 +35,7 @@ export function ActivityList({ rows, most, hrefOf }: ActivityListProps) {
                 className="type-mono ml-1.5 text-text-3"
                 title={t('overview:activity.since', { time: formatExact(row.since) })}
               >
-                {t('overview:activity.times', { count: row.times })}
+                {t('overview:activity.times', { times: row.times })}
               </span>
             )}
           </span>

@@ -1,6 +1,7 @@
 import type { Finding } from '../domain/diagnosis/finding';
+import { joinFacts } from '../ui/locale';
 import type { Translate } from '../ui/translate';
-import { formatBytes, formatCount } from './format';
+import { formatBytes } from './format';
 import { literal, shorten } from './literal';
 
 /** A finding in words. */
@@ -49,9 +50,7 @@ export function findingWords(t: Translate, { code, values }: Finding): FindingWo
       const others = number('others');
       return {
         title: t('overview:finding.serverUnhealthy', { server: text('server') }),
-        evidence: [reason(), others > 0 ? t('overview:evidence.others', { count: others }) : '']
-          .filter(Boolean)
-          .join(' · '),
+        evidence: joinFacts([reason(), others > 0 ? t('servers:health.more', { count: others }) : '']),
         advice,
       };
     }
@@ -61,11 +60,10 @@ export function findingWords(t: Translate, { code, values }: Finding): FindingWo
         title: t(`overview:finding.${code}`, {
           consumer: `${text('account')} / ${text('stream')} / ${text('consumer')}`,
         }),
-        evidence: t(`overview:evidence.${code}`, {
-          count: number('pending'),
-          pending: formatCount(number('pending')),
-          ackPending: formatCount(number('ackPending')),
-        }),
+        evidence: joinFacts([
+          code === 'consumerStalled' ? t('overview:evidence.ackLimit', { ackPending: number('ackPending') }) : '',
+          t('overview:evidence.unprocessed', { count: number('pending') }),
+        ]),
         advice,
       };
     case 'storageFull':
@@ -86,35 +84,24 @@ export function findingWords(t: Translate, { code, values }: Finding): FindingWo
     case 'apiLimitReached':
       return {
         title: t('overview:finding.apiLimitReached', { server: text('server') }),
-        evidence: t('overview:evidence.dropped', { count: number('dropped'), dropped: formatCount(number('dropped')) }),
+        evidence: t('overview:evidence.dropped', { count: number('dropped') }),
         advice,
       };
     case 'metaRescue':
     case 'metaLeaderless':
       return {
         title: t(`overview:finding.${code}`),
-        evidence: t('overview:evidence.quorum', counts),
+        evidence: t('model:quorum', counts),
         advice,
       };
     case 'metaNoQuorum':
     case 'metaOneShort':
       return {
         title: t(`overview:finding.${code}`),
-        evidence: [t('overview:evidence.quorum', counts), missing(t, servers)].filter(Boolean).join(' · '),
+        evidence: joinFacts([t('model:quorum', counts), missing(t, servers)]),
         advice,
       };
-    case 'streamOffline': {
-      const stream = `${text('account')} / ${text('stream')}`;
-      const count = number('streams');
-      return {
-        title:
-          count === 1
-            ? t('overview:finding.streamOfflineOne', { stream })
-            : t('overview:finding.streamOfflineMany', { count }),
-        evidence: [count === 1 ? '' : t('overview:evidence.among', { stream }), reason()].filter(Boolean).join(' · '),
-        advice,
-      };
-    }
+    case 'streamOffline':
     case 'streamUnreachable':
     case 'streamNoQuorum':
     case 'streamLeaderless':
@@ -124,9 +111,12 @@ export function findingWords(t: Translate, { code, values }: Finding): FindingWo
       const count = number('streams');
       const stream = `${text('account')} / ${text('stream')}`;
       const title =
-        count === 1 ? t(`overview:finding.${code}One`, { stream }) : t(`overview:finding.${code}Many`, { count });
+        count === 1
+          ? t(`overview:finding.named.${code}`, { stream })
+          : t(`overview:finding.counted.${code}`, { count });
       const example = count === 1 ? '' : t('overview:evidence.among', { stream });
-      return { title, evidence: [missing(t, servers), example].filter(Boolean).join(' · '), advice };
+      const evidence = code === 'streamOffline' ? [example, reason()] : [missing(t, servers), example];
+      return { title, evidence: joinFacts(evidence), advice };
     }
   }
 }

@@ -52,18 +52,25 @@ const asOf = localMs(now - 14_000);
 
 describe('the lamp of contact', () => {
   it('says when the leader heard the copy', () => {
-    expect(contact({ kind: 'self' })).toBe('ok: answers');
-    expect(contact({ kind: 'fresh', age: 300 })).toBe('ok: heard 0.3 s ago');
-    expect(contact({ kind: 'late', age: 4_000 })).toBe('busy: heard 4.0 s ago');
-    expect(contact({ kind: 'lost', age: 14_000 })).toBe('warn: not heard for 14 s');
-    expect(contact({ kind: 'unknown' })).toBe('unknown: not known');
+    expect(contact({ kind: 'self' })).toBe('ok: responding');
+    expect(contact({ kind: 'fresh', age: 300 })).toBe('ok: seen 0.3 s ago');
+    expect(contact({ kind: 'late', age: 4_000 })).toBe('busy: seen 4.0 s ago');
+    expect(contact({ kind: 'lost', age: 14_000 })).toBe('warn: not seen for 14 s');
+    expect(contact({ kind: 'unknown' })).toBe('unknown: unknown');
   });
 
   it('is silent for a silent server, whatever its leader last heard', () => {
-    expect(contact({ kind: 'fresh', age: 300 }, silent)).toBe('unknown: not answering 14 s');
-    expect(contact({ kind: 'self' }, { ...silent, announced: 'shutdown' })).toBe('unknown: shut down 14 s');
-    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never heard');
-    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'unknown' })).toBe('unknown: not known');
+    expect(contact({ kind: 'fresh', age: 300 }, silent)).toBe('unknown: not responding (14 s)');
+    expect(contact({ kind: 'self' }, { ...silent, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
+    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never seen');
+    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'unknown' })).toBe('unknown: unknown');
+  });
+
+  it('gives a duration for lame duck mode only where its start is known', () => {
+    const self = { kind: 'self' } as const;
+    expect(contact(self, { kind: 'answering', leaving: { since: asOf } })).toBe('busy: lame duck mode (14 s)');
+    expect(contact(self, { kind: 'answering', leaving: { since: null } })).toBe('busy: responding, offline to peers');
+    expect(contact(self, { ...silent, announced: 'lameduck' })).toBe('unknown: lame duck, no response (14 s)');
   });
 
   it('warns of silence, but not of a server that our own connection cannot ask', () => {
@@ -83,8 +90,8 @@ describe('the lamp of contact', () => {
 
 describe('the lamp of the log', () => {
   it('counts entries, never messages', () => {
-    expect(log({ kind: 'leader' })).toBe('ok: leads');
-    expect(log({ kind: 'even' })).toBe('ok: even');
+    expect(log({ kind: 'leader' })).toBe('ok: leader');
+    expect(log({ kind: 'even' })).toBe('ok: in sync');
     expect(log({ kind: 'behind', entries: 1, lasting: true })).toBe('busy: 1 entry behind');
     expect(log({ kind: 'behind', entries: 1_204, lasting: true })).toBe('busy: 1,204 entries behind');
     expect(log({ kind: 'behind', entries: 18446744073709551615n, lasting: true })).toBe(
@@ -93,16 +100,16 @@ describe('the lamp of the log', () => {
   });
 
   it('of a silent copy is unknown, with the last number as the last', () => {
-    expect(log({ kind: 'unknown', lastEntries: 1_070 })).toBe('unknown: 1,070 entries behind at last');
-    expect(log({ kind: 'unknown', lastEntries: 1 })).toBe('unknown: 1 entry behind at last');
-    expect(log({ kind: 'unknown', lastEntries: null })).toBe('unknown: not known');
+    expect(log({ kind: 'unknown', lastEntries: 1_070 })).toBe('unknown: 1,070 entries behind when last seen');
+    expect(log({ kind: 'unknown', lastEntries: 1 })).toBe('unknown: 1 entry behind when last seen');
+    expect(log({ kind: 'unknown', lastEntries: null })).toBe('unknown: unknown');
   });
 });
 
 describe('the lamp of the store', () => {
   it('counts messages, never entries', () => {
     expect(store({ kind: 'leader' })).toBe('ok: 328,917 messages');
-    expect(store({ kind: 'complete' })).toBe('ok: complete');
+    expect(store({ kind: 'complete' })).toBe('ok: in sync');
     expect(store({ kind: 'behind', messages: 1, catchUp: null })).toBe('busy: 1 message behind');
     expect(store({ kind: 'behind', messages: 1_204, catchUp: null })).toBe('busy: 1,204 messages behind');
   });
@@ -117,16 +124,16 @@ describe('the lamp of the store', () => {
 
   it('of a silent copy is a bound with the time it is from, never a fact', () => {
     expect(store({ kind: 'atMost', messages: 16_317, asOf })).toBe(
-      'unknown: at most 16,317 messages behind as of 01:03:46',
+      'unknown: up to 16,317 messages behind (last seen 01:03:46)',
     );
-    expect(store({ kind: 'atMost', messages: 1, asOf })).toBe('unknown: at most 1 message behind as of 01:03:46');
+    expect(store({ kind: 'atMost', messages: 1, asOf })).toBe('unknown: up to 1 message behind (last seen 01:03:46)');
   });
 
   it('of a copy that nobody can be held against says what it has, and is not called complete', () => {
-    expect(store({ kind: 'unknown' })).toBe('unknown: 328,917 messages, not compared');
-    expect(store({ kind: 'unknown' }, silent)).toBe('unknown: 328,917 messages when last heard');
-    expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last heard');
-    expect(store({ kind: 'unknown' }, silent, null)).toBe('unknown: not known');
+    expect(store({ kind: 'unknown' })).toBe('unknown: 328,917 messages, lag unknown');
+    expect(store({ kind: 'unknown' }, silent)).toBe('unknown: 328,917 messages when last seen');
+    expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last seen');
+    expect(store({ kind: 'unknown' }, silent, null)).toBe('unknown: unknown');
   });
 });
 
@@ -141,6 +148,6 @@ it('nothing that is not known is written as zero, as even or as complete', () =>
   ];
   for (const text of unknown) {
     expect(text).toMatch(/^unknown: /);
-    expect(text).not.toMatch(/: 0|even|complete/);
+    expect(text).not.toMatch(/: 0|in sync/);
   }
 });

@@ -1,9 +1,8 @@
-import type { Count } from '../domain/count';
 import type { CatchUp, ContactLamp, LogLamp, Mark, Presence, ReplicaModel } from '../domain/cluster/model';
 import { isLeaving, isStaying } from '../domain/cluster/presence';
-import { formatClock } from '../ui/locale';
+import { formatClock, joinFacts } from '../ui/locale';
 import { type Translate, useTranslation } from '../ui/translate';
-import { formatCount, formatDuration, formatHeard, formatShare } from './format';
+import { formatDuration, formatHeard, formatShare, unknownText } from './format';
 import { presenceInk, PresenceWord } from './presence';
 import { Status } from './status';
 import { Mark as MarkGlyph } from '../ui/mark';
@@ -39,9 +38,6 @@ function contactMark(lamp: ContactLamp): Mark {
   }
 }
 
-/** Plurals take a number; a count beyond 2^53 is plural anyway. */
-const plural = (count: Count) => (typeof count === 'number' ? count : Number.MAX_SAFE_INTEGER);
-
 /** Lamp 2: entries of the Raft log, never messages. */
 export function Log({ lamp }: { readonly lamp: LogLamp }) {
   const { t } = useTranslation();
@@ -54,21 +50,14 @@ export function Log({ lamp }: { readonly lamp: LogLamp }) {
       return (
         <Status
           mark={lamp.lasting ? 'busy' : 'ok'}
-          word={t(`model:log.${lamp.lasting ? 'behind' : 'onItsWay'}`, {
-            count: plural(lamp.entries),
-            entries: formatCount(lamp.entries),
-          })}
+          word={t(`model:log.${lamp.lasting ? 'behind' : 'onItsWay'}`, { count: lamp.entries })}
         />
       );
     case 'unknown':
       return (
         <Status
           mark="unknown"
-          word={
-            lamp.lastEntries === null
-              ? t('model:log.unknown')
-              : t('model:log.last', { count: plural(lamp.lastEntries), entries: formatCount(lamp.lastEntries) })
-          }
+          word={lamp.lastEntries === null ? t('model:log.unknown') : t('model:log.last', { count: lamp.lastEntries })}
         />
       );
   }
@@ -84,38 +73,23 @@ export function Store({ copy }: { readonly copy: Pick<ReplicaModel, 'store' | 's
   switch (lamp.kind) {
     case 'leader':
       return (
-        <Status
-          mark="ok"
-          word={t('model:store.leader', {
-            count: plural(state?.messages ?? 0),
-            messages: formatCount(state?.messages ?? null),
-          })}
-        />
+        <Status mark="ok" word={state === null ? unknownText : t('model:store.leader', { count: state.messages })} />
       );
     case 'complete':
       return <Status mark="ok" word={t('model:store.complete')} />;
     case 'behind': {
-      const behind = t('model:store.behind', { count: plural(lamp.messages), messages: formatCount(lamp.messages) });
-      const progress = lamp.catchUp === null ? '' : ` · ${progressText(t, lamp.catchUp)}`;
-      return <Status mark="busy" word={behind + progress} />;
+      const behind = t('model:store.behind', { count: lamp.messages });
+      const progress = lamp.catchUp === null ? '' : progressText(t, lamp.catchUp);
+      return <Status mark="busy" word={joinFacts([behind, progress])} />;
     }
     case 'atMost':
       return (
-        <Status
-          mark="unknown"
-          word={t('model:store.atMost', {
-            count: plural(lamp.messages),
-            messages: formatCount(lamp.messages),
-            time: formatClock(lamp.asOf),
-          })}
-        />
+        <Status mark="unknown" word={t('model:store.atMost', { count: lamp.messages, time: formatClock(lamp.asOf) })} />
       );
     case 'unknown': {
       if (state === null) return <Status mark="unknown" word={t('model:store.unknown')} />;
       const when = presence.kind === 'answering' ? 'uncompared' : 'lastHeld';
-      const { messages } = state;
-      const word = t(`model:store.${when}`, { count: plural(messages), messages: formatCount(messages) });
-      return <Status mark="unknown" word={word} />;
+      return <Status mark="unknown" word={t(`model:store.${when}`, { count: state.messages })} />;
     }
   }
 }

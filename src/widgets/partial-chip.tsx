@@ -2,7 +2,7 @@ import type { RoundModel } from '../domain/cluster/model';
 import type { Reading } from '../domain/cluster/reading';
 import type { LinkState, RequestKind } from '../domain/observation';
 import type { Summary } from '../domain/summary/summary';
-import { formatClock } from '../ui/locale';
+import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { useTranslation } from '../ui/translate';
 import { Chip } from '../ui/chip';
 import { Tooltip } from '../ui/tooltip';
@@ -74,8 +74,6 @@ const most = 8;
 
 function listed(names: readonly string[]): string {
   const rest = names.length - most;
-  return [
-    ...names.slice(0, most).map((name) => shorten(literal(name), 40)),
-    ...(rest > 0 ? [`+${String(rest)}`] : []),
-  ].join(', ');
+  const shown = names.slice(0, most).map((name) => shorten(literal(name), 40));
+  return formatList(rest > 0 ? [...shown, `+${formatNumber(rest)}`] : shown, 'comma');
 }

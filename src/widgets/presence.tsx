@@ -1,6 +1,7 @@
 import type { Presence } from '../domain/cluster/model';
 import type { LocalMs } from '../domain/time';
-import { useTranslation } from '../ui/translate';
+import { Message } from '../ui/message';
+import { useTranslation, type MessageKey } from '../ui/translate';
 import { Age } from './age';
 
 /** The word for it in `model:presence`. */
@@ -10,27 +11,20 @@ export function presenceKey(presence: Presence) {
   return presence.leaving.since === null ? 'offline' : 'leaving';
 }
 
-/** Since when that is so, where it is more than a state. */
-export function presenceSince(presence: Presence): LocalMs | null {
-  if (presence.kind === 'silent') return presence.since;
-  return presence.kind === 'answering' ? (presence.leaving?.since ?? null) : null;
+/** The message for a state that has a start time, and that time; `null` for the other states. */
+export function presenceSince(presence: Presence): { readonly id: MessageKey; readonly at: LocalMs } | null {
+  if (presence.kind === 'silent')
+    return { id: `model:presenceFor.${presence.announced ?? 'silent'}`, at: presence.since };
+  const at = presence.kind === 'answering' ? (presence.leaving?.since ?? null) : null;
+  return at === null ? null : { id: 'model:presenceFor.leaving', at };
 }
 
 /** Whether a server answers, in words; for one that is silent or leaves with the time since. */
 export function PresenceWord({ presence }: { readonly presence: Presence }) {
   const { t } = useTranslation();
   const since = presenceSince(presence);
-  return (
-    <>
-      {t(`model:presence.${presenceKey(presence)}`)}
-      {since !== null && (
-        <>
-          {' '}
-          <Age at={since} />
-        </>
-      )}
-    </>
-  );
+  if (since === null) return t(`model:presence.${presenceKey(presence)}`);
+  return <Message id={since.id} elements={{ age: <Age at={since.at} /> }} />;
 }
 
 /** Silence and lame duck mode are worth a warning; not knowing, because our own connection is down, is not. */

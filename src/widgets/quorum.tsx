@@ -1,18 +1,18 @@
+import { clsx } from 'clsx';
 import type { Quorum } from '../domain/cluster/model';
-import { useTranslation } from '../ui/translate';
-import { unknownText } from './format';
+import { Message } from '../ui/message';
+import { formatCount } from './format';
 
-/** Always have / need / of. */
-export function QuorumText({ quorum }: { readonly quorum: Quorum }) {
-  const { t } = useTranslation();
-  const short = quorum.have !== null && quorum.have < quorum.need;
+/** How many peers are up, out of how many, and how many the group needs. */
+export function QuorumText({ quorum: { have, need, of } }: { readonly quorum: Quorum }) {
+  const ink = have !== null && have < need ? 'text-crit-ink' : 'text-text';
   return (
     <span className="whitespace-nowrap text-text-2">
-      {t('model:quorum.have')}{' '}
-      <strong className={short ? 'type-strong text-crit-ink' : 'type-strong text-text'}>
-        {quorum.have ?? unknownText}
-      </strong>
-      {` / ${t('model:quorum.need')} ${String(quorum.need)} / ${t('model:quorum.of')} ${String(quorum.of)}`}
+      <Message
+        id="model:quorum"
+        values={{ need, of }}
+        elements={{ have: <strong className={clsx('type-strong', ink)}>{formatCount(have)}</strong> }}
+      />
     </span>
   );
 }

@@ -1,8 +1,9 @@
 import type { AccountModel, MetaGroup } from '../domain/cluster/model';
 import type { Reading } from '../domain/cluster/reading';
-import type { DomainName } from '../domain/ids';
+import type { Finding } from '../domain/diagnosis/finding';
 import type { Summary } from '../domain/summary/summary';
 import type { LocalMs } from '../domain/time';
+import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';
 import { literal } from './literal';
@@ -17,31 +18,56 @@ export interface SentenceInput {
   readonly summary: Summary;
   readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
   readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
+  readonly findings: readonly Pick<Finding, 'phase'>[];
   /** Why nothing is known now: our connection, or the engine of this page. `null`: it is. */
   readonly stale: 'link' | 'engine' | null;
   readonly now: LocalMs;
 }
 
 /**
- * Builds the sentences from codes and counts; each must be true of every summary. With nothing wrong the head is what
- * the cluster can lose; else what is wrong, with what that costs.
+ * Builds the headline from codes and counts; each sentence must be true of every summary. The head is a verdict and the
+ * reasons for it. The rest says what the next failure would cost.
  */
 export function sentence(t: Translate, input: SentenceInput): Sentence {
   const { stale, summary } = input;
   if (stale !== null) return { head: t(`overview:sentence.lost.${stale}`), rest: t('overview:sentence.lost.rest') };
   if (summary.servers === 0) return { head: t('overview:sentence.noServers'), rest: '' };
-  const wrong = [...silence(t, input), ...stopped(t, summary), ...metaGroups(t, input), ...waiting(t, summary)];
-  const next = [
-    ...(summary.reading === null
-      ? [...survival(t, summary), ...nextLoss(t, summary)]
-      : [beingRead(t, summary.reading)]),
+  const wrong = whatIsWrong(t, input);
+  const gaps = [...beingRead(t, summary), ...notKnown(t, summary), ...unseen(t, input)];
+  const risks = [
+    ...(summary.reading === null ? [...survival(t, summary), ...nextLoss(t, summary)] : []),
     ...metaNextLoss(t, input),
-    ...notKnown(t, summary),
-    ...unseen(t, input),
   ];
-  const all = [...wrong, ...next];
-  const heads = Math.min(Math.max(wrong.length, 1), mostHeads);
-  return { head: all.slice(0, heads).join(' '), rest: all.slice(heads).join(' ') };
+  const verdict = verdictOf(summary, wrong.length > 0, gaps.length > 0);
+  const [reasons, notes] = wrong.length > 0 ? [wrong, gaps] : [gaps, []];
+  const fallback = verdict === 'healthy' ? allUp(t, summary) : t('overview:sentence.details');
+  return {
+    head: joinSentences([
+      t(`overview:sentence.verdict.${verdict}`),
+      ...(reasons.length > 0 ? reasons.slice(0, mostHeads) : [fallback]),
+    ]),
+    rest: joinSentences([...reasons.slice(mostHeads), ...risks, ...notes]),
+  };
+}
+
+/** "Healthy" needs more than an ok mark: nothing may be wrong, unknown or still loading. */
+function verdictOf({ mark, reading, readingConsumers, uncertain }: Summary, isWrong: boolean, hasGaps: boolean) {
+  if (mark === 'crit' || mark === 'warn' || mark === 'busy') return mark;
+  if (isWrong) return 'attention';
+  if (reading !== null || readingConsumers !== null) return 'loading';
+  return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
+}
+
+function allUp(t: Translate, { servers, streams }: Summary): string {
+  return t(streams === 0 ? 'overview:sentence.serversUp' : 'overview:sentence.allUp', { servers, streams });
+}
+
+/** Problems that the summary does not count, such as a full stream or disk, are only known from the findings. */
+function whatIsWrong(t: Translate, input: SentenceInput): readonly string[] {
+  const { summary, findings } = input;
+  const wrong = [...silence(t, input), ...stopped(t, summary), ...metaGroups(t, input), ...waiting(t, summary)];
+  const count = findings.filter(({ phase }) => phase === 'open').length;
+  return wrong.length === 0 && count > 0 ? [t('overview:sentence.problems', { count })] : wrong;
 }
 
 /** What is wrong stands first, as far as two lines of a screen hold it. */
@@ -54,18 +80,14 @@ function silence(t: Translate, { summary, now }: SentenceInput): readonly string
   const { leaving } = summary;
   const longest = fell[0]?.since ?? now;
   const age = formatAge(Math.max(now - longest, 0));
-  const names = listed(
-    t,
-    fell.map(({ server }) => server),
-  );
+  const servers = listed(fell.map(({ server }) => server));
+  const silent = fell.length === 1 ? 'overview:sentence.silent' : 'overview:sentence.silentSeveral';
   return [
-    ...(fell.length === 0 ? [] : [t('overview:sentence.silent', { count: fell.length, servers: names, age })]),
+    ...(fell.length === 0 ? [] : [t(silent, { servers, age })]),
     ...(leaving.length === 0
       ? []
-      : [t('overview:sentence.leaving', { count: leaving.length, servers: listed(t, leaving) })]),
-    ...(never.length === 0
-      ? []
-      : [t('overview:sentence.neverHeard', { count: never.length, servers: listed(t, never) })]),
+      : [t('overview:sentence.leaving', { count: leaving.length, servers: listed(leaving) })]),
+    ...(never.length === 0 ? [] : [t('overview:sentence.neverHeard', { count: never.length, servers: listed(never) })]),
   ];
 }
 
@@ -74,9 +96,10 @@ function isAnyLost({ silent, strangers, leaving }: Pick<Summary, 'silent' | 'str
 }
 
 function stopped(t: Translate, summary: Summary): readonly string[] {
-  const { unreachable, noQuorum, leaderless } = summary;
+  const { unreachable, noQuorum, leaderless, silent } = summary;
+  const server = literal(silent[0]?.server ?? '');
   return [
-    ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable })]),
+    ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable, server })]),
     ...(noQuorum === 0 ? [] : [t('overview:sentence.noQuorum', { count: noQuorum })]),
     ...(leaderless === 0 ? [] : [t('overview:sentence.leaderless', { count: leaderless })]),
   ];
@@ -94,40 +117,24 @@ function waiting(t: Translate, { electing }: Summary): readonly string[] {
 
 function metaGroups(t: Translate, { metas, summary }: SentenceInput): readonly string[] {
   if (metas.length === 0 && summary.alone.length === 0) return [t('overview:sentence.metaNone')];
-  return metas.flatMap(({ domain, leadership, quorum: { have, need, of } }) => {
-    const group = groupName(t, domain, metas.length > 1);
-    switch (leadership.kind) {
-      case 'led':
-        return [];
-      case 'electing':
-        return [t('overview:sentence.metaElecting', { group })];
-      case 'noQuorum':
-        return [t('overview:sentence.metaNoQuorum', { group, have: have ?? 0, need, of })];
-      case 'unknown':
-        return [t('overview:sentence.metaUnknown', { group })];
-    }
+  return metas.flatMap(({ domain, leadership: { kind }, quorum: { have, need, of } }) => {
+    if (kind === 'led') return [];
+    const group = metas.length === 1 ? 'only' : domain === '' ? 'plain' : 'domain';
+    return [t(`overview:sentence.meta.${group}.${kind}`, { domain: literal(domain), have: have ?? 0, need, of })];
   });
 }
 
-function groupName(t: Translate, domain: DomainName, several: boolean): string {
-  if (!several) return t('overview:sentence.metaOne');
-  return domain === ''
-    ? t('overview:sentence.metaPlain')
-    : t('overview:sentence.metaDomain', { domain: literal(domain) });
-}
-
-function beingRead(t: Translate, { read, of }: Reading): string {
-  return t('overview:sentence.reading', { share: formatShare(of === 0 ? 0 : read / of) });
+function beingRead(t: Translate, { reading, readingConsumers }: Summary): readonly string[] {
+  const shareOf = ({ read, of }: Reading) => ({ share: formatShare(of === 0 ? 0 : read / of) });
+  if (reading !== null) return [t('overview:sentence.reading', shareOf(reading))];
+  return readingConsumers === null ? [] : [t('overview:sentence.readingConsumers', shareOf(readingConsumers))];
 }
 
 function survival(t: Translate, summary: Summary): readonly string[] {
   const { streams, unseenAccounts, single } = summary;
   if (streams === 0) return [t(unseenAccounts.length > 0 ? 'overview:sentence.noneKnown' : 'overview:sentence.none')];
   const copies = single.reduce((sum, entry) => sum + entry.streams, 0);
-  const servers = counted(
-    t,
-    single.map((entry) => [entry.server, entry.streams]),
-  );
+  const servers = counted(single.map((entry) => [entry.server, entry.streams]));
   return [
     ...surviving(t, summary),
     ...(copies === 0 ? [] : [t('overview:sentence.single', { count: copies, servers })]),
@@ -140,11 +147,10 @@ function surviving(t: Translate, { replicated, uncertain, surviveOne, ...summary
   if (known === 0) return [];
   const count = surviveOne;
   const all = uncertain === 0;
-  if (count === 0)
-    return [t(all ? 'overview:sentence.surviveNone' : 'overview:sentence.surviveNoneKnown', { count: known })];
-  const loss = t(isAnyLost(summary) ? 'overview:sentence.oneMore' : 'overview:sentence.anyOne');
-  if (count === replicated) return [t('overview:sentence.surviveAll', { count, loss })];
-  return [t(all ? 'overview:sentence.surviveSome' : 'overview:sentence.surviveKnown', { count, known, loss })];
+  if (count === 0) return [t(`overview:sentence.survive.${all ? 'none' : 'noneKnown'}`, { count: known })];
+  const failure = isAnyLost(summary) ? 'further' : 'first';
+  const share = count === replicated ? 'all' : all ? 'some' : 'known';
+  return [t(`overview:sentence.survive.${failure}.${share}`, { count, known })];
 }
 
 function nextLoss(t: Translate, { nextLoss: losses, ...summary }: Summary): readonly string[] {
@@ -153,25 +159,22 @@ function nextLoss(t: Translate, { nextLoss: losses, ...summary }: Summary): read
   const also = isAnyLost(summary);
   if (losses.every(({ stops }) => stops === worst.stops)) {
     const names = losses.map(({ server }) => server);
-    const servers = listed(t, names, 'disjunction');
+    const servers = listed(names, 'or');
     return [t(also ? 'overview:sentence.nextLossAlso' : 'overview:sentence.nextLoss', { count: worst.stops, servers })];
   }
-  const servers = counted(
-    t,
-    losses.map(({ server, stops }) => [server, stops]),
-  );
+  const servers = counted(losses.map(({ server, stops }) => [server, stops]));
   return [t(also ? 'overview:sentence.nextLossesAlso' : 'overview:sentence.nextLosses', { servers })];
 }
 
 function metaNextLoss(t: Translate, { summary, metas }: SentenceInput): readonly string[] {
   if (summary.metaNextLoss.length === 0) return [];
-  const group = t(metas.length > 1 ? 'overview:sentence.metaSome' : 'overview:sentence.metaThe');
-  return [t('overview:sentence.metaNext', { group, servers: listed(t, summary.metaNextLoss, 'disjunction') })];
+  const key = metas.length > 1 ? 'overview:sentence.metaNextOfSeveral' : 'overview:sentence.metaNext';
+  return [t(key, { servers: listed(summary.metaNextLoss, 'or') })];
 }
 
 function notKnown(t: Translate, { unheard, unknown }: Summary): readonly string[] {
   return [
-    ...(unheard.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(t, unheard) })]),
+    ...(unheard.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unheard) })]),
     ...(unknown === 0 ? [] : [t('overview:sentence.unknown', { count: unknown })]),
   ];
 }
@@ -181,26 +184,28 @@ function unseen(t: Translate, { summary, accounts }: SentenceInput): readonly st
   const names = summary.unseenAccounts.map((id) => accounts.find((account) => account.id === id)?.name ?? id);
   const key =
     summary.silent.length + summary.strangers.length > 0 ? 'overview:sentence.unseen' : 'overview:sentence.unsure';
-  return [t(key, { accounts: listed(t, names) })];
+  return [t(key, { accounts: listed(names) })];
 }
 
 /** Names are written out as long as a sentence can hold them. */
 const most = 5;
 
 /** Names as `n1, n2 and n3`. */
-function listed(t: Translate, names: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
-  const shown = names.length > most ? names.slice(0, most - 1) : names;
-  const rest = names.length - shown.length;
-  const words = shown.map(literal);
-  return new Intl.ListFormat('en-GB', { type }).format(
-    rest === 0 ? words : [...words, t('overview:sentence.others', { count: rest })],
-  );
+function listed(names: readonly string[], kind: ListKind = 'and'): string {
+  return abridged(names.map(literal), kind);
 }
 
 /** Numbers of each server as `n1: 3, n4: 5`. */
-function counted(t: Translate, entries: readonly (readonly [string, number])[]): string {
-  const shown = entries.length > most ? entries.slice(0, most - 1) : entries;
-  const rest = entries.length - shown.length;
-  const words = shown.map(([server, count]) => `${literal(server)}: ${String(count)}`);
-  return [...words, ...(rest === 0 ? [] : [t('overview:sentence.others', { count: rest })])].join(', ');
+function counted(entries: readonly (readonly [string, number])[]): string {
+  return abridged(
+    entries.map(([server, count]) => withLabel(literal(server), formatNumber(count))),
+    'comma',
+  );
+}
+
+/** A long list ends with the number of items left out: `a, b, c and d (+2)`. */
+function abridged(items: readonly string[], kind: ListKind): string {
+  if (items.length <= most) return formatList(items, kind);
+  const shown = items.slice(0, most - 1);
+  return `${formatList(shown, kind)} (+${formatNumber(items.length - shown.length)})`;
 }

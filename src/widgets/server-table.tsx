@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
 import { useMemo, type ReactNode } from 'react';
 import { isUsedUp } from '../domain/cluster/storage';
-import { approximate, type Limit } from '../domain/count';
+import { approximate, type Count, type Limit } from '../domain/count';
 import type { MessageRate, ServerModel } from '../domain/cluster/model';
 import { isStaying } from '../domain/cluster/presence';
 import { compareNames } from '../lib/compare-names';
-import { formatClock } from '../ui/locale';
+import { formatClock, joinFacts } from '../ui/locale';
 import { type Translate, useTranslation } from '../ui/translate';
 import { Bar } from '../ui/bar';
 import { DataTable } from '../ui/data-table/data-table';
@@ -216,7 +216,7 @@ function Load({ server, reading }: { readonly server: ServerModel; readonly read
 }
 
 function cpuOf({ load }: ServerModel): Reading {
-  const value = load === null ? unknownText : `${String(Math.round(load.cpu))}%`;
+  const value = load === null ? unknownText : `${formatCount(Math.round(load.cpu))}%`;
   return { value, unit: '', exact: value };
 }
 
@@ -226,11 +226,7 @@ function Storage({ server }: { readonly server: ServerModel }) {
   if (totals === null || totalsAt === null) return <Status mark="unknown" word={t('model:mark.unknown')} />;
   const used = formatBytes(totals.storage);
   if (server.presence.kind !== 'answering') return <>{t('servers:storageAt', { used, time: formatClock(totalsAt) })}</>;
-  const label = t('servers:storageLabel', {
-    used,
-    reserved: limitText(totals.reservedStorage, t('servers:unlimited')),
-    limit: limitText(totals.maxStorage, t('servers:unlimited')),
-  });
+  const label = usageWords(t, totals.storage, totals.reservedStorage, totals.maxStorage);
   return (
     <span className="flex items-center gap-3" title={toldWords(t, { by: server.name, at: totalsAt })}>
       <span className="w-20 shrink-0 text-text-2">{used}</span>
@@ -245,6 +241,13 @@ function Storage({ server }: { readonly server: ServerModel }) {
   );
 }
 
-export function limitText(limit: Limit, unlimited: string): string {
-  return limit === 'unlimited' ? unlimited : formatBytes(limit);
+/** `1.2 GiB used · 4 GiB reserved · limit 10 GiB`. All values are bytes. */
+export function usageWords(t: Translate, used: Count, reserved: Limit, limit: Limit): string {
+  return joinFacts([
+    t('servers:usage.used', { bytes: formatBytes(used) }),
+    reserved === 'unlimited'
+      ? t('servers:usage.reservedUnlimited')
+      : t('servers:usage.reserved', { bytes: formatBytes(reserved) }),
+    limit === 'unlimited' ? t('servers:usage.unlimited') : t('servers:usage.limit', { bytes: formatBytes(limit) }),
+  ]);
 }

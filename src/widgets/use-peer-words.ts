@@ -3,7 +3,7 @@ import { isLeaving, isStaying } from '../domain/cluster/presence';
 import { type Translate, useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { presenceKey, presenceSince } from './presence';
-import { formatAge, formatCount, formatHeard } from './format';
+import { formatAge, formatHeard } from './format';
 
 export interface PeerWords {
   /** Whether it answers, and when the leader heard it: `heard 0.3 s ago`, `silent 14 s`. */
@@ -21,15 +21,14 @@ export function usePeerWords(peer: MetaPeer): PeerWords {
   const now = useNow();
   const contact = contactWords(t, peer, now);
   const log = logWords(t, peer);
-  return { contact, log, short: shortWords(t, peer, contact), all: log === null ? [contact] : [contact, log] };
+  return { contact, log, short: shortWords(t, peer, now), all: log === null ? [contact] : [contact, log] };
 }
 
 function contactWords(t: Translate, { presence, contact }: MetaPeer, now: number): string {
   if (!isStaying(presence)) {
     const since = presenceSince(presence);
-    const age = since === null ? '' : formatAge(Math.max(now - since, 0));
-    const key = presenceKey(presence);
-    return key === 'silent' ? t('model:silentFor', { age }) : `${t(`model:presence.${key}`)} ${age}`.trim();
+    if (since === null) return t(`model:presence.${presenceKey(presence)}`);
+    return t(since.id, { age: formatAge(Math.max(now - since.at, 0)) });
   }
   // Nobody leads, so that nobody says when it was heard.
   if (contact.kind === 'unknown') return t('model:presence.answering');
@@ -41,15 +40,15 @@ function logWords(t: Translate, { log }: MetaPeer): string | null {
   if (log.kind === 'even') return t('model:log.even');
   const entries = log.kind === 'behind' ? log.entries : log.lastEntries;
   if (entries === null) return null;
-  return t(log.kind === 'behind' ? 'model:log.behind' : 'model:log.last', {
-    count: Number(entries),
-    entries: formatCount(entries),
-  });
+  return t(log.kind === 'behind' ? 'model:log.behind' : 'model:log.last', { count: entries });
 }
 
-function shortWords(t: Translate, { presence, contact, log }: MetaPeer, long: string): string {
+function shortWords(t: Translate, peer: MetaPeer, now: number): string {
+  const { presence, contact, log } = peer;
   if (isLeaving(presence)) return t('meta:short.leaving');
-  if (presence.kind !== 'answering') return long;
-  if (log.kind === 'behind') return t('meta:short.behind', { entries: formatCount(log.entries) });
-  return 'age' in contact ? formatHeard(contact.age) : long;
+  if (presence.kind === 'silent' && presence.announced !== 'shutdown')
+    return t('meta:short.silent', { age: formatAge(Math.max(now - presence.since, 0)) });
+  if (presence.kind !== 'answering') return contactWords(t, peer, now);
+  if (log.kind === 'behind') return t('meta:short.behind', { entries: log.entries });
+  return 'age' in contact ? formatHeard(contact.age) : contactWords(t, peer, now);
 }

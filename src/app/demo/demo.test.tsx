@@ -67,7 +67,7 @@ describe('the demo', () => {
     location.hash = '#demo=old';
     fetched.mockImplementation(() => Promise.resolve(new Response('no', { status: 403 })));
     await open(client());
-    expect(screen.getByText('The demo cluster did not hand out its logins: HTTP 403')).toBeDefined();
+    expect(screen.getByText('Could not get credentials for the demo cluster: HTTP 403')).toBeDefined();
   });
 
   it('is not offered on a page that was opened without a code', async () => {

@@ -1,5 +1,6 @@
 import type { RoundModel } from '../../domain/cluster/model';
 import type { Undecodable } from '../../domain/observation';
+import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
@@ -25,9 +26,9 @@ export function Answered() {
   const all = round.silent.length === 0 && round.answered.length >= round.expected;
   const unknown = staleness !== null || round.interrupted;
   const tone = unknown ? 'unknown' : all && unread.length === 0 ? 'ok' : 'warn';
-  const names = round.silent.map(literal).join(', ');
+  const names = formatList(round.silent.map(literal), 'comma');
   const told = [
-    all ? t('shell:answeredAll') : t('shell:answeredSilent', { names }),
+    all ? t('shell:allResponded') : t('shell:notResponding', { names }),
     ...unread.slice(0, most).map((reply) => t('shell:unreadReply', wordsOf(reply))),
   ];
   return (
@@ -41,7 +42,7 @@ export function Answered() {
       >
         <Chip tone={tone}>
           <span className="text-text-2">
-            {t('shell:answered', { have: round.answered.length, count: round.expected })}
+            {t('shell:responding', { have: round.answered.length, of: round.expected })}
           </span>
           {!all && names !== '' && <span className="hidden max-w-48 truncate lg:inline">{names}</span>}
           {unread.length > 0 && <span className="hidden sm:inline">{t('shell:unread', { count: unread.length })}</span>}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { mayHideAudit } from '../../domain/installation/config';
+import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useEngine } from '../../state/engine-context';
 import { installationSettings, useInstallation } from '../../state/installation';
@@ -101,12 +102,12 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
     );
   }
   const next =
-    status.nextAttemptIn === null ? '' : ` ${t('shell:banner.linkDownNext', { in: formatAge(status.nextAttemptIn) })}`;
+    status.nextAttemptIn === null ? '' : t('shell:banner.linkDownNext', { in: formatAge(status.nextAttemptIn) });
   return (
     <Banner
       tone="unknown"
       title={t('shell:banner.linkDown')}
-      body={`${t('shell:banner.linkDownBody', { age })}${next}`}
+      body={joinSentences([t('shell:banner.linkDownBody', { age }), next])}
     />
   );
 }

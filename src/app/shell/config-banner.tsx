@@ -1,6 +1,7 @@
 import { hidingFaults } from '../../domain/installation/config';
 import type { ConfigFault } from '../../domain/installation/config-fault';
 import { useInstallation } from '../../state/installation';
+import { joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { Banner } from './banner';
@@ -16,11 +17,11 @@ export function ConfigBanner() {
   const words = (faults: readonly ConfigFault[]) => faults.slice(0, most).map((fault) => faultWords(t, fault));
   if (hiding.length > 0) {
     return (
-      <Banner tone="warn" title={t('config:locked')} body={[...words(hiding), t('config:lockedBody')].join(' ')} />
+      <Banner tone="warn" title={t('config:locked')} body={joinSentences([...words(hiding), t('config:lockedBody')])} />
     );
   }
   if (reading.faults.length === 0) return null;
-  return <Banner tone="unknown" title={t('config:unknownFields')} body={words(reading.faults).join(' ')} />;
+  return <Banner tone="unknown" title={t('config:unknownFields')} body={joinSentences(words(reading.faults))} />;
 }
 
 function faultWords(t: Translate, fault: ConfigFault): string {
@@ -28,16 +29,16 @@ function faultWords(t: Translate, fault: ConfigFault): string {
     case 'wrong':
     case 'missing': {
       const found = t(`config:${fault.kind}`, { field: literal(fault.field) });
-      return `${found} ${t(`config:form.${fault.part}`)}`;
+      return joinSentences([found, t(`config:form.${fault.part}`)]);
     }
     case 'unknown':
     case 'maybeAudit':
       return t(`config:${fault.kind}`, { field: literal(fault.field) });
     case 'status':
-      return t('config:status', { status: fault.status });
+      return t('config:status', { status: String(fault.status) });
     case 'comment':
     case 'trailingComma':
-      return t(`config:${fault.kind}`, { line: fault.line });
+      return t(`config:${fault.kind}`, { line: String(fault.line) });
     case 'noJson':
       return t('config:noJson', { detail: literal(fault.detail) });
     case 'unreachable':

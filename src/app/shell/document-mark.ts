@@ -1,6 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import type { Mark } from '../../domain/cluster/model';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
@@ -15,15 +16,12 @@ export function useDocumentMark(): void {
   const mark = useCluster()?.summary.mark ?? 'unknown';
   const shown: Mark = staleness === null ? mark : 'unknown';
   const crumbs = crumbsOf(usePlace(), (screen) => t(`shell:nav.${screen}`));
-  const place = crumbs
-    .map((crumb) => crumb.text)
-    .toReversed()
-    .join(' · ');
+  const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), t('shell:product')]);
   useEffect(() => {
-    document.title = `${signs[shown]}${place === '' ? '' : `${place} · `}${t('shell:product')}`;
+    document.title = `${signs[shown]}${title}`;
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
     if (icon !== null) icon.href = `./favicon-${shown}.svg`;
-  }, [shown, place, t]);
+  }, [shown, title]);
 }
 
 /**

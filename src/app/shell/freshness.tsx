@@ -14,10 +14,10 @@ export function Freshness() {
   const now = useNow();
   const asOf = useHeardAt();
   const word = staleness === 'engine' ? t('shell:link.engine') : t(`shell:link.${link}`);
-  const age = asOf === null ? t('shell:noPicture') : t('shell:pictureAge', { age: formatAge(Math.max(now - asOf, 0)) });
+  const age = asOf === null ? t('shell:noData') : t('shell:updated', { age: formatAge(Math.max(now - asOf, 0)) });
   return (
     <p
-      className="type-small flex items-center gap-2 whitespace-nowrap"
+      className="type-small flex items-center gap-x-2 whitespace-nowrap md:flex-wrap"
       data-state={staleness ?? 'live'}
       data-as-of={asOf ?? undefined}
       title={asOf === null ? undefined : formatExact(asOf)}

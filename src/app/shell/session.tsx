@@ -1,10 +1,12 @@
 import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useConnect } from '../../state/use-connect';
 import { IconButton } from '../../ui/button';
 import { literal } from '../../widgets/literal';
 import { Freshness } from './freshness';
+import { LanguageSwitch } from './language-switch';
 import { useStatus } from '../../state/use-engine-state';
 import { useTheme } from './theme';
 
@@ -14,8 +16,9 @@ export function Session({ className }: { readonly className?: string }) {
     <div className={clsx('flex flex-col gap-1', className)}>
       <Freshness />
       <Who />
-      <div className="mt-1 flex gap-1">
+      <div className="mt-1 flex items-center gap-1">
         <ThemeSwitch />
+        <LanguageSwitch />
         <Leave />
       </div>
     </div>
@@ -28,8 +31,8 @@ function Who() {
   const identity = status?.identity ?? null;
   const words = (who: string | undefined, account: string | null | undefined) =>
     who === undefined
-      ? t('shell:signedInUnknown')
-      : t('shell:signedIn', { who: literal(who), account: literal(account ?? t('shell:signedInUnknown')) });
+      ? t('shell:unknownUser')
+      : joinFacts([literal(who), account == null ? t('shell:unknownAccount') : literal(account)]);
   const who = identity?.user ?? identity?.role;
   const text = words(identity?.userName ?? who, identity?.accountName ?? identity?.account);
   const via = status?.connectedTo ?? null;

@@ -1,3 +1,4 @@
+import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Dialog } from '../../ui/dialog';
 import { Kbd } from '../../ui/kbd';
@@ -8,7 +9,7 @@ export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTranslation();
   const rows: readonly (readonly [keys: readonly string[], text: string])[] = [
     ...navItems.map(
-      ({ key, screen }) => [['g', key], t('shell:shortcuts.go', { place: t(`shell:nav.${screen}`) })] as const,
+      ({ key, screen }) => [['g', key], withLabel(t('shell:shortcuts.go'), t(`shell:nav.${screen}`))] as const,
     ),
     [['Ctrl', 'K'], t('shell:shortcuts.palette')],
     [['/'], t('shell:shortcuts.filter')],

@@ -23,8 +23,8 @@ function show(servers: number, streams: number) {
 
 it.each([
   [500, 10_000, undefined],
-  [501, 30, 'More than 500 servers: the picture may be late'],
-  [5, 10_001, 'More than 10,000 streams: the picture may be late'],
+  [501, 30, 'More than 500 servers: updates may be delayed'],
+  [5, 10_001, 'More than 10,000 streams: updates may be delayed'],
 ])('of %i servers and %i streams the page says: %s', (servers, streams, words) => {
   show(servers, streams);
   expect(screen.queryByRole('alert')?.textContent).toBe(words);

@@ -10,6 +10,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
+import { formatNumber } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 import { AccountPanel } from './account-panel';
@@ -35,7 +36,7 @@ export function AccessPage() {
         <Skeleton label={t('model:loading')} lines={6} />
       ) : (
         <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_minmax(0,1.2fr)]">
-          <Panel title={t('access:accounts')} meta={String(rows.length)} padding="none">
+          <Panel title={t('access:accounts')} meta={formatNumber(rows.length)} padding="none">
             <DataTable
               label={t('access:accounts')}
               rows={rows}

@@ -4,7 +4,7 @@ import { useAccountNames } from '../../state/use-account-names';
 import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
-import { formatMoment } from '../../ui/locale';
+import { formatMoment, formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { objectText, outcomeWords, wordOf } from '../../widgets/command-words';
@@ -32,7 +32,7 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
   );
   const newest = useMemo(() => entries.toSorted((a, b) => (a.id < b.id ? 1 : -1)), [entries]);
   return (
-    <Panel title={title} meta={String(entries.length)} padding="none">
+    <Panel title={title} meta={formatNumber(entries.length)} padding="none">
       {note !== undefined && <p className="border-b border-line px-3 py-2 text-text-2">{note}</p>}
       <DataTable
         label={title}

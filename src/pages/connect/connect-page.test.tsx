@@ -39,7 +39,13 @@ function show(answer: { readonly error: OpError } | null, lost: ConnectProblem |
   }, 'b');
   render(
     <EngineProvider client={client}>
-      <ConnectPage mark={null} servers={[]} accountPrefix="{account}" offer={null} />
+      <ConnectPage
+        mark={null}
+        servers={[]}
+        accountPrefix="{account}"
+        offer={null}
+        settings={<button type="button">Language</button>}
+      />
     </EngineProvider>,
   );
   return client;
@@ -80,7 +86,7 @@ describe('the connect screen', () => {
     const client = show({ error: { code: 'connect', problem } });
     await logIn();
     const alert = await screen.findByRole('alert');
-    expect(alert.textContent).toContain('Nothing answered at ws://127.0.0.1:8080');
+    expect(alert.textContent).toContain('Could not connect to ws://127.0.0.1:8080');
     expect(alert.textContent).toContain(`allowed_origins: ["${location.origin}"]`);
     expect(screen.getByLabelText<HTMLInputElement>('Password').value).toBe('s3cret');
     expect(rememberedUrls()).toEqual([]);
@@ -89,7 +95,7 @@ describe('the connect screen', () => {
 
   it('says why a login ended by itself, until the next try', async () => {
     const client = show(null, { code: 'unreachable', url: 'ws://127.0.0.1:8080', detail: null });
-    expect((await screen.findByRole('alert')).textContent).toContain('Nothing answered at ws://127.0.0.1:8080');
+    expect((await screen.findByRole('alert')).textContent).toContain('Could not connect to ws://127.0.0.1:8080');
     await logIn();
     expect(screen.queryByRole('alert')).toBeNull();
     client.close();
@@ -116,21 +122,27 @@ describe('the connect screen', () => {
     const [seed, account] = [`SU${'A'.repeat(56)}`, `A${'B'.repeat(55)}`];
     const part = (json: object) => btoa(JSON.stringify(json)).replaceAll('=', '');
     const jwt = `${part({ typ: 'JWT' })}.${part({ name: 'ada', iss: account })}.${'x'.repeat(86)}`;
-    await userEvent.selectOptions(screen.getByLabelText('Log in with'), 'Credentials file');
+    await userEvent.selectOptions(screen.getByLabelText('Sign in with'), 'Credentials file');
     await userEvent.click(screen.getByLabelText('Credentials'));
     await userEvent.paste(credentialsFile(jwt, seed));
     await userEvent.click(screen.getByRole('button', { name: 'Connect' }));
     await screen.findByRole('alert');
-    expect(screen.getByRole('status').textContent).toBe(`User ada of the account ${account}`);
+    expect(screen.getByRole('status').textContent).toBe(`User ada in account ${account}`);
     expect(secrets().join()).toContain(seed);
     expect(document.body.textContent).not.toContain(seed);
+    client.close();
+  });
+
+  it('shows its settings in the header', () => {
+    const client = show(null);
+    expect(screen.getByRole('button', { name: 'Language' }).closest('header')).not.toBeNull();
     client.close();
   });
 
   it('explains a wrong address while it is typed', async () => {
     const client = show(null);
     await userEvent.type(screen.getByLabelText('Servers'), 'nats://n1:4222');
-    expect(screen.getByText('nats://n1:4222: begin it with ws:// or wss://.')).toBeDefined();
+    expect(screen.getByText('nats://n1:4222 must start with ws:// or wss://.')).toBeDefined();
     client.close();
   });
 });

@@ -15,17 +15,30 @@ export interface ConnectPageProps {
   readonly readOnly?: boolean;
   /** Stands above the form, for a cluster that came with the page. */
   readonly offer: ReactNode;
+  /** Controls at the right end of the row with the product mark, such as the language switch. */
+  readonly settings?: ReactNode;
 }
 
 /** Where, as whom; and when it fails, why and what to do about it. */
-export function ConnectPage({ mark, servers, accountPrefix, audit = null, readOnly = false, offer }: ConnectPageProps) {
+export function ConnectPage({
+  mark,
+  servers,
+  accountPrefix,
+  audit = null,
+  readOnly = false,
+  offer,
+  settings,
+}: ConnectPageProps) {
   const { t } = useTranslation();
   const hasOffer = offer !== null;
   return (
     <div className="min-h-dvh overflow-y-auto">
       <main className="mx-auto flex max-w-2xl flex-col gap-6 px-4 py-8 sm:py-16">
         <header className="flex flex-col gap-1">
-          {mark}
+          <div className="flex items-center justify-between gap-3">
+            {mark}
+            {settings}
+          </div>
           <h1 className="type-title">{t('connect:title')}</h1>
           <p className="text-text-2">{t('connect:lead')}</p>
         </header>

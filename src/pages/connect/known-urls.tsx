@@ -37,7 +37,7 @@ export function KnownUrls({ servers, onUse }: KnownUrlsProps) {
               {url}
             </Button>
             <IconButton
-              label={`${t('connect:forget')} ${url}`}
+              label={t('connect:forget', { url })}
               onClick={() => {
                 forgetUrl(url);
                 setOwn(rememberedUrls());

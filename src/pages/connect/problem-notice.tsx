@@ -1,4 +1,5 @@
 import type { ConnectProblem } from '../../engine/protocol';
+import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { Notice } from '../../ui/notice';
 import { literal } from '../../widgets/literal';
@@ -24,9 +25,11 @@ export function ProblemNotice({ problem, page }: { readonly problem: ConnectProb
       >
         <p>{t(`problems:connect.${code}.why`)}</p>
         {detail !== null && detail !== '' && (
-          <p>
-            <span className="text-text-3">{t('connect:said')}: </span>
-            <span className="type-mono wrap-anywhere">{literal(detail)}</span>
+          <p className="text-text-3">
+            <Message
+              id="connect:detail"
+              elements={{ detail: <span className="type-mono wrap-anywhere text-text">{literal(detail)}</span> }}
+            />
           </p>
         )}
         <p>{t(`problems:connect.${code}.next`)}</p>

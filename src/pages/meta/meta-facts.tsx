@@ -1,7 +1,7 @@
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
 import type { Leaderships } from '../../domain/meta/leaderships';
 import { isAtLeast } from '../../domain/version';
-import { formatClock, formatMoment } from '../../ui/locale';
+import { formatClock, formatMoment, joinFacts } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -25,7 +25,7 @@ export function MetaFacts({ meta, servers }: MetaFactsProps) {
 
 function facts(t: Translate, meta: MetaGroup, told: boolean) {
   const { quorum, pendingRequests, rescue } = meta;
-  const missing = told ? unknownText : t('meta:notTold');
+  const missing = told ? unknownText : t('meta:notReported');
   return [
     { label: t('meta:leader'), value: <Leader meta={meta} /> },
     { label: t('meta:quorum'), value: <MetaQuorum quorum={quorum} /> },
@@ -48,14 +48,11 @@ function isTold({ leadership }: MetaGroup, servers: readonly ServerModel[]): boo
 function snapshotWords(t: Translate, { snapshot }: MetaGroup): string | null {
   if (snapshot === null) return null;
   const { lastTime, lastDuration, pendingEntries, pendingBytes } = snapshot;
-  const since = t('meta:sinceSnapshot', {
-    count: Number(pendingEntries),
-    entries: formatCount(pendingEntries),
-    bytes: formatBytes(pendingBytes),
-  });
-  if (lastTime === null) return `${t('meta:noSnapshot')} · ${since}`;
-  const took = lastDuration === null ? '' : `, ${t('meta:took', { time: formatDuration(lastDuration) })}`;
-  return `${formatMoment(lastTime)}${took} · ${since}`;
+  return joinFacts([
+    lastTime === null ? t('meta:noSnapshot') : formatMoment(lastTime),
+    lastTime === null || lastDuration === null ? '' : t('meta:took', { time: formatDuration(lastDuration) }),
+    t('meta:sinceSnapshot', { count: pendingEntries, bytes: formatBytes(pendingBytes) }),
+  ]);
 }
 
 function Leader({ meta: { leadership, mark } }: { readonly meta: MetaGroup }) {

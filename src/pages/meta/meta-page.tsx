@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import type { MetaGroup } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
 import { selectionOf, selectionText } from '../../domain/what-if/selection';
+import { formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -112,7 +113,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
           <MetaFacts meta={meta} servers={servers.rows} />
         </Panel>
       </div>
-      <Panel title={t('meta:peers')} meta={String(meta.peers.length)} padding="none">
+      <Panel title={t('meta:peers')} meta={formatNumber(meta.peers.length)} padding="none">
         <PeersTable meta={meta} servers={servers.rows} tagOf={tagOf} />
       </Panel>
     </>

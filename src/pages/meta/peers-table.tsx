@@ -79,7 +79,7 @@ function peerColumns(
     {
       id: 'contact',
       header: t('meta:contact'),
-      width: 'minmax(8rem, 1fr)',
+      width: 'minmax(10rem, 1fr)',
       priority: 2,
       cell: (peer) => <Contact lamp={peer.contact} presence={peer.presence} />,
     },

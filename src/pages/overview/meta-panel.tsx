@@ -63,10 +63,10 @@ function latestChange(t: Translate, spans: readonly Span[]): string {
   if (from === undefined || to === undefined)
     return first === undefined ? '' : t('meta:line.noChange', { time: formatClock(first.from) });
   const gap = spans.findLast((span) => span.kind === 'gap' && span.to === to.from);
-  const change = t('meta:line.latest', { from: nameOf(from), to: nameOf(to) });
+  const names = { from: nameOf(from), to: nameOf(to) };
   return gap === undefined
-    ? change
-    : `${change}, ${t('meta:line.gap', { length: formatDuration(to.from - gap.from) })}`;
+    ? t('meta:line.latest', names)
+    : t('meta:line.latestAfterGap', { ...names, length: formatDuration(to.from - gap.from) });
 }
 
 function nameOf({ leader: { server, peer } }: Extract<Span, { kind: 'reign' }>): string {

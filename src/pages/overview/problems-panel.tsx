@@ -1,6 +1,7 @@
 import type { Finding, FindingCode, Severity } from '../../domain/diagnosis/finding';
 import type { ClusterRow } from '../../engine/protocol';
 import { formatMoment } from '../../ui/locale';
+import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -35,7 +36,7 @@ export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
   return (
     <Panel
       title={t('overview:problems.title')}
-      meta={empty === 'unknown' && open.length === 0 ? undefined : t('overview:problems.open', { count: open.length })}
+      meta={empty === 'unknown' && open.length === 0 ? undefined : t('overview:problems.open', { open: open.length })}
       right={
         reading && (
           <Chip tone="unknown" className="normal-case">
@@ -69,7 +70,7 @@ function Row({ finding }: { readonly finding: Finding }) {
       data-phase={finding.phase}
       data-state={toneOf(finding)}
       data-as-of={finding.lastSeen}
-      className="grid min-h-8 grid-cols-[1rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @2xl:grid-cols-[1rem_minmax(0,6fr)_minmax(0,5fr)_3.5rem]"
+      className="grid min-h-8 grid-cols-[1rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @2xl:grid-cols-[1rem_minmax(0,6fr)_minmax(0,5fr)_minmax(3.5rem,auto)]"
     >
       <Mark tone={toneOf(finding)} label={finding.severity} />
       <span className="min-w-0">
@@ -83,7 +84,11 @@ function Row({ finding }: { readonly finding: Finding }) {
         className="type-small text-right whitespace-nowrap text-text-3"
         title={t('overview:problems.firstSeen', { time: formatMoment(finding.firstSeen) })}
       >
-        {quiet && t('overview:problems.quiet')} <Age at={quiet ? finding.lastSeen : finding.firstSeen} />
+        {quiet ? (
+          <Message id="overview:problems.quiet" elements={{ age: <Age at={finding.lastSeen} /> }} />
+        ) : (
+          <Age at={finding.firstSeen} />
+        )}
       </span>
     </li>
   );

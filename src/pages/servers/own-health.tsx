@@ -30,7 +30,7 @@ export function HealthReasons({ server: { name, domain, health } }: { readonly s
   const more = health.count - health.errors.length;
   return (
     <div data-testid="health-reasons">
-      <Notice tone="warn" title={t('servers:health.says', { server: literal(name) })}>
+      <Notice tone="warn" title={t('servers:health.failing', { server: literal(name) })}>
         <ul className="flex max-h-48 flex-col gap-1 overflow-y-auto">
           {health.errors.map((error, index) => (
             <li key={`${index} ${error.text}`}>

@@ -76,7 +76,7 @@ function Server({ server }: { readonly server: ServerModel }) {
           {server.lastHeard !== null && (
             <>
               {' · '}
-              {t('servers:lastHeard')} {formatMoment(server.lastHeard)}
+              {t('servers:lastSeen', { time: formatMoment(server.lastHeard) })}
             </>
           )}
         </>
@@ -95,7 +95,7 @@ function Server({ server }: { readonly server: ServerModel }) {
           { label: t('servers:copies'), value: formatCount(server.copies) },
           {
             label: t('servers:cpu'),
-            value: answers && server.load !== null ? `${String(Math.round(server.load.cpu))}%` : unknownText,
+            value: answers && server.load !== null ? `${formatCount(Math.round(server.load.cpu))}%` : unknownText,
           },
           {
             label: t(`servers:rate.${counted}`),
@@ -182,11 +182,16 @@ function Holdings({ server, answers }: { readonly server: ServerName; readonly a
     <div className="grid gap-4">
       <Holding
         title={t('servers:leading')}
-        count={answers ? String(led.length) : unknownText}
+        count={answers ? formatCount(led.length) : unknownText}
         rows={led}
         none={t(answers ? 'servers:leadsNone' : 'servers:leadsUnknown')}
       />
-      <Holding title={t('servers:holding')} count={String(held.length)} rows={held} none={t('servers:holdsNone')} />
+      <Holding
+        title={t('servers:holding')}
+        count={formatCount(held.length)}
+        rows={held}
+        none={t('servers:holdsNone')}
+      />
     </div>
   );
 }

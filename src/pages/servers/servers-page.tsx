@@ -25,10 +25,10 @@ export function ServersPage() {
     <Page
       title={t('servers:title')}
       lead={
-        <>
-          {servers.loaded ? t('servers:known', { count: servers.rows.length }) : t('model:loading')}{' '}
+        <span className="inline-flex flex-wrap items-center gap-x-2">
+          <span>{servers.loaded ? t('servers:known', { count: servers.rows.length }) : t('model:loading')}</span>
           <PartialChip cluster={cluster} of={['statsz', 'placement']} />
-        </>
+        </span>
       }
       actions={
         <>

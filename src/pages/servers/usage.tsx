@@ -2,8 +2,7 @@ import { isUsedUp } from '../../domain/cluster/storage';
 import { approximate, type Count, type Limit } from '../../domain/count';
 import { useTranslation } from '../../ui/translate';
 import { Bar } from '../../ui/bar';
-import { formatBytes } from '../../widgets/format';
-import { limitText } from '../../widgets/server-table';
+import { usageWords } from '../../widgets/server-table';
 
 interface UsageProps {
   /** Bytes, all three. */
@@ -15,12 +14,7 @@ interface UsageProps {
 /** What a server stores, has promised and may store, in words and drawn. */
 export function Usage({ used, reserved, limit }: UsageProps) {
   const { t } = useTranslation();
-  const unlimited = t('servers:unlimited');
-  const words = t('servers:usage', {
-    used: formatBytes(used),
-    reserved: limitText(reserved, unlimited),
-    limit: limitText(limit, unlimited),
-  });
+  const words = usageWords(t, used, reserved, limit);
   return (
     <span className="flex flex-col gap-1 pb-1">
       <span>{words}</span>

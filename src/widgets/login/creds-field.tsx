@@ -3,6 +3,7 @@ import { mostLogin, readLogin, type HeldLogin, type LoginFault } from '../../dom
 import { userClaims, userKeys } from '../../domain/access/user-keys';
 import { decodeText } from '../../lib/unicode-text';
 import { TextField } from '../../ui/field';
+import { Message } from '../../ui/message';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, unknownText } from '../format';
 import { literal, shorten } from '../literal';
@@ -56,12 +57,17 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
         onChange={({ target }) => take(target.value)}
         error={fault === null ? undefined : faultWords(t, fault)}
         hint={
-          <>
-            {t('connect:credsHint', { limit: formatBytes(mostLogin) })}{' '}
-            <button type="button" className="text-accent hover:underline" onClick={() => file.current?.click()}>
-              {t('connect:credsChoose')}
-            </button>
-          </>
+          <Message
+            id="connect:credsHint"
+            values={{ limit: formatBytes(mostLogin) }}
+            elements={{
+              button: (
+                <button type="button" className="text-accent hover:underline" onClick={() => file.current?.click()}>
+                  {t('connect:credsChoose')}
+                </button>
+              ),
+            }}
+          />
         }
       />
       {owner !== null && (

@@ -62,10 +62,10 @@ const many = (count: number) =>
 describe('the drawing of the meta group', () => {
   it('says of each member whether it answers, when it was heard and how far it is behind', () => {
     show(modelFixture('oneSilent'));
-    expect(member(/^n1: leader, answers/).textContent).toContain('leads');
-    expect(nameOf(member(/^n3/))).toBe('n3: follower, silent 15 s');
+    expect(member(/^n1: leader, responding/).textContent).toContain('leader');
+    expect(nameOf(member(/^n3/))).toBe('n3: follower, not responding (15 s)');
     expect(member(/^n5/).textContent).toContain('41 entries behind');
-    expect(nameOf(member(/^n2/))).toBe('n2: follower, heard 0.4 s ago, even');
+    expect(nameOf(member(/^n2/))).toBe('n2: follower, seen 0.4 s ago, in sync');
   });
 
   it('leaves the place of the leader empty while nobody leads', () => {
@@ -76,13 +76,13 @@ describe('the drawing of the meta group', () => {
 
   it('knows nothing while the connection is down, and shows nobody as answering', () => {
     show(modelFixture('connectionLost'));
-    expect(screen.getByTestId('meta-vacant').textContent).toContain('leader not known');
+    expect(screen.getByTestId('meta-vacant').textContent).toContain('leader unknown');
     for (const node of screen.getAllByTestId('meta-peer')) expect(node.getAttribute('data-state')).toBe('unknown');
   });
 
   it('shows votes of servers that nobody has heard as such', () => {
     show(drawn(aCluster().withServers('n1', 'n2', 'n3').withMembers(['n1', 'n2', 'n3', 'old-server'])));
-    expect(member(/^old-server/).textContent).toContain('no server answers for this vote');
+    expect(member(/^old-server/).textContent).toContain('no server responds as this peer');
     expect(member(/^old-server/).getAttribute('data-ghost')).toBe('true');
   });
 
@@ -108,13 +108,13 @@ describe('the drawing of the meta group', () => {
     expect(screen.getByRole('button', { name: /WEST/ })).toBeDefined();
     cleanup();
     show(drawn(cluster), { picks: false });
-    expect(screen.queryByText('the leader only')).toBeNull();
+    expect(screen.queryByText('leader only')).toBeNull();
     expect(screen.getByRole('link', { name: /^w1: leader/ }).textContent).toContain('WEST');
   });
 
   it('lists servers that run JetStream without a vote', () => {
     show(drawn(aCluster().withServers('n1', 'n2', 'n3', 'n4').withMembers(['n1', 'n2', 'n3'])));
-    expect(screen.getByTestId('meta-outsider').textContent).toContain('n4not a member: the leader does not list it');
+    expect(screen.getByTestId('meta-outsider').textContent).toContain('n4not listed as a peer by the leader');
   });
 });
 

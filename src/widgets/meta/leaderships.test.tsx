@@ -40,11 +40,11 @@ describe('the list of leaderships', () => {
   it('tells the latest first: who led, how it began, and for how long', () => {
     render(<MetaLeaderships spans={line} most={10} />);
     expect(rows()).toEqual([
-      'n3 seen to lead35 s',
-      'not watched: who led is not known5.0 s',
-      'n2 elected36 s',
-      'nobody led: an election4.4 s',
-      'n1 led when this page first looked20 s',
+      'n3 was observed as leader35 s',
+      'not monitored: leader unknown5.0 s',
+      'n2 was elected36 s',
+      'no leader: election4.4 s',
+      'n1 was leader when monitoring started20 s',
     ]);
   });
 
@@ -55,7 +55,7 @@ describe('the list of leaderships', () => {
         most={5}
       />,
     );
-    expect(rows()).toEqual([`peer ${peerOf('n9')} elected2 min`]);
+    expect(rows()).toEqual([`peer ${peerOf('n9')} was elected2 min`]);
   });
 
   it('shows no more than it may, and says when there is nothing', () => {
@@ -63,7 +63,7 @@ describe('the list of leaderships', () => {
     expect(rows()).toHaveLength(2);
     cleanup();
     render(<MetaLeaderships spans={[]} most={2} />);
-    expect(screen.getByText('Nothing is known yet.')).toBeDefined();
+    expect(screen.getByText('No history yet.')).toBeDefined();
   });
 });
 

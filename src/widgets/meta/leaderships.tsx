@@ -1,7 +1,8 @@
 import { Crown } from 'lucide-react';
 import type { Leaderships, Span } from '../../domain/meta/leaderships';
 import { formatClock, formatExact } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
+import { Message } from '../../ui/message';
+import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { useNow } from '../../ui/use-now';
 import { formatAge, formatDuration } from '../format';
@@ -30,7 +31,6 @@ export function MetaLeaderships({ spans, most }: MetaLeadershipsProps) {
 }
 
 function Row({ span }: { readonly span: Span }) {
-  const { t } = useTranslation();
   return (
     <li
       data-testid="leadership"
@@ -46,16 +46,8 @@ function Row({ span }: { readonly span: Span }) {
         {formatClock(span.from)}
       </time>
       <Sign span={span} />
-      <span className="min-w-0 wrap-anywhere">
-        {span.kind === 'reign' && (
-          <>
-            <Name
-              text={span.leader.server ?? t('meta:nameless', { peer: span.leader.peer ?? '?' })}
-              className="type-strong"
-            />{' '}
-          </>
-        )}
-        <span className="text-text-2">{wordsOf(t, span)}</span>
+      <span className="min-w-0 wrap-anywhere text-text-2">
+        <Words span={span} />
       </span>
       <span className="type-small whitespace-nowrap text-text-3">
         <Length span={span} />
@@ -76,10 +68,14 @@ function toneOf({ kind, to }: Span) {
   return to === null ? 'ok' : 'unknown';
 }
 
-function wordsOf(t: Translate, span: Span): string {
+function Words({ span }: { readonly span: Span }) {
+  const { t } = useTranslation();
   switch (span.kind) {
-    case 'reign':
-      return t(`meta:line.${span.begin}`);
+    case 'reign': {
+      const name = span.leader.server ?? t('meta:nameless', { peer: span.leader.peer ?? '?' });
+      const leader = <Name text={name} className="type-strong text-text" />;
+      return <Message id={`meta:line.${span.begin}`} elements={{ leader }} />;
+    }
     case 'gap':
       return t(`meta:line.${span.why}`);
     case 'unseen':

@@ -53,7 +53,7 @@ function ZoneRow({ zone, name, use }: ZoneRowProps) {
           </PeerNode>
         ))}
       </span>
-      <span className="type-small py-1 text-text-3">{t('meta:answer', answeringIn(zone))}</span>
+      <span className="type-small py-1 text-text-3">{t('meta:responding', answeringIn(zone))}</span>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import type { Summary } from '../../domain/summary/summary';
 import { EmptyState } from '../../ui/empty-state';
+import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 
@@ -7,7 +8,7 @@ import { literal } from '../literal';
 export function NoMeta({ alone }: Pick<Summary, 'alone'>) {
   const { t } = useTranslation();
   if (alone.length === 0) return <EmptyState title={t('meta:none')}>{t('meta:noneBody')}</EmptyState>;
-  const servers = alone.map(literal).join(', ');
+  const servers = formatList(alone.map(literal));
   return (
     <EmptyState title={t('meta:single', { count: alone.length })}>
       {t('meta:singleBody', { count: alone.length, servers })}

@@ -2,6 +2,7 @@ import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { Mark as MarkValue, MetaPeer } from '../../domain/cluster/model';
 import { peerKey } from '../../domain/meta/arrange';
+import { formatList, withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
@@ -24,11 +25,10 @@ export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
   const { server } = peer;
   const key = peerKey(peer);
   const words = usePeerWords(peer);
-  const label = t('meta:nodeLabel', {
-    name: literal(server ?? t('meta:nameless', { peer: peer.peer ?? '?' })),
-    role: t(`model:role.${peer.role}`),
-    state: [...words.all, ...(peer.ghost ? [t('meta:ghost')] : [])].join(', '),
-  });
+  const label = withLabel(
+    literal(server ?? t('meta:nameless', { peer: peer.peer ?? '?' })),
+    formatList([t(`model:role.${peer.role}`), ...words.all, ...(peer.ghost ? [t('meta:ghost')] : [])], 'comma'),
+  );
   const chosen = server !== null && pick?.chosen.has(server) === true;
   const common = {
     ...peerMarks(peer, asOf),

@@ -36,7 +36,7 @@ export function PlaceName({ name, kind, servers, hasLeader = false, use: { pick 
       aria-pressed={whole}
       data-testid="meta-place"
       data-place={name}
-      title={t(kind === 'zone' ? 'meta:pickZone' : 'meta:pickCluster', { name: text, count: servers.length })}
+      title={t(kind === 'zone' ? 'meta:pickZone' : 'meta:pickCluster', { name: literal(name), count: servers.length })}
       className={clsx(
         look,
         'min-h-6 rounded-control px-1.5 underline decoration-line-strong underline-offset-4 hover:bg-raised',

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model';
+import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
 import { outsideName, PeerCircle, PeerNode } from './peer';
@@ -62,7 +63,7 @@ function Vacant({ meta: { leadership, mark } }: { readonly meta: MetaGroup }) {
           </span>
           {last !== null && (
             <span className="type-small text-text-3">
-              {t('meta:ledLast')} <Name text={last} />
+              <Message id="meta:lastLeader" elements={{ leader: <Name text={last} /> }} />
             </span>
           )}
         </span>

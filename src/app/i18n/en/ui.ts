@@ -1,4 +1,4 @@
-/** Words that parts of every screen need. */
+/** Labels of the shared controls. */
 export default {
   close: 'Close',
   copy: 'Copy',
