@@ -2,8 +2,8 @@ import { clsx } from 'clsx';
 import type { Mark } from '../domain/cluster/model';
 import type { Feed, Feeds } from '../domain/feeds/feeds';
 import { useTranslation } from '../ui/translate';
-import { formatCount } from './format';
-import { literal, shorten } from './literal';
+import { literal } from './literal';
+import { shortenToWidth } from './text-width';
 
 interface FeedsDrawingProps {
   readonly name: string;
@@ -91,7 +91,7 @@ function Arm({ feed, mark, box: x, from: [x1, y1], to: [x2, y2] }: ArmProps) {
   const bend = (x1 + x2) / 2;
   const y = x < x1 ? y1 : y2;
   const [textX, anchor] = x < x1 ? [x1 + 8, 'start' as const] : [x2 - 8, 'end' as const];
-  const words = feed.lag === 0 ? '' : t('streams:feeds.behind', { messages: formatCount(feed.lag) });
+  const words = feed.lag === 0 ? '' : t('streams:feeds.behind', { lag: feed.lag });
   return (
     <g>
       <path
@@ -130,7 +130,7 @@ function Box({
         className={clsx(isOwn ? 'fill-accent-tint stroke-accent' : 'fill-canvas stroke-line-strong')}
       />
       <text x={x + 10} y={y + 4} className={clsx('type-strong', isOwn ? 'fill-accent' : 'fill-text')}>
-        {shorten(literal(name), 24)}
+        {shortenToWidth(literal(name), 24)}
       </text>
     </g>
   );

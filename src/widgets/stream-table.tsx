@@ -156,10 +156,10 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       compare: (a, b) => severity[a.mark] - severity[b.mark],
       cell: (stream) => <Health stream={stream} />,
     },
-    number('replicas', t('streams:replicas'), (stream) => stream.replicas, { width: '2.75rem' }),
+    number('replicas', t('streams:replicasShort'), (stream) => stream.replicas, { width: '2.75rem' }),
     {
       id: 'copies',
-      header: t('streams:copies'),
+      header: t('streams:replicas'),
       width: 'minmax(14.5rem, 3fr)',
       priority: 2,
       compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),

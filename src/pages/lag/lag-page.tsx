@@ -80,7 +80,7 @@ function Board({ board }: { readonly board: LagBoard }) {
   return (
     <>
       <Panel
-        title={t('lag:board.copies')}
+        title={t('lag:board.behindNow')}
         meta={formatCount(board.behind)}
         right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
         padding="none"
@@ -100,7 +100,7 @@ function Board({ board }: { readonly board: LagBoard }) {
         />
         {board.more > 0 && (
           <p className="type-small border-t border-line px-3 py-2 text-text-3">
-            {t('lag:board.more', { count: board.more, amount: formatCount(board.more) })}
+            {t('lag:board.more', { count: board.more })}
           </p>
         )}
       </Panel>

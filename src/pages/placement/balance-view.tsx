@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { arrange } from '../../domain/placement/arrange';
 import { columnTotals, holdingsOf, measures, skewed } from '../../domain/placement/totals';
+import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
@@ -13,7 +14,6 @@ import { Choice } from './choice';
 import { NoRows } from './no-rows';
 import type { ViewProps } from './view-props';
 
-const list = new Intl.ListFormat('en-GB');
 /** Names are written out as long as a sentence can hold them. */
 const named = 6;
 
@@ -29,8 +29,7 @@ export function BalanceView({ placement: { rows, columns }, values, set }: ViewP
   }, [rows, filter]);
   const totals = useMemo(() => columnTotals(holdings, columns), [holdings, columns]);
   const off = skewed(totals, measure).map(({ column }) => literal(column.name));
-  const names =
-    off.length > named ? [...off.slice(0, named), t('placement:why.more', { count: off.length - named })] : off;
+  const more = off.length - named;
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
       <Panel
@@ -45,10 +44,12 @@ export function BalanceView({ placement: { rows, columns }, values, set }: ViewP
         }
       >
         <p className="mb-2" data-testid="placement-skew">
-          {t('placement:balance.skewed', { count: off.length, servers: list.format(names) })}
+          {more > 0
+            ? t('placement:balance.skewedMore', { servers: formatList(off.slice(0, named), 'comma'), more })
+            : t('placement:balance.skewed', { count: off.length, servers: formatList(off) })}
         </p>
         <ShareBars totals={totals} measure={measure} hrefOf={({ name }) => paths.server(cluster, name)} />
-        <p className="type-small mt-2 text-text-3">{t('placement:balance.fair')}</p>
+        <p className="type-small mt-2 text-text-3">{t('placement:balance.average')}</p>
       </Panel>
       <Panel
         title={t('placement:balance.title')}

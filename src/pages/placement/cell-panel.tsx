@@ -32,8 +32,8 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
   const row = spot === null ? undefined : placement.rows.find(({ stream }) => stream.key === spot.stream);
   if (spot === null || row === undefined)
     return (
-      <Panel title={t('placement:nothing')}>
-        <p className="text-text-2">{t('placement:nothingBody')}</p>
+      <Panel title={t('placement:noCell')}>
+        <p className="text-text-2">{t('placement:noCellBody')}</p>
       </Panel>
     );
   const isOpen = expanded?.stream === spot.stream;

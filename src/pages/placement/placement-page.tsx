@@ -3,6 +3,7 @@ import { conditionOf, conditions, type Condition } from '../../domain/cluster/he
 import type { ServerName } from '../../domain/ids';
 import type { PlacementRow } from '../../domain/placement/row';
 import { selectionOf, selectionText } from '../../domain/what-if/selection';
+import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -34,17 +35,11 @@ export function PlacementPage() {
   const chosen = useMemo(() => new Set(lost), [lost]);
   const choose = useCallback((servers: readonly ServerName[]) => set({ servers: selectionText(servers) }), [set]);
   const { rows, columns, loaded } = placement;
+  const title = columns.length === 1 ? 'placement:titleOneServer' : 'placement:title';
   return (
     <Page
       fill
-      title={
-        loaded
-          ? t('placement:title', {
-              streams: t('placement:streams', { count: rows.length }),
-              servers: t('placement:servers', { count: columns.length }),
-            })
-          : t('model:loading')
-      }
+      title={loaded ? t(title, { count: rows.length, servers: columns.length }) : t('model:loading')}
       lead={
         <>
           <Lead rows={rows} /> <PartialChip cluster={cluster} of={['placement']} />
@@ -53,7 +48,7 @@ export function PlacementPage() {
       actions={<Actions values={values} set={set} />}
     >
       {unseen.length > 0 && (
-        <Notice tone="unknown" title={t('placement:unseen', { accounts: unseen.map(literal).join(', ') })} />
+        <Notice tone="unknown" title={t('placement:unseen', { accounts: formatList(unseen.map(literal)) })} />
       )}
       {loaded ? (
         <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
@@ -123,14 +118,9 @@ function Lead({ rows }: { readonly rows: readonly PlacementRow[] }) {
     for (const { stream } of rows) found.set(conditionOf(stream), (found.get(conditionOf(stream)) ?? 0) + 1);
     return found;
   }, [rows]);
-  return (
-    <span data-testid="placement-states">
-      {conditions
-        .flatMap((health) => {
-          const count = counts.get(health);
-          return count === undefined ? [] : [t('placement:ofState', { count, state: t(`model:health.${health}`) })];
-        })
-        .join(', ')}
-    </span>
-  );
+  const states = conditions.flatMap((condition) => {
+    const count = counts.get(condition);
+    return count === undefined ? [] : [t(`placement:inState.${condition}`, { count })];
+  });
+  return <span data-testid="placement-states">{formatList(states, 'comma')}</span>;
 }

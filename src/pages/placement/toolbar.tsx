@@ -58,14 +58,14 @@ const Choices = memo(function Choices({ values, set }: Pick<ToolbarProps, 'value
   return (
     <>
       <Choice
-        label={t('placement:group_label')}
+        label={t('placement:groupBy')}
         value={values.group}
         options={options.group}
         onValue={(group) => set({ group })}
       />
       <div className="flex shrink-0 items-center gap-1">
         <Choice
-          label={t('placement:sort_label')}
+          label={t('placement:sortBy')}
           value={sort}
           options={options.sort}
           onValue={(column) => sorted(column, largestFirst.includes(column))}

@@ -50,10 +50,10 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
           label={t('placement:zones.show')}
           value={show}
           options={[
-            { value: '' as const, label: `${t('placement:zones.kinds.all')} (${spreads.length})` },
+            { value: '' as const, label: t('placement:zones.kinds.all', { streams: spreads.length }) },
             ...spreadKinds.map((value) => ({
               value,
-              label: `${t(`placement:zones.kinds.${value}`)} (${counted(value)})`,
+              label: t(`placement:zones.kinds.${value}`, { streams: counted(value) }),
             })),
           ]}
           onValue={(value) => set({ show: value })}

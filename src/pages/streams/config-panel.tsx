@@ -1,6 +1,6 @@
 import type { StreamModel } from '../../domain/cluster/model';
 import type { StreamConfig } from '../../domain/replies/jsz';
-import { formatMoment } from '../../ui/locale';
+import { formatList, formatMoment, joinFacts } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
@@ -39,13 +39,13 @@ function Subjects({ subjects }: { readonly subjects: readonly string[] }) {
       {subjects.slice(0, subjectsShown).map((subject) => (
         <Name key={subject} text={subject} className="type-mono break-all" />
       ))}
-      {hidden > 0 && <span className="text-text-3">{t('streams:moreSubjects', { count: hidden })}</span>}
+      {hidden > 0 && <span className="text-text-3">{t('streams:moreSubjects', { more: hidden })}</span>}
     </span>
   );
 }
 
 function configItems(t: Translate, config: StreamConfig): readonly KeyValue[] {
-  const placement = [config.placementCluster ?? '', ...config.placementTags].filter(Boolean).join(' ');
+  const placement = formatList([config.placementCluster ?? '', ...config.placementTags].filter(Boolean), 'comma');
   return [
     ...(config.description === ''
       ? []
@@ -62,7 +62,7 @@ function configItems(t: Translate, config: StreamConfig): readonly KeyValue[] {
       label: t('streams:storage'),
       value: config.storage === null ? unknownText : t(`streams:storages.${config.storage}`),
     },
-    { label: t('streams:replicas'), value: String(config.replicas) },
+    { label: t('streams:replicas'), value: formatCount(config.replicas) },
     {
       label: t('streams:placement'),
       value: placement === '' ? t('streams:anywhere') : <Name text={placement} className="type-mono" />,
@@ -88,7 +88,7 @@ function stateItems(t: Translate, stream: StreamModel): readonly KeyValue[] {
     ...(mirror === null ? [] : [{ label: t('streams:mirror'), value: <Name text={lagOf(mirror)} /> }]),
     ...(sources.length === 0
       ? []
-      : [{ label: t('streams:sources'), value: <Name text={sources.map(lagOf).join('; ')} /> }]),
+      : [{ label: t('streams:sources'), value: <Name text={joinFacts(sources.map(lagOf))} /> }]),
     ...(stream.cluster === null
       ? []
       : [{ label: t('streams:cluster'), value: <Name text={stream.cluster} className="type-mono" /> }]),

@@ -10,7 +10,7 @@ import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { formatExact } from '../../ui/locale';
+import { formatExact, formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -96,7 +96,10 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
     ...given(t('consumer:replay'), config.replayPolicy === 'instant' ? null : t('consumer:replays.original')),
     { label: t('consumer:ack'), value: t(`consumer:acks.${config.ackPolicy}`) },
     ...given(t('consumer:ackWait'), hasAcks && config.backoff.length === 0 ? lasting(config.ackWait) : null),
-    ...given(t('consumer:backoff'), config.backoff.length === 0 ? null : config.backoff.map(lasting).join(', ')),
+    ...given(
+      t('consumer:backoff'),
+      config.backoff.length === 0 ? null : formatList(config.backoff.map(lasting), 'comma'),
+    ),
     ...given(t('consumer:maxDeliver'), hasAcks ? limitWords(t, config.maxDeliver) : null),
     ...given(t('consumer:maxAckPending'), hasAcks ? limitWords(t, config.maxAckPending) : null),
     ...given(
@@ -108,13 +111,13 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
       label: t('consumer:replicas'),
       value: config.replicas === 0 ? t('consumer:asStream') : formatCount(config.replicas),
     },
-    { label: t('consumer:storage'), value: t(config.memoryStorage ? 'consumer:memory' : 'consumer:asStreamStorage') },
+    { label: t('consumer:storage'), value: t(config.memoryStorage ? 'consumer:memory' : 'consumer:asStream') },
     ...given(t('consumer:inactive'), config.inactiveThreshold === 0 ? null : lasting(config.inactiveThreshold)),
   ];
 }
 
 function limitWords(t: Translate, limit: ConsumerConfig['maxDeliver']): string {
-  return limit === 'unlimited' ? t('consumer:noLimit') : t('consumer:atMost', { count: formatCount(limit) });
+  return limit === 'unlimited' ? t('consumer:noLimit') : formatCount(limit);
 }
 
 function policyWords(t: Translate, { deliverPolicy, optStartSeq, optStartTime }: ConsumerConfig): string {
@@ -136,7 +139,7 @@ function Filters({ subjects }: { readonly subjects: readonly string[] }) {
       {subjects.slice(0, shown).map((subject) => (
         <Name key={subject} text={subject} className="type-mono break-all" />
       ))}
-      {hidden > 0 && <span className="text-text-3">{t('streams:moreSubjects', { count: hidden })}</span>}
+      {hidden > 0 && <span className="text-text-3">{t('streams:moreSubjects', { more: hidden })}</span>}
     </span>
   );
 }

@@ -21,13 +21,13 @@ export function ConsumerCopiesPanel({ consumer }: { readonly consumer: ConsumerM
   const columns = useMemo(() => copyColumns(t, since), [t, since]);
   return (
     <Panel
-      title={t('consumer:copies')}
+      title={t('consumer:replicas')}
       meta={name === null ? undefined : <Name text={name} />}
       right={<QuorumText quorum={quorum} />}
       padding="none"
     >
       <DataTable
-        label={t('consumer:copies')}
+        label={t('consumer:replicas')}
         rows={consumer.copies}
         columns={columns}
         rowKey={(copy) => copy.server ?? copy.peer ?? ''}

@@ -50,7 +50,7 @@ function groupColumns(t: Translate): readonly Column<PriorityGroup>[] {
       width: 'minmax(9rem, 2fr)',
       cell: ({ client }) =>
         client === null ? (
-          <span className="text-text-3">{t('consumer:nobody')}</span>
+          <span className="text-text-3">{t('consumer:notPinned')}</span>
         ) : (
           <Name text={client} className="type-mono truncate" />
         ),
@@ -74,7 +74,7 @@ function unpinColumn(
   return [
     {
       id: 'change',
-      header: t('consumer:change'),
+      header: t('consumer:actions'),
       width: '6rem',
       align: 'end',
       cell: ({ name, client }) => (client === null ? null : <Unpin consumer={consumer} group={name} />),

@@ -11,7 +11,7 @@ import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers, useStream } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
-import { formatMoment } from '../../ui/locale';
+import { formatMoment, joinSentences } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
@@ -145,10 +145,10 @@ function Another({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 'onGoOn'
       <Notice
         tone="warn"
         announce
-        title={t('consumer:another')}
-        actions={<Button onClick={onGoOn}>{t('consumer:goOn')}</Button>}
+        title={t('consumer:recreated')}
+        actions={<Button onClick={onGoOn}>{t('consumer:continue')}</Button>}
       >
-        {consumer.created !== null && t('consumer:anotherBody', { time: formatMoment(consumer.created) })}
+        {consumer.created !== null && t('consumer:recreatedBody', { time: formatMoment(consumer.created) })}
       </Notice>
     </div>
   );
@@ -189,8 +189,10 @@ function Lead({ consumer }: { readonly consumer: ConsumerModel }) {
     <>
       <StreamLink consumer={consumer.key} />
       {' · '}
-      {config !== null && `${t(`consumer:kinds.${config.deliverSubject === null ? 'pull' : 'push'}`)} `}
-      {leader === '' ? t('consumer:leaderless') : t('consumer:led', { leader: literal(leader) })}{' '}
+      {joinSentences([
+        config === null ? '' : t(`consumer:kinds.${config.deliverSubject === null ? 'pull' : 'push'}`),
+        leader === '' ? t('consumer:leaderless') : t('consumer:leader', { leader: literal(leader) }),
+      ])}{' '}
       <span className="text-text-3">
         <Age at={consumer.asOf} ago />
       </span>

@@ -71,11 +71,11 @@ export function ConsumerPositions({ consumer }: { readonly consumer: ConsumerMod
         items={[
           {
             label: t('consumer:delivered'),
-            value: <Position t={t} at={delivered} now={now} count={t('consumer:deliveries', counted(delivered))} />,
+            value: <Position t={t} at={delivered} now={now} />,
           },
           {
             label: t('consumer:ackFloor'),
-            value: <Position t={t} at={ackFloor} now={now} count={t('consumer:acknowledged', counted(ackFloor))} />,
+            value: <Position t={t} at={ackFloor} now={now} />,
           },
           ...(isPush
             ? [
@@ -96,23 +96,18 @@ export function ConsumerPositions({ consumer }: { readonly consumer: ConsumerMod
   );
 }
 
-function counted({ consumerSeq }: ConsumerPosition) {
-  return { count: formatCount(consumerSeq) };
-}
-
 interface PositionProps {
   readonly t: Translate;
   readonly at: ConsumerPosition;
   readonly now: number;
-  readonly count: string;
 }
 
-function Position({ t, at, now, count }: PositionProps) {
+function Position({ t, at, now }: PositionProps) {
   const { lastActive } = at;
   return (
     <span className="flex flex-col">
-      <span>{t('consumer:inStream', { sequence: formatCount(at.streamSeq) })}</span>
-      <span className="text-text-2">{count}</span>
+      <span>{t('consumer:streamSequence', { sequence: formatCount(at.streamSeq) })}</span>
+      <span className="text-text-2">{t('consumer:consumerSequence', { sequence: formatCount(at.consumerSeq) })}</span>
       <span className="text-text-3" title={lastActive === null ? undefined : formatExact(lastActive)}>
         {lastActive === null
           ? t('consumer:never')

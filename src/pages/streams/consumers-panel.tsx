@@ -31,7 +31,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   return (
     <Panel
       title={t('streams:consumers')}
-      meta={consumers.loaded && isCounted ? String(consumers.rows.length) : undefined}
+      meta={consumers.loaded && isCounted ? formatCount(consumers.rows.length) : undefined}
       right={
         CreateConsumer === undefined ? undefined : (
           <ButtonLink size="small" href={paths.createConsumer(cluster, stream)}>
@@ -101,20 +101,22 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       priority: 3,
       cell: ({ config }) => {
         if (config === null) return unknownText;
-        const kind = t(config.deliverSubject === null ? 'streams:consumer.pull' : 'streams:consumer.push');
-        return (
-          <span className="text-text-2">{config.durable ? kind : `${kind}, ${t('streams:consumer.ephemeral')}`}</span>
-        );
+        const lifetime = config.durable ? 'durable' : 'ephemeral';
+        const kind = config.deliverSubject === null ? 'pull' : 'push';
+        return <span className="text-text-2">{t(`streams:consumer.${lifetime}.${kind}`)}</span>;
       },
     },
     number('pending', t('streams:consumer.pending'), (consumer) => consumer.pending, 2),
-    number('ackPending', t('streams:consumer.ackPending'), (consumer) => consumer.ackPending, 2),
+    {
+      ...number('ackPending', t('streams:consumer.ackPending'), (consumer) => consumer.ackPending, 2),
+      width: '8.75rem',
+    },
     number('redelivered', t('streams:consumer.redelivered'), (consumer) => consumer.redelivered),
-    number('waiting', t('streams:consumer.waiting'), (consumer) => consumer.waiting),
+    { ...number('waiting', t('streams:consumer.waiting'), (consumer) => consumer.waiting), width: '7.5rem' },
     number('ackFloor', t('streams:consumer.ackFloor'), (consumer) => consumer.ackFloor.streamSeq),
     {
       id: 'copies',
-      header: t('streams:copies'),
+      header: t('streams:replicas'),
       width: 'minmax(9rem, 2fr)',
       priority: 3,
       cell: (consumer) => <Copies copies={consumer.copies} />,

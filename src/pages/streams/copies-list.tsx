@@ -11,7 +11,7 @@ export function CopiesList({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   return (
-    <ul aria-label={t('streams:copies')}>
+    <ul aria-label={t('streams:replicas')}>
       {stream.copies.map((copy) => (
         <li
           key={copy.server ?? copy.peer}

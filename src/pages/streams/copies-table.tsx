@@ -29,7 +29,7 @@ function Wide({ stream }: { readonly stream: StreamModel }) {
   const columns = useMemo(() => copyColumns(t, since), [t, since]);
   return (
     <DataTable
-      label={t('streams:copies')}
+      label={t('streams:replicas')}
       rows={stream.copies}
       columns={columns}
       rowKey={(copy) => copy.server ?? copy.peer ?? ''}

@@ -27,7 +27,7 @@ export function CopyName({ copy, since }: { readonly copy: ReplicaModel; readonl
       {copy.role === 'leader' && <Crown />}
       <span className="text-text-3">
         {copy.role === 'leader' && since !== null
-          ? t('streams:leadsSince', { time: formatClock(since) })
+          ? t('streams:leaderSince', { time: formatClock(since) })
           : t(`model:role.${copy.role}`)}
       </span>
     </span>

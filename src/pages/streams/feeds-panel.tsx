@@ -39,7 +39,7 @@ export function FeedsPanel({ stream }: { readonly stream: StreamModel }) {
   if (rows.length === 0) return null;
   const href = (key: StreamKey) => paths.stream(cluster, streamPlace(key));
   return (
-    <Panel title={t('streams:feeds.title')} meta={String(rows.length)} padding="none">
+    <Panel title={t('streams:feeds.title')} meta={formatCount(rows.length)} padding="none">
       <FeedsDrawing name={stream.name} feeds={feeds} markOf={({ state }) => marks[state]} />
       <DataTable
         label={t('streams:feeds.title')}
@@ -95,7 +95,7 @@ function feedColumns(t: Translate): readonly Column<Row>[] {
     },
     {
       id: 'heard',
-      header: t('streams:feeds.heard'),
+      header: t('streams:feeds.lastSeen'),
       width: '7rem',
       align: 'end',
       priority: 3,
@@ -112,5 +112,5 @@ function feedColumns(t: Translate): readonly Column<Row>[] {
 }
 
 function stateWords(t: Translate, { state, lag }: Feed): string {
-  return t(`streams:feeds.states.${state}`, { messages: formatCount(lag) });
+  return t(`streams:feeds.states.${state}`, { count: lag });
 }

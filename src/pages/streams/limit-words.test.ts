@@ -8,6 +8,7 @@ it('names every limit that a stream has, and none only where it has none', async
   const plain = streamConfig({ name: 'S', replicas: 1 });
   expect(limitWords(t, plain)).toBe('none');
   expect(limitWords(t, { ...plain, maxMessagesPerSubject: 1 })).toBe('1 message per subject');
+  expect(limitWords(t, { ...plain, maxMessages: 5_000, maxConsumers: 1 })).toBe('5,000 messages, 1 consumer');
   expect(limitWords(t, { ...plain, maxMessageSize: 1024 })).toBe('1.00 KiB per message');
   const all = {
     ...{ maxMessages: 5_000, maxMessagesPerSubject: 1, maxBytes: 1024, maxMessageSize: 512, maxAge: 60_000 },

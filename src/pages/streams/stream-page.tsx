@@ -69,8 +69,8 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
           { label: t('streams:bytes'), value: <Quantity reading={readBytes(state?.bytes ?? null)} /> },
           { label: t('streams:first'), value: formatCount(state?.firstSeq ?? null) },
           { label: t('streams:last'), value: formatCount(state?.lastSeq ?? null) },
-          { label: t('streams:deleted'), value: formatCount(state?.deleted ?? null) },
-          { label: t('streams:lost'), value: <Lost messages={state?.lost ?? null} /> },
+          { label: t('streams:deletedMessages'), value: formatCount(state?.deleted ?? null) },
+          { label: t('streams:lostMessages'), value: <Lost messages={state?.lost ?? null} /> },
           {
             label: t('streams:spare.title'),
             value: (
@@ -82,7 +82,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
         ]}
       />
       <Panel
-        title={t('streams:copies')}
+        title={t('streams:replicas')}
         meta={stream.group.name === null ? undefined : <Name text={stream.group.name} />}
         right={<QuorumText quorum={stream.group.quorum} />}
         padding="none"
@@ -151,7 +151,9 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
     <>
       <Name text={stream.accountName} className="text-text" />
       {' · '}
-      {t(`streams:lead.${leadOf(stream)}`, { leader, replicas, reason: literal(stream.offline ?? '') })}{' '}
+      <span>
+        {t(`streams:lead.${leadOf(stream)}`, { leader, replicas, reason: literal(stream.offline ?? '') })}
+      </span>{' '}
       {stream.asOf !== null && (
         <span className="text-text-3">
           <Age at={stream.asOf} ago />

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
+import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { conditionOf, conditions } from '../../domain/cluster/health';
 import { paths } from '../../state/paths';
@@ -51,7 +52,7 @@ export function StreamsPage() {
       title={t('streams:title')}
       lead={
         <>
-          {streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}{' '}
+          <span>{streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}</span>{' '}
           <PartialChip cluster={cluster} of={['placement']} />
         </>
       }
@@ -88,7 +89,7 @@ export function StreamsPage() {
       }
     >
       {unseen.length > 0 && (
-        <Notice tone="unknown" title={t('streams:unseen', { accounts: unseen.map(literal).join(', ') })} />
+        <Notice tone="unknown" title={t('streams:unseen', { accounts: formatList(unseen.map(literal)) })} />
       )}
       <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
         {!streams.loaded ? (

@@ -13,6 +13,7 @@ import { FilterField } from '../../ui/filter-field';
 import { Panel } from '../../ui/panel';
 import { linkText } from '../../widgets/topology/link-words';
 import { LinkTable } from '../../widgets/topology/link-table';
+import { formatCount } from '../../widgets/format';
 import type { TopologySearch } from './topology-page';
 
 interface LinkListProps {
@@ -40,7 +41,7 @@ export function LinkList({ topology, selected, link, values, set }: LinkListProp
   );
   const isNarrowed = kind !== '' || show !== '' || filter !== '' || selected.size > 0;
   return (
-    <Panel title={t('topology:links')} meta={String(rows.length)} padding="none">
+    <Panel title={t('topology:links')} meta={formatCount(rows.length)} padding="none">
       <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-2">
         <FilterField label={t('topology:filter')} value={filter} onValue={(text) => set({ filter: text })} />
         <Select
@@ -59,7 +60,7 @@ export function LinkList({ topology, selected, link, values, set }: LinkListProp
           value={show}
           options={[
             { value: '' as const, label: t('topology:all') },
-            { value: 'odd' as const, label: t('topology:odd') },
+            { value: 'odd' as const, label: t('topology:onlyProblems') },
           ]}
           onValue={(value) => set({ show: value })}
         />
@@ -75,7 +76,7 @@ export function LinkList({ topology, selected, link, values, set }: LinkListProp
           <EmptyState
             title={t(
               show === 'odd' && filter === ''
-                ? 'topology:noneOdd'
+                ? 'topology:noProblems'
                 : isNarrowed
                   ? 'topology:noneFiltered'
                   : 'topology:none',

@@ -4,12 +4,14 @@ import type { ServerName } from '../../domain/ids';
 import type { TopologyLink, TopologyModel } from '../../domain/topology/model';
 import { odditiesOf, type Oddity } from '../../domain/topology/odd';
 import { isOdd } from '../../domain/topology/tally';
+import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button, IconButton } from '../../ui/button';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
+import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { LinkDetails } from '../../widgets/topology/link-details';
@@ -93,9 +95,9 @@ function OddLinks({ topology, onSelect, onLink }: OddLinksProps) {
     else onSelect([odd.server]);
   };
   return (
-    <Panel title={t('topology:oddTitle')} meta={String(links.filter(isOdd).length)} padding="none">
+    <Panel title={t('topology:problems')} meta={formatCount(links.filter(isOdd).length)} padding="none">
       {oddities.length === 0 ? (
-        <p className="px-3 py-3 text-text-2">{t('topology:allAsIs')}</p>
+        <p className="px-3 py-3 text-text-2">{t('topology:noProblemsFound')}</p>
       ) : (
         <ul className="py-1">
           {oddities.slice(0, most).map((odd) => (
@@ -114,7 +116,7 @@ function OddLinks({ topology, onSelect, onLink }: OddLinksProps) {
       )}
       {oddities.length > most && (
         <p className="type-small border-t border-line px-3 py-2 text-text-3">
-          {t('topology:more', { count: oddities.length - most })}
+          {t('topology:more', { more: oddities.length - most })}
         </p>
       )}
     </Panel>
@@ -129,7 +131,7 @@ function OddWords({ odd }: { readonly odd: Oddity }) {
       ? [name(odd.link), state(odd.link)]
       : [
           literal(odd.server),
-          `${t('topology:linksOf', { count: odd.links.length })} ${t(`topology:state.${odd.trouble}`)}`,
+          withLabel(t('topology:linkCount', { count: odd.links.length }), t(`topology:state.${odd.trouble}`)),
         ];
   return (
     <>

@@ -66,7 +66,7 @@ function Topology({ topology, told }: { readonly topology: TopologyModel; readon
   const show = (one: TopologyLink | null) => set({ link: one === null || one.key === link?.key ? '' : linkText(one) });
   return (
     <>
-      {!told && live && <Notice tone="unknown" title={t('topology:nobody')} />}
+      {!told && live && <Notice tone="unknown" title={t('topology:noReports')} />}
       <TopologyReadings topology={topology} />
       <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_20rem]">
         <Panel

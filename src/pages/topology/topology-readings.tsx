@@ -2,6 +2,7 @@ import type { Mark as MarkValue } from '../../domain/cluster/model';
 import type { LinkKind, TopologyModel } from '../../domain/topology/model';
 import { isUp, tallyOf, type LinkTally } from '../../domain/topology/tally';
 import { worstMark } from '../../domain/cluster/marks';
+import { formatList, joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Readings } from '../../ui/key-values';
 import { Mark } from '../../ui/mark';
@@ -30,9 +31,9 @@ export function TopologyReadings({ topology }: { readonly topology: TopologyMode
           { label: t('topology:gateways'), value: share(of('gateway')) },
           { label: t('topology:leafs'), value: share(of('leaf')) },
           { label: t('topology:connections'), value: formatCount(all.connections) },
-          { label: t('topology:usualRtt'), value: formatRtt(routes.rtt ?? all.rtt) },
-          { label: t('topology:longestRtt'), value: formatRtt(all.slowest) },
-          { label: t('topology:told'), value: t('topology:ofCount', { have: told.length, of: known.length }) },
+          { label: t('topology:medianRtt'), value: formatRtt(routes.rtt ?? all.rtt) },
+          { label: t('topology:maxRtt'), value: formatRtt(all.slowest) },
+          { label: t('topology:reporting'), value: t('topology:ofCount', { have: told.length, of: known.length }) },
         ]}
       />
     </>
@@ -56,9 +57,11 @@ function Headline({ topology, tally }: { readonly topology: TopologyModel; reado
   ].filter((part) => part !== false);
   const silent = servers.filter(({ presence }) => presence?.kind === 'silent' || presence?.kind === 'neverHeard');
   const untold = servers.filter(({ presence, asOf }) => presence?.kind === 'answering' && asOf === null);
-  const names = (some: typeof servers) => {
+  const valuesOf = (some: typeof servers) => {
     const shown = some.slice(0, 8).map(({ name }) => literal(name));
-    return [...shown, ...(some.length > 8 ? [`+${String(some.length - 8)}`] : [])].join(', ');
+    const names =
+      some.length > 8 ? formatList([...shown, `+${formatCount(some.length - 8)}`], 'comma') : formatList(shown);
+    return { count: some.length, names };
   };
   return (
     <div data-testid="topology-headline" data-state={mark} data-missing={missing} data-one-way={oneWay}>
@@ -67,11 +70,11 @@ function Headline({ topology, tally }: { readonly topology: TopologyModel; reado
         {links.length === 0
           ? t('topology:headline.alone')
           : parts.length === 0
-            ? t('topology:headline.whole')
-            : `${parts.join(', ')}.`}
+            ? t('topology:headline.allUp')
+            : joinSentences(parts)}
       </p>
-      {silent.length > 0 && <p className="text-text-2">{t('topology:silent', { names: names(silent) })}</p>}
-      {untold.length > 0 && <p className="text-text-2">{t('topology:untold', { names: names(untold) })}</p>}
+      {silent.length > 0 && <p className="text-text-2">{t('topology:notResponding', valuesOf(silent))}</p>}
+      {untold.length > 0 && <p className="text-text-2">{t('topology:notReported', valuesOf(untold))}</p>}
     </div>
   );
 }

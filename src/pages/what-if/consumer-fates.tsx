@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import type { ConsumerModel, Mark as MarkValue, ServerModel, StreamModel } from '../../domain/cluster/model';
 import { unreadConsumers } from '../../domain/cluster/reading';
 import { withoutServers, type Consequence, type ConsumerFates } from '../../domain/what-if/what-if';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -39,8 +40,10 @@ export function ConsumerFateList({ servers, streams, consequence }: ConsumerFate
     <div className="overflow-x-auto rounded-panel border border-line bg-panel">
       <table className="w-full">
         <caption className="px-3 py-1.5 text-left text-text-2">
-          {t('what-if:consumersOf', { count: Math.min(concerned.length, most) })}
-          {rest > 0 && <> · {t('what-if:consumersMore', { count: rest })}</>}
+          {joinFacts([
+            t('what-if:consumersOf', { count: Math.min(concerned.length, most) }),
+            rest > 0 ? t('what-if:consumersMore', { count: rest }) : '',
+          ])}
         </caption>
         <thead className="type-label text-left text-text-3">
           <tr className="border-y border-line">
@@ -87,7 +90,7 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
     [servers, stream, rows, lost],
   );
   const unread = unreadConsumers(stream);
-  const none = unread > 0 ? t('model:reading.consumers', { read: 0, of: unread }) : t('what-if:allGoOn');
+  const none = unread > 0 ? t('model:reading.consumers', { read: 0, of: unread }) : t('what-if:allKeep');
   const place = (
     <td className="px-3 text-text-2">
       <a href={paths.stream(cluster, stream)} className="hover:underline">

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { ServerName } from '../../domain/ids';
 import { selectionOf, selectionText } from '../../domain/what-if/selection';
 import type { Consequence } from '../../domain/what-if/what-if';
+import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -53,8 +54,8 @@ export function WhatIfPage() {
       )}
       <div className="grid items-start gap-4 @3xl:grid-cols-[minmax(13rem,1fr)_minmax(0,3fr)]">
         <Panel
-          title={t('what-if:lose')}
-          meta={t('what-if:chosen', { count: chosen.length })}
+          title={t('what-if:simulate')}
+          meta={t('what-if:selected', { count: chosen.length })}
           right={
             chosen.length > 0 && (
               <Button size="small" look="quiet" onClick={() => choose([])}>
@@ -102,7 +103,7 @@ export function WhatIfPage() {
 function Outcome({ consequence, streamsKnown }: { readonly consequence: Consequence; readonly streamsKnown: boolean }) {
   const { t } = useTranslation();
   const { silent, notKnown } = consequence;
-  const words = (names: readonly ServerName[]) => names.map(literal).join(', ');
+  const valuesOf = (names: readonly ServerName[]) => ({ count: names.length, servers: formatList(names.map(literal)) });
   return (
     <div
       data-testid="what-if"
@@ -111,14 +112,10 @@ function Outcome({ consequence, streamsKnown }: { readonly consequence: Conseque
       data-unreachable={consequence.streams.unreachable.length}
     >
       {silent.length > 0 && (
-        <p className="border-b border-line px-3 py-1.5 text-text-2">
-          {t('what-if:silent', { servers: words(silent) })}
-        </p>
+        <p className="border-b border-line px-3 py-1.5 text-text-2">{t('what-if:notResponding', valuesOf(silent))}</p>
       )}
       {notKnown.length > 0 && (
-        <p className="border-b border-line px-3 py-1.5 text-text-2">
-          {t('what-if:unknownServer', { servers: words(notKnown) })}
-        </p>
+        <p className="border-b border-line px-3 py-1.5 text-text-2">{t('what-if:unknownServer', valuesOf(notKnown))}</p>
       )}
       <ConsequenceLines consequence={consequence} streamsKnown={streamsKnown} />
     </div>
@@ -131,7 +128,12 @@ const named = 6;
 function Without({ servers }: { readonly servers: readonly ServerName[] }) {
   const { t } = useTranslation();
   const shown = servers.slice(0, named).map(literal);
-  const words =
-    servers.length > named ? [...shown, t('what-if:sets.others', { count: servers.length - named })] : shown;
-  return <bdi>{t('what-if:heading', { servers: new Intl.ListFormat('en-GB').format(words) })}</bdi>;
+  const more = servers.length - named;
+  return (
+    <bdi>
+      {more > 0
+        ? t('what-if:headingMore', { servers: formatList(shown, 'comma'), more })
+        : t('what-if:heading', { servers: formatList(shown) })}
+    </bdi>
+  );
 }

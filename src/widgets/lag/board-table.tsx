@@ -88,7 +88,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       compare: (a, b) => sizeOf(a) - sizeOf(b),
       cell: ({ store, presence }) =>
         store.kind === 'leader' ? (
-          <Status mark="ok" word={t('lag:messages.leader')} />
+          <Status mark="ok" word={t('lag:leader')} />
         ) : (
           <Store copy={{ store, presence, state: null }} />
         ),
@@ -103,7 +103,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'since',
       header: t('lag:board.since'),
-      width: '6rem',
+      width: '7rem',
       align: 'end',
       priority: 3,
       first: 'descending',

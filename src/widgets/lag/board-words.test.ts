@@ -30,22 +30,24 @@ function boardAfter(...clusters: readonly TestCluster[]): LagBoard {
 
 describe('the sentence of the board', () => {
   it('says that all copies are complete, of how many', () => {
-    expect(boardWords(t, boardAfter(healthy))).toEqual({ mark: 'ok', text: 'All 3 copies are complete.' });
+    expect(boardWords(t, boardAfter(healthy))).toEqual({ mark: 'ok', text: 'All 3 replicas are in sync.' });
   });
 
   it('names the copy that is furthest behind', () => {
     const { mark, text } = boardWords(t, boardAfter(healthy, behind));
-    expect([mark, text]).toEqual(['busy', '1 of 3 copies is behind: S on n2.']);
+    expect([mark, text]).toEqual(['busy', '1 of 3 replicas is behind: S on n2.']);
   });
 
   it('is not well while nothing is known of a copy, and says of how many', () => {
     const silent = healthy.kill('n3');
     expect(boardWords(t, boardAfter(healthy, silent, silent))).toEqual({
       mark: 'unknown',
-      text: 'No copy is known to be behind. Of 1 copy it is not known.',
+      text: 'No replica is known to be behind. The lag of 1 replica is unknown.',
     });
     const both = behind.kill('n3');
-    expect(boardWords(t, boardAfter(healthy, both, both)).text).toMatch(/^1 of 3 .* Of 1 copy it is not known\.$/);
+    expect(boardWords(t, boardAfter(healthy, both, both)).text).toMatch(
+      /^1 of 3 .* The lag of 1 replica is unknown\.$/,
+    );
   });
 
   it('has nothing to say where no stream has copies', () => {
@@ -57,9 +59,11 @@ describe('the sentence of the board', () => {
 describe('the note under a history', () => {
   it('says since when, how much is kept, and what was dropped', () => {
     const board = boardAfter(healthy, behind);
-    expect(historyNote(t, board)).toBe(`Seen since ${formatClock(at(100))}. History of 1 copy, 624 B of 24.0 MiB.`);
+    expect(historyNote(t, board)).toBe(
+      `Recording since ${formatClock(at(100))}. The history of 1 replica uses 624 B of 24.0 MiB.`,
+    );
     const full = historyNote(t, { ...board, use: { ...board.use, dropped: 1_204 } });
-    expect(full).toContain('The histories of 1,204 copies were dropped for those of worse ones.');
+    expect(full).toContain('The history of 1,204 replicas was dropped to make room for replicas with more lag.');
   });
 });
 

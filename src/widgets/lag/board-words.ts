@@ -1,42 +1,41 @@
 import type { Mark } from '../../domain/cluster/model';
 import type { LagBoard, LagRow } from '../../domain/lag-history/model';
-import { formatClock } from '../../ui/locale';
+import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
-import { formatBytes, formatCount } from '../format';
+import { formatBytes } from '../format';
 import { literal, shorten } from '../literal';
 import type { Marks } from '../marks';
 
 /** The board in a sentence: how many are behind, who the most, and of how many nothing is known. */
 export function boardWords(t: Translate, board: LagBoard): { readonly mark: Mark; readonly text: string } {
   const { rows, behind, unknown, copies } = board;
-  if (copies === 0) return { mark: 'unknown', text: t('lag:board.noCopies') };
-  const dark = unknown === 0 ? '' : ` ${t('lag:board.unknown', { count: unknown, amount: formatCount(unknown) })}`;
+  if (copies === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
+  const unknownLag = unknown === 0 ? '' : t('lag:board.unknown', { count: unknown });
   const [worst] = rows;
   if (behind === 0 || !worst) {
-    if (unknown > 0) return { mark: 'unknown', text: t('lag:board.noneKnown') + dark };
-    return { mark: 'ok', text: t('lag:board.complete', { count: copies, amount: formatCount(copies) }) };
+    if (unknown > 0) return { mark: 'unknown', text: joinSentences([t('lag:board.noneKnown'), unknownLag]) };
+    return { mark: 'ok', text: t('lag:board.inSync', { count: copies }) };
   }
-  const values = { count: behind, amount: formatCount(behind), of: formatCount(copies), copy: copyName(t, worst) };
-  return { mark: worst.mark === 'ok' ? 'ok' : worst.mark, text: t('lag:board.behind', values) + dark };
+  const knownLag = t('lag:board.behind', { count: behind, of: copies, ...namesOf(worst) });
+  return { mark: worst.mark, text: joinSentences([knownLag, unknownLag]) };
 }
 
 /** "ORDERS on n3". */
-export function copyName(t: Translate, { name, server }: Pick<LagRow, 'name' | 'server'>): string {
-  return t('lag:board.copy', { stream: shorten(literal(name), 40), server: shorten(literal(server), 40) });
+export function copyName(t: Translate, row: Pick<LagRow, 'name' | 'server'>): string {
+  return t('lag:board.replica', namesOf(row));
+}
+
+function namesOf({ name, server }: Pick<LagRow, 'name' | 'server'>) {
+  return { stream: shorten(literal(name), 40), server: shorten(literal(server), 40) };
 }
 
 /** What the history holds, since when, and what it does not: nothing is dropped in silence. */
 export function historyNote(t: Translate, { use, startedAt }: Pick<LagBoard, 'use' | 'startedAt'>): string {
-  const since = startedAt === null ? '' : t('lag:history.since', { time: formatClock(startedAt) });
-  const size = t('lag:history.size', {
-    count: use.kept,
-    amount: formatCount(use.kept),
-    bytes: formatBytes(use.bytes),
-    budget: formatBytes(use.budget),
-  });
-  const dropped =
-    use.dropped === 0 ? '' : t('lag:history.droppedCopies', { count: use.dropped, amount: formatCount(use.dropped) });
-  return [since, size, dropped].filter(Boolean).join(' ');
+  return joinSentences([
+    startedAt === null ? '' : t('lag:history.since', { time: formatClock(startedAt) }),
+    t('lag:history.size', { count: use.kept, bytes: formatBytes(use.bytes), budget: formatBytes(use.budget) }),
+    use.dropped === 0 ? '' : t('lag:history.droppedReplicas', { count: use.dropped }),
+  ]);
 }
 
 /**

@@ -3,6 +3,7 @@ import type { ConsumerModel } from '../../domain/cluster/model';
 import type { Explanation } from '../../domain/placement/explain';
 import type { FitContext } from '../../domain/placement/fit';
 import type { Cell } from '../../domain/placement/cell';
+import { Message } from '../../ui/message';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
@@ -38,15 +39,15 @@ export function ExplanationPanel(props: ExplanationPanelProps) {
     <Panel
       padding="none"
       title={
-        <>
-          <a href={streamHref} className="hover:underline">
-            <Name text={consumer?.model.name ?? row.stream.name} />
-          </a>{' '}
-          <span className="font-normal text-text-3">{t('placement:on')}</span>{' '}
-          <a href={serverHref} className="hover:underline">
-            <Name text={server} />
-          </a>
-        </>
+        <span className="font-normal text-text-3">
+          <Message
+            id="placement:cell"
+            elements={{
+              name: <TitleLink href={streamHref} name={consumer?.model.name ?? row.stream.name} />,
+              server: <TitleLink href={serverHref} name={server} />,
+            }}
+          />
+        </span>
       }
     >
       <div
@@ -58,7 +59,7 @@ export function ExplanationPanel(props: ExplanationPanelProps) {
       >
         <div className="p-3">
           <KeyValues
-            items={[{ label: t('placement:copy'), value: t(`placement:state.${state}`) }, ...lamps(t, cell)]}
+            items={[{ label: t('placement:replica'), value: t(`placement:state.${state}`) }, ...lamps(t, cell)]}
           />
         </div>
         <div className="flex flex-col gap-1.5 border-t border-line p-3 text-text-2">
@@ -72,6 +73,14 @@ export function ExplanationPanel(props: ExplanationPanelProps) {
         {children !== undefined && <div className="flex flex-wrap gap-2 border-t border-line p-3">{children}</div>}
       </div>
     </Panel>
+  );
+}
+
+function TitleLink({ href, name }: { readonly href: string; readonly name: string }) {
+  return (
+    <a href={href} className="font-medium text-text hover:underline">
+      <Name text={name} />
+    </a>
   );
 }
 

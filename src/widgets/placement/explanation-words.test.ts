@@ -24,26 +24,33 @@ function said(
 ): string {
   const context = fitContext(serversWith(model, changes));
   const row = placementRow(theStream(model, config), new Set());
-  return explanationWords(t, explain(row, serverName(server), context), context).join(' ');
+  return explanationWords(t, explain(row, serverName(server), context), context).join('\n');
 }
 
 describe('the sentence of a copy', () => {
   it('says that nothing in particular was asked', () => {
     expect(said('n1')).toBe(
-      'The stream asks for no server in particular: any of cluster C1 with JetStream may hold a copy. n4 and n5 could hold it as well.',
+      'The stream has no placement constraints: any JetStream server in cluster C1 can hold a replica.\nOther eligible servers: n4 and n5.',
     );
   });
 
   it('names the cluster and the tags that were asked for', () => {
     const tags = { tags: ['ssd', 'az:a'] };
     expect(said('n1', { placementCluster: 'C1', placementTags: ['ssd', '!hdd'] }, { n1: tags })).toBe(
-      'Here because the stream asks for it: it is in cluster C1, it has the tag ssd and it does not have hdd. No other server could take its place now.',
+      'Matches the stream’s placement: in cluster C1 · has tag ssd · does not have tag hdd\nNo other server is eligible to take over this replica.',
     );
   });
 
   it('says when it would not be placed there now', () => {
-    expect(said('n1', { placementTags: ['gpu'] })).toContain(
-      'It is here though it would not be placed here now: it does not have the tag gpu.',
+    expect(said('n1', { placementTags: ['gpu'] })).toContain('Would not be placed here now: missing tag gpu');
+  });
+
+  it('counts the eligible servers that do not fit into the sentence', () => {
+    const context = fitContext(serversWith(model, {}));
+    const explanation = explain(placementRow(theStream(model, {}), new Set()), serverName('n1'), context);
+    const candidates = ['a', 'b', 'c', 'd', 'e', 'f'].map(serverName);
+    expect(explanationWords(t, { ...explanation, candidates }, context)).toContain(
+      'Other eligible servers: a, b, c, d and 2 more.',
     );
   });
 
@@ -54,7 +61,7 @@ describe('the sentence of a copy', () => {
         { tags: [`az:${String(index)}`], totals: { uniqueTag: 'az:' } },
       ]),
     );
-    expect(said('n1', {}, zones)).toContain('No other copy is in az:0, as unique_tag demands.');
+    expect(said('n1', {}, zones)).toContain('No other replica is in az:0, as unique_tag requires.');
   });
 });
 
@@ -65,47 +72,44 @@ describe('the sentence of an empty cell', () => {
     });
     const changes = { n4: totals(3), n5: totals(30) };
     expect(said('n4', {}, changes)).toBe(
-      'n4 could hold a copy: 1.00 GiB are free. The stream has the 3 copies it asks for elsewhere. Of the servers that could, it would come first.',
+      'n4 is eligible for a replica and has 1.00 GiB free.\nThe stream already has its 3 replicas on other servers.\nThis server is the preferred candidate.',
     );
-    expect(said('n5', {}, changes)).toContain('n4 would come before it: 3 HA assets against 30.');
+    expect(said('n5', {}, changes)).toContain('n4 is preferred because it has fewer HA assets (3 versus 30).');
   });
 
   const obstacles: readonly (readonly [string, Partial<StreamConfig>, ServerChange, string])[] = [
-    ['another cluster', {}, { cluster: 'C2' }, 'it is in cluster C2, and the stream in C1'],
-    ['silence', {}, { presence: { kind: 'neverHeard' } }, 'it does not answer'],
-    ['no word', {}, { presence: { kind: 'unknown' } }, 'nobody can say whether it answers'],
-    ['no JetStream', {}, { jetstream: false }, 'JetStream is off'],
-    ['a tag that keeps copies away', {}, { tags: ['!jetstream'] }, 'its tag !jetstream keeps new copies away'],
-    ['a tag it lacks', { placementTags: ['gpu'] }, {}, 'it does not have the tag gpu'],
-    [
-      'a tag it should not have',
-      { placementTags: ['!hdd'] },
-      { tags: ['hdd'] },
-      'it has the tag hdd, which the stream',
-    ],
+    ['another cluster', {}, { cluster: 'C2' }, 'in cluster C2 instead of C1'],
+    ['silence', {}, { presence: { kind: 'neverHeard' } }, 'not responding'],
+    ['no word', {}, { presence: { kind: 'unknown' } }, 'server state unknown'],
+    ['no JetStream', {}, { jetstream: false }, 'JetStream is disabled'],
+    ['a tag that keeps copies away', {}, { tags: ['!jetstream'] }, 'tag !jetstream blocks new replicas'],
+    ['a tag it lacks', { placementTags: ['gpu'] }, {}, 'missing tag gpu'],
+    ['a tag it should not have', { placementTags: ['!hdd'] }, { tags: ['hdd'] }, 'has excluded tag hdd'],
     [
       'no room',
       { maxBytes: 2 ** 20 },
       { totals: { maxStorage: 2 ** 10, storage: 0, reservedStorage: 0 } },
-      '1.00 KiB are free and the stream may take 1.00 MiB',
+      '1.00 KiB free but the stream may need 1.00 MiB',
     ],
-    ['no membership', {}, { metaRole: 'notMember' }, 'it is no member of the meta group'],
+    ['no membership', {}, { metaRole: 'notMember' }, 'not a peer of the meta group'],
   ];
   for (const [what, config, change, words] of obstacles)
     it(`says what stands in the way: ${what}`, () => {
       const text = said('n4', config, { n4: change });
-      expect(text).toMatch(/^Not on n4: /);
+      expect(text).toMatch(/^No replica on n4: /);
       expect(text).toContain(words);
     });
 
   it('says which copy has its zone', () => {
     const zone = (name: string) => ({ tags: [name], totals: { uniqueTag: 'az:' } });
     const changes = { n1: zone('az:a'), n2: zone('az:b'), n3: zone('az:c'), n4: zone('az:a'), n5: zone('az:d') };
-    expect(said('n4', {}, changes)).toContain('its az:a already has the copy on n1, whose place alone it could take');
+    expect(said('n4', {}, changes)).toContain(
+      'az:a already has a replica on n1 (this server could only replace that one)',
+    );
   });
 
   it('of a server that nobody knows says so', () => {
-    expect(said('n9')).toBe('Nobody knows the server n9.');
+    expect(said('n9')).toBe('Server n9 is unknown.');
   });
 });
 

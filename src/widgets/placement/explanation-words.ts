@@ -2,11 +2,11 @@ import type { ServerModel } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
 import type { Explanation } from '../../domain/placement/explain';
 import { freeBytes, tagOf, type FitContext, type Obstacle } from '../../domain/placement/fit';
+import { formatList, joinFacts, withLabel } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../format';
 import { literal } from '../literal';
 
-const list = new Intl.ListFormat('en-GB');
 /** Names are written out as long as a sentence can hold them. */
 const named = 4;
 
@@ -33,24 +33,24 @@ function whyHere(
     ...(wishes.tags.length > 0
       ? [t('placement:why.hasTags', { count: wishes.tags.length, tags: listed(wishes.tags) })]
       : []),
-    ...(wishes.forbidden.length > 0 ? [t('placement:why.lacksTags', { tags: listed(wishes.forbidden) })] : []),
+    ...(wishes.forbidden.length > 0
+      ? [t('placement:why.lacksTags', { count: wishes.forbidden.length, tags: listed(wishes.forbidden) })]
+      : []),
   ];
   const cluster = literal(wishes.cluster ?? '');
   const model = context.servers.get(server);
   const own = wishes.uniqueTag === null || model === undefined ? null : tagOf(model, wishes.uniqueTag);
   return [
     ...(obstacles.length > 0
-      ? [t('placement:why.hereAnyway', { reasons: list.format(obstacles.map((one) => obstacleWords(t, one))) })]
+      ? [withLabel(t('placement:why.hereAnyway'), obstacleFacts(t, obstacles))]
       : asked.length > 0
-        ? [t('placement:why.here', { reasons: list.format(asked) })]
+        ? [withLabel(t('placement:why.here'), joinFacts(asked))]
         : wishes.known
           ? [t('placement:why.anywhere', { cluster })]
           : []),
     ...(own !== null && obstacles.length === 0 ? [t('placement:why.unique', { tag: literal(own) })] : []),
     ...(cell?.leaving === true ? [t('placement:why.leaving')] : []),
-    candidates.length === 0
-      ? t('placement:why.noOther')
-      : t('placement:why.others', { count: candidates.length, servers: names(t, candidates) }),
+    candidates.length === 0 ? t('placement:why.noOther') : otherCandidates(t, candidates),
   ];
 }
 
@@ -62,45 +62,42 @@ function whyNot(
 ): readonly string[] {
   const name = literal(server);
   if (obstacles.length > 0) {
-    const reasons = list.format(obstacles.map((one) => obstacleWords(t, one)));
-    const others =
-      candidates.length === 0
-        ? t('placement:why.nobody')
-        : t('placement:why.others', { count: candidates.length, servers: names(t, candidates) });
-    return [t('placement:why.not', { server: name, reasons }), others];
+    return [
+      withLabel(t('placement:why.not', { server: name }), obstacleFacts(t, obstacles)),
+      candidates.length === 0 ? t('placement:why.noneEligible') : otherCandidates(t, candidates),
+    ];
   }
   const model = context.servers.get(server);
   const free = model === undefined ? null : freeBytes(model, wishes.storage);
-  const room = free === null || free === 'unlimited' ? '' : t('placement:why.room', { free: formatBytes(free) });
   const full = row.stream.replicas !== null && row.cells.length >= row.stream.replicas;
   const rank = candidates.indexOf(server);
   const [first] = candidates;
   return [
-    `${t('placement:why.could', { server: name })}${room}.`,
+    free === null || free === 'unlimited'
+      ? t('placement:why.eligible', { server: name })
+      : t('placement:why.eligibleWithRoom', { server: name, free: formatBytes(free) }),
     ...(full ? [t('placement:why.full', { count: row.stream.replicas })] : []),
     rank <= 0 || first === undefined
       ? t('placement:why.firstChoice')
-      : t('placement:why.laterChoice', {
-          first: literal(first),
-          reason: orderReason(t, context.servers.get(first), model, row.cells.length > 1),
-        }),
+      : orderReason(t, first, context, model, row.cells.length > 1),
   ];
 }
 
 /** What puts one server before another in the server's own order. */
 function orderReason(
   t: Translate,
-  first: ServerModel | undefined,
+  first: ServerName,
+  context: FitContext,
   later: ServerModel | undefined,
   replicated: boolean,
 ): string {
-  const [few, many] = [first?.totals?.haAssets, later?.totals?.haAssets];
+  const [few, many] = [context.servers.get(first)?.totals?.haAssets, later?.totals?.haAssets];
   if (replicated && few !== undefined && many !== undefined && few < many)
-    return t('placement:why.fewerAssets', { few: formatCount(few), many: formatCount(many) });
-  return t('placement:why.moreRoom');
+    return t('placement:why.fewerAssets', { first: literal(first), few, many });
+  return t('placement:why.moreRoom', { first: literal(first) });
 }
 
-/** Why a server holds no copy, as a part of a sentence. */
+/** Why a server is not eligible for a replica, as a short statement that stands alone. */
 export function obstacleWords(t: Translate, obstacle: Obstacle): string {
   switch (obstacle.kind) {
     case 'otherCluster':
@@ -124,9 +121,8 @@ export function obstacleWords(t: Translate, obstacle: Obstacle): string {
     case 'noUniqueTag':
       return t('placement:obstacle.noUniqueTag', { prefix: literal(obstacle.prefix) });
     case 'uniqueTaken':
-      return t('placement:obstacle.uniqueTaken', {
+      return t(obstacle.by.length === 1 ? 'placement:obstacle.uniqueTaken' : 'placement:obstacle.uniqueTakenMany', {
         tag: literal(obstacle.tag),
-        count: obstacle.by.length,
         servers: listed(obstacle.by),
       });
     case 'otherDomain':
@@ -140,10 +136,15 @@ export function obstacleWords(t: Translate, obstacle: Obstacle): string {
   }
 }
 
-const listed = (texts: readonly string[]) => list.format(texts.map(literal));
+function obstacleFacts(t: Translate, obstacles: readonly Obstacle[]): string {
+  return joinFacts(obstacles.map((obstacle) => obstacleWords(t, obstacle)));
+}
 
-function names(t: Translate, servers: readonly ServerName[]): string {
-  const shown = servers.slice(0, named).map(literal);
-  const more = servers.length - shown.length;
-  return list.format(more > 0 ? [...shown, t('placement:why.more', { count: more })] : shown);
+const listed = (texts: readonly string[]) => formatList(texts.map(literal));
+
+function otherCandidates(t: Translate, servers: readonly ServerName[]): string {
+  const more = servers.length - named;
+  return more > 0
+    ? t('placement:why.othersMore', { servers: formatList(servers.slice(0, named).map(literal), 'comma'), more })
+    : t('placement:why.others', { count: servers.length, servers: listed(servers) });
 }

@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
 import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/placement/totals';
+import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, readBytes, textOf } from '../format';
 import { wordColumn, type Geometry } from './matrix-geometry';
@@ -62,7 +63,7 @@ function Cells({ totals, measure, width }: CellsProps) {
     return (
       <span
         key={one.column.name}
-        title={fits ? title : [one.column.name, text, title].filter(Boolean).join(' · ')}
+        title={fits ? title : joinFacts([one.column.name, text, title ?? ''])}
         style={{ width }}
         className={clsx(
           'flex shrink-0 items-center px-1.5 whitespace-nowrap',
@@ -103,5 +104,5 @@ export function totalText(totals: ColumnTotals, measure: Measure): string {
 
 export function shareText(measure: Measure, fair: number): string {
   if (measure === 'bytes' || measure === 'reserved') return textOf(readBytes(Math.round(fair)));
-  return fair.toFixed(fair < 10 ? 1 : 0);
+  return formatDecimal(fair, fair < 10 ? 1 : 0);
 }

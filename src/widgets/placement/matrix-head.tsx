@@ -2,6 +2,7 @@ import { clsx } from 'clsx';
 import { memo } from 'react';
 import type { ServerName } from '../../domain/ids';
 import type { PlacementColumn } from '../../domain/placement/columns';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { Crown } from '../crown';
@@ -31,7 +32,7 @@ export const MatrixHead = memo(function MatrixHead({ geometry, columns, chosen, 
         <div
           data-columns=""
           role="group"
-          aria-label={t('placement:choose')}
+          aria-label={t('placement:selectServers')}
           className="flex h-full"
           style={{ width: columnWidth * columns.length }}
         >
@@ -50,9 +51,9 @@ export const MatrixHead = memo(function MatrixHead({ geometry, columns, chosen, 
       <span
         className="absolute bottom-2 truncate pl-2.5"
         style={{ left: left + cellsWidth, width: right }}
-        title={t('placement:survives')}
+        title={t('placement:tolerance')}
       >
-        {right < 100 ? t('placement:survivesShort') : t('placement:survives')}
+        {right < 100 ? t('placement:toleranceShort') : t('placement:tolerance')}
       </span>
     </div>
   );
@@ -73,7 +74,7 @@ function ColumnHead({ column: { name, server, zone }, width, upright, chosen, on
     <button
       type="button"
       aria-pressed={chosen}
-      title={[name, zone, t(`model:mark.${tone}`)].filter(Boolean).join(' · ')}
+      title={joinFacts([name, zone ?? '', t(`model:mark.${tone}`)])}
       data-testid="placement-column"
       data-server={name}
       data-state={tone}

@@ -41,7 +41,7 @@ describe('the matrix in words', () => {
     expect(silent.length).toBeGreaterThan(0);
     for (const cell of silent) {
       expect(cell.getAttribute('data-state')).toBe('silent');
-      expect(cell.textContent).toBe('n3: its server does not answer');
+      expect(cell.textContent).toBe('n3: server not responding');
     }
   });
 

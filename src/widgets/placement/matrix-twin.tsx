@@ -3,7 +3,9 @@ import type { ConsumerModel } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
 import type { Cell } from '../../domain/placement/cell';
 import type { PlacementRow } from '../../domain/placement/row';
+import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
+import { literal } from '../literal';
 import { Name } from '../name';
 import type { Line } from './matrix-lines';
 import { isAt, type Spot } from './spot';
@@ -34,7 +36,7 @@ export const MatrixTwin = memo(function MatrixTwin(props: MatrixTwinProps) {
             <Name text={name} />
           </span>
         ))}
-        <span role="columnheader">{t('placement:survives')}</span>
+        <span role="columnheader">{t('placement:tolerance')}</span>
       </div>
       {lines.map((line, index) =>
         line.kind === 'group' ? (
@@ -126,9 +128,5 @@ function messagesBehind(cell: Cell | undefined): string | undefined {
 
 function CellWords({ server, cell }: { readonly server: string; readonly cell: Cell | undefined }) {
   const { t } = useTranslation();
-  return (
-    <>
-      <Name text={server} />: {t(`placement:state.${cell?.state ?? 'empty'}`)}
-    </>
-  );
+  return withLabel(literal(server), t(`placement:state.${cell?.state ?? 'empty'}`));
 }

@@ -16,6 +16,7 @@ import type { Heat, RateOf } from '../../domain/placement/heat';
 import type { ColumnTotals, Measure } from '../../domain/placement/totals';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
+import { widthInCharacters } from '../text-width';
 import { Codes } from './matrix-codes';
 import { MatrixDrawing, matrixPicture } from './matrix-drawing';
 import { MatrixFoot, footRow } from './matrix-foot';
@@ -95,7 +96,7 @@ export function Matrix(props: MatrixProps) {
 
   const words = useMatrixWords(group, heat, rateOf);
   const servers = useServers(columns);
-  const longest = servers.reduce((most, name) => Math.max(most, name.length), 0);
+  const longest = servers.reduce((most, name) => Math.max(most, widthInCharacters(name)), 0);
   const geometry = useMemo(
     () => geometryOf(size.width, columns.length, longest),
     [size.width, columns.length, longest],

@@ -92,8 +92,8 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
     },
     {
       id: 'survives',
-      header: t('placement:survives'),
-      width: '8rem',
+      header: t('placement:tolerance'),
+      width: '9.5rem',
       priority: 2,
       compare: (a, b) => survivalRank(a) - survivalRank(b),
       cell: ({ survival }) => <span className="text-text-2">{survivalWord(t, survival, false)}</span>,

@@ -2,6 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/ids';
 import type { PlacementRow } from '../../domain/placement/row';
 import { copiesByZone, spreadKinds, type ZoneSpread } from '../../domain/placement/zones';
+import { formatList } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
@@ -76,7 +77,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
     },
     {
       id: 'zones',
-      header: t('placement:zones.copies'),
+      header: t('placement:zones.title'),
       width: 'minmax(9rem, 3fr)',
       priority: 2,
       cell: ({ row }) => (
@@ -84,7 +85,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
           {copiesByZone(row, zones).map(([zone, servers]) => (
             <span key={zone ?? ''} className="truncate">
               <Name text={zone ?? t('placement:zones.none')} className="type-mono text-text-3" />{' '}
-              <Name text={servers.join(' ')} />
+              <Name text={formatList(servers, 'comma')} />
             </span>
           ))}
         </span>
@@ -92,7 +93,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
     },
     {
       id: 'survives',
-      header: t('placement:survives'),
+      header: t('placement:tolerance'),
       width: '9rem',
       priority: 3,
       cell: ({ row }) => <span className="text-text-2">{survivalWord(t, row.survival, false)}</span>,

@@ -1,5 +1,5 @@
 import type { RaftLog, RaftLogLane } from '../../domain/raft-log/model';
-import { formatClock } from '../../ui/locale';
+import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
 import { PresenceWord } from '../presence';
@@ -50,7 +50,7 @@ export function LaneTable({ log }: { readonly log: RaftLog }) {
 }
 
 function columnsOf(t: Translate) {
-  const listed = (words: readonly string[]) => (words.length === 0 ? unknownText : words.join(', '));
+  const listed = (words: readonly string[]) => (words.length === 0 ? unknownText : formatList(words, 'comma'));
   const index = (id: 'first' | 'applied' | 'committed' | 'last' | 'term') => ({
     id,
     isNumber: true,

@@ -46,16 +46,18 @@ describe('the words of a gap', () => {
     expect([
       entriesWords(t, { kind: 'exact', entries: 0 }),
       messagesWords(t, { kind: 'exact', messages: 0, within: 9 }),
-    ]).toEqual(['even', 'complete']);
-    expect([entriesWords(t, { kind: 'leader' }), messagesWords(t, { kind: 'leader' })]).toEqual(['leads', 'leads']);
+    ]).toEqual(['in sync', 'in sync']);
+    expect([entriesWords(t, { kind: 'leader' }), messagesWords(t, { kind: 'leader' })]).toEqual(['leader', 'leader']);
   });
 
   it('give a silent copy a bound and the time it is from, and never 0', () => {
-    expect(entriesWords(t, { kind: 'atMost', entries: 104, asOf })).toBe(`at most 104 entries behind as of ${time}`);
-    expect(messagesWords(t, { kind: 'atMost', messages: 2_093, asOf })).toBe(
-      `at most 2,093 messages behind as of ${time}`,
+    expect(entriesWords(t, { kind: 'atMost', entries: 104, asOf })).toBe(
+      `up to 104 entries behind (last reported ${time})`,
     );
-    expect(messagesWords(t, { kind: 'unwritten', asOf })).toBe(`the leader stored nothing since ${time}`);
+    expect(messagesWords(t, { kind: 'atMost', messages: 2_093, asOf })).toBe(
+      `up to 2,093 messages behind (last reported ${time})`,
+    );
+    expect(messagesWords(t, { kind: 'unwritten', asOf })).toBe(`no new messages on the leader since ${time}`);
   });
 
   it('say why nothing can be said', () => {
@@ -69,14 +71,14 @@ describe('the words of a gap', () => {
 describe('the words of progress', () => {
   it('tell pace, share and time left of a copy that gains', () => {
     const lane = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
-    expect(progressWords(t, lane)).toBe('catching up at 200 /s, 60% there, 2.0 s left');
+    expect(progressWords(t, lane)).toBe('catching up at 200 /s (60% done, 2.0 s left)');
     expect(gapMark(lane)).toBe('busy');
   });
 
   it('say that one does not gain, stores nothing, or that it is not known yet', () => {
-    expect(progressWords(t, behind(400, { trend: 'losing' }))).toBe('does not gain on the leader');
-    expect(progressWords(t, behind(400, { trend: 'still' }))).toBe('stores nothing');
-    expect(progressWords(t, behind(400))).toBe('pace not known yet');
+    expect(progressWords(t, behind(400, { trend: 'losing' }))).toBe('not catching up');
+    expect(progressWords(t, behind(400, { trend: 'still' }))).toBe('not storing messages');
+    expect(progressWords(t, behind(400))).toBe('catch-up rate still unknown');
     expect([gapMark(behind(400, { trend: 'losing' })), gapMark(behind(400))]).toEqual(['warn', 'busy']);
   });
 
@@ -108,21 +110,21 @@ describe('the mark of a lane', () => {
 
 describe('the sentence above the lanes', () => {
   it('says that all is even, or nearly', () => {
-    expect(summary(aLane('n2'))).toEqual({ mark: 'ok', text: 'Every copy has what the leader has.' });
-    expect(summary(behind(3, { mark: 'ok' })).text).toBe('No copy is more than a second of writes behind.');
+    expect(summary(aLane('n2'))).toEqual({ mark: 'ok', text: 'All replicas are in sync.' });
+    expect(summary(behind(3, { mark: 'ok' })).text).toBe('No replica is more than one second of writes behind.');
   });
 
   it('names the copy that is worst off, and counts the others', () => {
     const gaining = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
     expect(summary(gaining, silent({ kind: 'atMost', messages: 2_093, asOf }))).toEqual({
       mark: 'unknown',
-      text: `n3 is silent, at most 2,093 messages behind as of ${time}. 1 more copy is not even.`,
+      text: `n3 is not responding. Its replica is up to 2,093 messages behind (last reported ${time}). 1 other replica is behind or has unknown lag.`,
     });
     expect(summary(gaining, { ...gaining, trend: 'losing', catchUp: null, server: leader.server })).toEqual({
       mark: 'warn',
-      text: 'n1 is 400 messages behind: does not gain on the leader. 1 more copy is not even.',
+      text: 'n1 is 400 messages behind and not catching up. 1 other replica is behind or has unknown lag.',
     });
-    expect(summary(gaining).text).toBe('n2 is 400 messages behind: catching up at 200 /s, 60% there, 2.0 s left.');
+    expect(summary(gaining).text).toBe('n2 is 400 messages behind and catching up at 200 /s (60% done, 2.0 s left).');
   });
 
   it('tells of two that are alike the one that is further behind', () => {
@@ -137,16 +139,33 @@ describe('the sentence above the lanes', () => {
 
   it('tells of a copy that answers, but not where it is', () => {
     const late = aLane('n2', { messages: { kind: 'atMost', messages: 5, asOf } });
-    expect(summary(late).text).toBe(`n2 does not say where it is, at most 5 messages behind as of ${time}.`);
+    expect(summary(late).text).toBe(
+      `n2 has not reported its current position. Its replica is up to 5 messages behind (last reported ${time}).`,
+    );
     const other = aLane('n2', { messages: { kind: 'unknown', why: 'otherLeadership' } });
-    expect(summary(other).text).toBe('n2: its last word is from under another leader.');
+    expect(summary(other).text).toBe('The lag of n2 is unknown: it last reported under a different leader.');
+  });
+
+  it('has a complete sentence for every other kind of lag', () => {
+    const lanes = [
+      behind(1, { trend: 'still' }),
+      behind(2),
+      silent({ kind: 'unwritten', asOf }),
+      silent({ kind: 'unknown', why: 'noWord' }),
+    ];
+    expect(lanes.map((lane) => summary(lane).text)).toEqual([
+      'n2 is 1 message behind and not storing messages.',
+      'n2 is 2 messages behind. Its catch-up rate is still unknown.',
+      `n3 is not responding. The leader has stored no messages since ${time}.`,
+      'n3 is not responding. The lag of n3 is unknown.',
+    ]);
   });
 
   it('says nothing of anybody while nobody leads', () => {
     const none = { kind: 'unknown', why: 'noLeader' } as const;
     expect(summaryWords(t, aRaftLog([aLane('n2', { messages: none })]))).toEqual({
       mark: 'unknown',
-      text: 'Nobody leads, so that nothing can be compared.',
+      text: 'No leader: lag cannot be calculated.',
     });
   });
 });
@@ -158,12 +177,12 @@ describe('what a lane says besides', () => {
       paused: true,
       walError: true,
     });
-    expect(queueWords(t, raft)).toEqual(['1,200 to apply', '4 came in']);
-    expect(flagWords(t, raft)).toEqual(['paused', 'log cannot be written']);
+    expect(queueWords(t, raft)).toEqual(['apply queue 1,200', 'entry queue 4']);
+    expect(flagWords(t, raft)).toEqual(['paused', 'log write error']);
     expect([queueWords(t, aPosition()), flagWords(t, aPosition())]).toEqual([[], []]);
     expect([stateWord(t, aPosition()), stateWord(t, aPosition({ state: null }))]).toEqual([
       'follower',
-      'state not known',
+      'state unknown',
     ]);
   });
 

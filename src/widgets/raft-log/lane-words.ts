@@ -1,29 +1,19 @@
-import type { Count } from '../../domain/count';
 import type { Mark } from '../../domain/cluster/model';
 import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane, RaftPosition } from '../../domain/raft-log/model';
-import { formatClock } from '../../ui/locale';
+import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatCount, formatDuration, formatShare, readRate, textOf } from '../format';
 import { literal, shorten } from '../literal';
-
-/** Plurals take a number; a count beyond 2^53 is plural anyway. */
-const plural = (count: Count) => (typeof count === 'number' ? count : Number.MAX_SAFE_INTEGER);
 
 /** Entries of the log, never messages. 0 is said as a word, and only of a copy that answers. */
 export function entriesWords(t: Translate, entries: EntriesBehind): string {
   switch (entries.kind) {
     case 'leader':
-      return t('lag:entries.leader');
+      return t('lag:leader');
     case 'exact':
-      return entries.entries === 0
-        ? t('lag:entries.even')
-        : t('lag:entries.exact', { count: plural(entries.entries), amount: formatCount(entries.entries) });
+      return entries.entries === 0 ? t('lag:inSync') : t('lag:entries.exact', { count: entries.entries });
     case 'atMost':
-      return t('lag:entries.atMost', {
-        count: plural(entries.entries),
-        amount: formatCount(entries.entries),
-        time: formatClock(entries.asOf),
-      });
+      return t('lag:entries.atMost', { count: entries.entries, time: formatClock(entries.asOf) });
     case 'unknown':
       return t(`lag:unknown.${entries.why}`);
   }
@@ -33,17 +23,11 @@ export function entriesWords(t: Translate, entries: EntriesBehind): string {
 export function messagesWords(t: Translate, messages: MessagesBehind): string {
   switch (messages.kind) {
     case 'leader':
-      return t('lag:messages.leader');
+      return t('lag:leader');
     case 'exact':
-      return messages.messages === 0
-        ? t('lag:messages.even')
-        : t('lag:messages.exact', { count: plural(messages.messages), amount: formatCount(messages.messages) });
+      return messages.messages === 0 ? t('lag:inSync') : t('lag:messages.exact', { count: messages.messages });
     case 'atMost':
-      return t('lag:messages.atMost', {
-        count: plural(messages.messages),
-        amount: formatCount(messages.messages),
-        time: formatClock(messages.asOf),
-      });
+      return t('lag:messages.atMost', { count: messages.messages, time: formatClock(messages.asOf) });
     case 'unwritten':
       return t('lag:messages.unwritten', { time: formatClock(messages.asOf) });
     case 'unknown':
@@ -52,15 +36,20 @@ export function messagesWords(t: Translate, messages: MessagesBehind): string {
 }
 
 /** Does it get better? Of a copy that is behind by an exact number; empty for any other. */
-export function progressWords(t: Translate, { messages, catchUp, trend }: RaftLogLane): string {
+export function progressWords(t: Translate, lane: RaftLogLane): string {
+  const { messages } = lane;
   if (messages.kind !== 'exact' || messages.messages === 0) return '';
-  if (catchUp !== null && catchUp.left !== null)
-    return t('lag:progress.gaining', {
-      rate: textOf(readRate(catchUp.rate)),
-      share: formatShare(catchUp.share),
-      left: formatDuration(catchUp.left),
-    });
-  return t(`lag:progress.${trend === 'losing' || trend === 'still' ? trend : 'unknown'}`);
+  const { kind, values } = progressOf(lane);
+  return t(`lag:progress.${kind}`, values);
+}
+
+/** Selects the message about a replica's progress, and formats its values. */
+function progressOf({ catchUp, trend }: RaftLogLane) {
+  if (catchUp === null || catchUp.left === null)
+    return { kind: trend === 'losing' || trend === 'still' ? trend : 'unknown', values: {} } as const;
+  const { rate, share, left } = catchUp;
+  const values = { rate: textOf(readRate(rate)), share: formatShare(share), left: formatDuration(left) };
+  return { kind: 'gaining', values } as const;
 }
 
 /** How a gap is marked: a copy that gains is busy, one that does not is a warning, one that is silent is not known. */
@@ -105,20 +94,39 @@ export function summaryWords(t: Translate, { lanes }: RaftLog): { readonly mark:
   const [worst, ...others] = uneven;
   if (!worst) {
     const isEven = lanes.every(({ messages }) => messages.kind !== 'exact' || messages.messages === 0);
-    return { mark: 'ok', text: t(isEven ? 'lag:summary.even' : 'lag:summary.close') };
+    return { mark: 'ok', text: t(isEven ? 'lag:summary.inSync' : 'lag:summary.close') };
   }
-  const more = others.length === 0 ? '' : ` ${t('lag:summary.others', { count: others.length })}`;
-  return { mark: gapMark(worst), text: sentence(t, worst) + more };
+  const more = others.length === 0 ? '' : t('lag:summary.others', { count: others.length });
+  return { mark: gapMark(worst), text: joinSentences([contactSentence(t, worst), lagSentence(t, worst), more]) };
 }
 
-function sentence(t: Translate, lane: RaftLogLane): string {
-  const { presence, messages, entries } = lane;
-  const values = { server: laneName(lane), messages: messagesWords(t, messages) };
-  if (presence.kind === 'silent') return t('lag:summary.silent', values);
-  if (messages.kind === 'unknown') return t('lag:summary.unknown', values);
-  if (messages.kind !== 'exact') return t('lag:summary.late', values);
-  if (messages.messages === 0) return t('lag:summary.entries', { ...values, entries: entriesWords(t, entries) });
-  return t('lag:summary.behind', { ...values, progress: progressWords(t, lane) });
+/** Why the replica's position is out of date. Empty if it is current. */
+function contactSentence(t: Translate, lane: RaftLogLane): string {
+  const { presence, messages } = lane;
+  const server = laneName(lane);
+  if (presence.kind === 'silent') return t('lag:summary.notResponding', { server });
+  return messages.kind === 'atMost' || messages.kind === 'unwritten' ? t('lag:summary.late', { server }) : '';
+}
+
+function lagSentence(t: Translate, lane: RaftLogLane): string {
+  const { messages, entries } = lane;
+  const server = laneName(lane);
+  switch (messages.kind) {
+    case 'leader':
+      return '';
+    case 'exact': {
+      if (messages.messages === 0 && entries.kind === 'exact')
+        return t('lag:summary.entries', { server, count: entries.entries });
+      const { kind, values } = progressOf(lane);
+      return t(`lag:summary.behind.${kind}`, { server, count: messages.messages, ...values });
+    }
+    case 'atMost':
+      return t('lag:summary.atMost', { count: messages.messages, time: formatClock(messages.asOf) });
+    case 'unwritten':
+      return t('lag:summary.unwritten', { time: formatClock(messages.asOf) });
+    case 'unknown':
+      return t(messages.why === 'otherLeadership' ? 'lag:summary.otherLeadership' : 'lag:summary.unknown', { server });
+  }
 }
 
 function severity(lane: RaftLogLane): number {

@@ -1,7 +1,9 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
+import type { Count } from '../../domain/count';
 import type { RaftLog, RaftLogLane } from '../../domain/raft-log/model';
-import { formatClock } from '../../ui/locale';
+import { formatClock, formatList, joinFacts } from '../../ui/locale';
+import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
@@ -49,7 +51,7 @@ export function Lane({ log, lane, logScale, storeScale }: LaneProps) {
         <LaneBar shape={storeShape(log, lane, storeScale)} leads={leads} isLosing={mark === 'warn'} />
         <Caption
           positions={<StorePositions lane={lane} />}
-          gap={[messagesWords(t, lane.messages), progress].filter(Boolean).join(' · ')}
+          gap={joinFacts([messagesWords(t, lane.messages), progress])}
           ink={leads ? 'text-text-3' : ink}
         />
       </div>
@@ -64,7 +66,7 @@ function Who({ lane, term }: { readonly lane: RaftLogLane; readonly term: RaftLo
   const otherTerm = raft && term !== null && raft.term !== term;
   const odd = raft
     ? [
-        ...(otherTerm ? [t('lag:otherTerm', { term: formatCount(raft.term) })] : []),
+        ...(otherTerm ? [t('lag:term', { term: formatCount(raft.term) })] : []),
         ...flagWords(t, raft),
         ...queueWords(t, raft),
       ]
@@ -78,16 +80,14 @@ function Who({ lane, term }: { readonly lane: RaftLogLane; readonly term: RaftLo
       </div>
       <div className={clsx('type-small pl-5', presence.kind === 'answering' ? 'text-text-3' : presenceInk(presence))}>
         {presence.kind === 'silent' ? (
-          <>
-            {t('lag:silentFor')} <Age at={presence.since} />
-          </>
+          <Message id="lag:notRespondingFor" elements={{ age: <Age at={presence.since} /> }} />
         ) : presence.kind === 'answering' ? (
           (state ?? t(`model:role.${role}`))
         ) : (
           <PresenceWord presence={presence} />
         )}
       </div>
-      {odd.length > 0 && <div className="type-small pl-5 text-busy-ink">{odd.join(', ')}</div>}
+      {odd.length > 0 && <div className="type-small pl-5 text-busy-ink">{formatList(odd, 'comma')}</div>}
     </div>
   );
 }
@@ -118,7 +118,7 @@ function LogPositions({ lane: { raft, presence } }: { readonly lane: RaftLogLane
     <span className="inline-flex flex-wrap gap-x-2">
       {parts.map(([name, index]) => (
         <span key={name} className="whitespace-nowrap">
-          {t(`lag:index.${name}`)} <span className="text-text-2">{formatCount(index)}</span>
+          <Message id={`lag:index.${name}`} elements={{ index: <Position value={index} /> }} />
         </span>
       ))}
       {presence.kind !== 'answering' && <span>{t('lag:asOf', { time: formatClock(raft.asOf) })}</span>}
@@ -132,12 +132,16 @@ function StorePositions({ lane: { state, presence, asOf } }: { readonly lane: Ra
   return (
     <span className="inline-flex flex-wrap gap-x-2">
       <span className="whitespace-nowrap">
-        {t('lag:sequence.first')} <span className="text-text-2">{formatCount(state.firstSeq)}</span>
+        <Message id="lag:sequence.first" elements={{ sequence: <Position value={state.firstSeq} /> }} />
       </span>
       <span className="whitespace-nowrap">
-        {t('lag:sequence.last')} <span className="text-text-2">{formatCount(state.lastSeq)}</span>
+        <Message id="lag:sequence.last" elements={{ sequence: <Position value={state.lastSeq} /> }} />
       </span>
       {presence.kind !== 'answering' && asOf !== null && <span>{t('lag:asOf', { time: formatClock(asOf) })}</span>}
     </span>
   );
+}
+
+function Position({ value }: { readonly value: Count | null }) {
+  return <span className="text-text-2">{formatCount(value)}</span>;
 }

@@ -2,6 +2,7 @@ import { clsx } from 'clsx';
 import { worstMark } from '../../domain/cluster/marks';
 import type { TopologyLink } from '../../domain/topology/model';
 import { isOdd, tallyOf } from '../../domain/topology/tally';
+import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Glyph } from './graph-links';
 import { gatewayPairs, lineBetween, type TopologyLayout } from './layout';
@@ -47,7 +48,7 @@ export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesPr
           if (first !== undefined) onLink(first);
         }}
       >
-        <title>{joined.map((link) => `${name(link)}: ${sentence(link)}`).join('\n')}</title>
+        <title>{joined.map((link) => withLabel(name(link), sentence(link))).join('\n')}</title>
         <line {...line} className="stroke-transparent stroke-[14]" />
         {isSelected && <line {...line} className="stroke-accent stroke-[7] opacity-40" />}
         <line

@@ -35,7 +35,7 @@ export function GraphLegend({ links, isPartial }: GraphLegendProps) {
   if (shown.length < 2 && !isPartial) return null;
   return (
     <ul className="type-small flex flex-wrap gap-x-5 gap-y-1 pt-2 text-text-2" aria-hidden="true">
-      {isPartial && <li>{t('topology:onlyOdd')}</li>}
+      {isPartial && <li>{t('topology:partlyDrawn')}</li>}
       {shown.map((trouble) => (
         <li key={trouble} className="flex items-center gap-2">
           <svg width="32" height="10">

@@ -1,7 +1,9 @@
 import { clsx } from 'clsx';
 import type { Mark as MarkValue } from '../../domain/cluster/model';
 import type { TopologyLink } from '../../domain/topology/model';
+import { withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
+import { widthInCharacters } from '../text-width';
 import type { lineBetween } from './layout';
 import { formatRtt, linkMarks, useLinkWords } from './link-words';
 
@@ -39,7 +41,7 @@ export function LinkLine({ link, line, selected, faint, look, wordsAt, onSelect 
         onSelect(link);
       }}
     >
-      <title>{`${name(link)}\n${sentence(link)}`}</title>
+      <title>{withLabel(name(link), sentence(link))}</title>
       <line {...line} className="stroke-transparent stroke-[12]" />
       {selected && <line {...line} className="stroke-accent stroke-[6] opacity-40" />}
       <Strokes link={link} line={line} thin={look === 'thin'} />
@@ -115,7 +117,7 @@ interface WordsProps {
 
 /** Words on a line, with its mark before them, on a ground of their own. */
 function Words({ at: { x, y }, text, mark }: WordsProps) {
-  const width = text.length * 6.2 + 6;
+  const width = widthInCharacters(text) * 6.2 + 6;
   const room = mark === null ? 0 : 16;
   return (
     <g>

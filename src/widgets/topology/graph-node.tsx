@@ -3,6 +3,7 @@ import type { KeyboardEvent } from 'react';
 import type { Mark as MarkValue } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
 import type { TopologyServer } from '../../domain/topology/model';
+import { formatList, withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { literal, shorten } from '../literal';
@@ -44,7 +45,7 @@ export function ServerNode(props: ServerNodeProps) {
     <g
       role="checkbox"
       aria-checked={selected}
-      aria-label={t('topology:nodeLabel', { name: whole, word, up: links.up, count: links.of })}
+      aria-label={formatList([whole, word, t('topology:linksUp', { up: links.up, count: links.of })], 'comma')}
       tabIndex={tabbable ? 0 : -1}
       data-testid="topology-server"
       data-server={name}
@@ -60,7 +61,7 @@ export function ServerNode(props: ServerNodeProps) {
       }}
       onKeyDown={onKey}
     >
-      <title>{`${whole}\n${word}`}</title>
+      <title>{withLabel(whole, word)}</title>
       {place.ring?.roomy === false ? <Dot {...shape} /> : <Plate {...shape} />}
       {isLeaf && (
         <text

@@ -3,8 +3,9 @@ import type { ServerName } from '../../domain/ids';
 import type { TopologyModel } from '../../domain/topology/model';
 import { tallyOf } from '../../domain/topology/tally';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../literal';
+import { literal } from '../literal';
 import { formatCount } from '../format';
+import { shortenToWidth } from '../text-width';
 import type { Ring } from './place';
 import { headHeight } from './ring-shape';
 
@@ -48,7 +49,7 @@ export function RingBox({ ring, topology, selected, onToggle }: RingBoxProps) {
           y={top + 22}
           className={clsx('name type-strong', selected && !isOutside ? 'fill-accent' : 'fill-text')}
         >
-          {cluster.name === null ? t('topology:noCluster') : shorten(literal(cluster.name), Math.max(8, room))}
+          {cluster.name === null ? t('topology:noCluster') : shortenToWidth(literal(cluster.name), Math.max(8, room))}
         </text>
         {of > 0 && (
           <text x={x + halfWidth - 12} y={top + 22} textAnchor="end" className="type-small fill-text-3">

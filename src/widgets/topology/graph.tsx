@@ -197,7 +197,7 @@ function Nodes({ topology, layout, selected, onToggle }: NodesProps) {
                 ?
               </text>
               <text x={x} y={y + plateHalf + 16} textAnchor="middle" className="type-small fill-text-3">
-                {t('topology:nameless')}
+                {t('topology:unnamed')}
               </text>
             </g>
           ),

@@ -1,9 +1,10 @@
 import type { LinkKind, TopologyLink } from '../../domain/topology/model';
 import { connectionsOf } from '../../domain/topology/tally';
+import { formatList, joinFacts } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { KeyValues } from '../../ui/key-values';
 import { Mark } from '../../ui/mark';
-import { readBytes, textOf, unknownText } from '../format';
+import { formatCount, readBytes, textOf, unknownText } from '../format';
 import { literal } from '../literal';
 import { formatRtt, useLinkWords } from './link-words';
 
@@ -22,7 +23,7 @@ export function LinkDetails({ link }: { readonly link: TopologyLink }) {
         {([literal(from), farEnd(link)] as const).map((name, end) => (
           <li key={name} className="flex gap-4">
             <bdi className="min-w-24 shrink-0 text-text-2">{name}</bdi>
-            <span>{t(`topology:word.${words[end === 0 ? 0 : 1]}`)}</span>
+            <span>{t(`topology:end.${words[end === 0 ? 0 : 1]}`)}</span>
           </li>
         ))}
       </ul>
@@ -53,13 +54,13 @@ export function LinkDetails({ link }: { readonly link: TopologyLink }) {
 function rttWords(t: Translate, rtt: number | null, slowest: number | null, usual: number | null): string {
   if (rtt === null) return unknownText;
   const text = t('topology:rttRange', { rtt: formatRtt(rtt), slowest: formatRtt(slowest) });
-  return usual === null ? text : `${text} · ${t('topology:usual', { rtt: formatRtt(usual) })}`;
+  return joinFacts([text, usual === null ? '' : t('topology:usual', { rtt: formatRtt(usual) })]);
 }
 
 function countWords(t: Translate, kind: LinkKind, connections: number, accounts: readonly string[]): string {
-  const names = accounts.map(literal).join(', ');
-  if (accounts.length === 0) return String(connections);
+  const names = formatList(accounts.map(literal));
+  if (accounts.length === 0) return formatCount(connections);
   return kind === 'leaf'
-    ? t('topology:joins', { connections, names })
+    ? t('topology:leafAccounts', { connections, names })
     : t('topology:ownAccounts', { connections, names, count: accounts.length });
 }

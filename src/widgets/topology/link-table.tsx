@@ -2,10 +2,11 @@ import { useMemo, type ReactNode } from 'react';
 import { compare } from '../../domain/count';
 import { naturally } from '../../domain/topology/homes';
 import type { TopologyLink } from '../../domain/topology/model';
+import { formatList, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
-import { textOf, readBytes, unknownText } from '../format';
+import { formatCount, readBytes, textOf, unknownText } from '../format';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { Status } from '../status';
@@ -32,7 +33,7 @@ export function LinkTable({ links, selected, hrefOf, sort, onSort, filter, empty
   const rows = useMemo(() => links.toSorted((a, b) => severity.indexOf(a.mark) - severity.indexOf(b.mark)), [links]);
   const text = useMemo(
     () => (link: TopologyLink) =>
-      [words.name(link), words.state(link), t(`topology:kind.${link.kind}`), ...link.accounts].join(' '),
+      joinFacts([words.name(link), words.state(link), t(`topology:kind.${link.kind}`), ...link.accounts]),
     [words, t],
   );
   return (
@@ -106,14 +107,14 @@ function useColumns(): readonly Column<TopologyLink>[] {
         priority: 3,
         first: 'descending',
         compare: (a, b) => a.connections - b.connections,
-        cell: ({ connections }) => (connections === 0 ? unknownText : String(connections)),
+        cell: ({ connections }) => (connections === 0 ? unknownText : formatCount(connections)),
       },
       {
         id: 'accounts',
         header: t('topology:accounts'),
         width: 'minmax(6rem,1fr)',
         priority: 3,
-        cell: ({ accounts }) => <Name text={accounts.join(', ')} className="type-mono text-text-2" />,
+        cell: ({ accounts }) => <Name text={formatList(accounts, 'comma')} className="type-mono text-text-2" />,
       },
       {
         id: 'pending',

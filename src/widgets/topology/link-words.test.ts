@@ -27,39 +27,43 @@ const route = (topology: TestTopology) => said(linkOf(topology, 'route', 'n1'));
 
 describe('a route', () => {
   test('that both ends list has no direction', () => {
-    expect(route(three)).toEqual(['n1 – n2', 'both ends', 'Both ends list it.']);
+    expect(route(three)).toEqual(['n1 – n2', 'up', 'Reported by both ends.']);
   });
 
   test('that neither lists is missing', () => {
     const cut = three.link('n1', 'n2', { seenBy: 'nobody' });
-    expect(route(cut)).toEqual(['n1 – n2', 'missing', 'Both ends answer, and it is not there.']);
+    expect(route(cut)).toEqual(['n1 – n2', 'missing', 'Both ends are responding, but neither reports this link.']);
   });
 
   test.each([
-    ['from', 'n1 lists it, n2 answers and does not.'],
-    ['to', 'n2 lists it, n1 answers and does not.'],
+    ['from', 'Reported by n1 but not by n2, which is responding.'],
+    ['to', 'Reported by n2 but not by n1, which is responding.'],
   ] as const)('that only one end lists is one-way, and is told from that end: %s', (seenBy, sentence) => {
     expect(route(three.link('n1', 'n2', { seenBy }))).toEqual(['n1 – n2', 'one-way', sentence]);
   });
 
   test('of a silent server is known by the other end only, until that one gives it up', () => {
     const silent = three.server('n2', { presence: 'silent' });
-    expect(route(silent)).toEqual(['n1 – n2', 'one end, the other is silent', 'n1 lists it, n2 cannot be asked.']);
+    expect(route(silent)).toEqual([
+      'n1 – n2',
+      'one end not reporting',
+      'Reported by n1. There is no current report from n2.',
+    ]);
     expect(route(silent.link('n1', 'n2', { seenBy: 'to' }))).toEqual([
       'n1 – n2',
-      'ended',
-      'n1 no longer has it: n2 does not answer.',
+      'closed',
+      'n1 no longer reports this link, and n2 is not responding.',
     ]);
   });
 
   test('between silent servers is not known', () => {
     const both = three.server('n1', { presence: 'silent' }).server('n2', { presence: 'silent' });
-    expect(route(both)).toEqual(['n1 – n2', 'not known', 'Neither end can tell.']);
+    expect(route(both)).toEqual(['n1 – n2', 'unknown', 'The state cannot be determined from either end.']);
   });
 
   test('that is slow says what is usual', () => {
     const slow = three.link('n1', 'n2', { rtt: 48 });
-    expect(route(slow)).toEqual(['n1 – n2', 'slow', 'Both ends list it. It takes 48.0 ms, where 0.30 ms is usual.']);
+    expect(route(slow)).toEqual(['n1 – n2', 'slow', 'Reported by both ends. The RTT is 48.0 ms; 0.30 ms is typical.']);
   });
 });
 
@@ -70,7 +74,7 @@ describe('a gateway', () => {
 
   test('that is missing leads to any server of the other cluster', () => {
     const cut = joined.link('e1', 'w1', { seenBy: 'nobody' });
-    expect(words.name(linkOf(cut, 'gateway', 'e1'))).toBe('e1 → a server of WEST');
+    expect(words.name(linkOf(cut, 'gateway', 'e1'))).toBe('e1 → a server in WEST');
   });
 });
 
@@ -79,15 +83,23 @@ describe('a leaf node', () => {
     const hub = three.join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'], pool: 1 });
     expect(said(linkOf(hub, 'leaf', 'edge'))).toEqual([
       'edge → n1',
-      'one end, the other is outside',
-      'n1 lists it. The other end is not of this system account and cannot be asked.',
+      'up, external end',
+      'Reported by n1. The other end is outside this system account and cannot be polled.',
     ]);
   });
 
   test('that nobody names is called so', () => {
     const old = three.server('n1', { names: false }).join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'] });
-    expect(words.farEnd(linkOf(old, 'leaf', 'n1'))).toBe('not named');
+    expect(words.farEnd(linkOf(old, 'leaf', 'n1'))).toBe('unnamed');
+    expect(words.name(linkOf(old, 'leaf', 'n1'))).toBe('n1 → unnamed server');
   });
+});
+
+test('a sentence about a link with an unnamed end names neither end', () => {
+  const link = linkOf(joined, 'gateway', 'e1');
+  expect(words.sentence({ ...link, to: null, state: 'ended', words: ['absent', 'silent'] })).toBe(
+    'One end no longer reports this link, and the other is not responding.',
+  );
 });
 
 test('names are literal: nothing in them is hidden', () => {
@@ -109,7 +121,7 @@ test.each([
   [9.996, '10.0 ms'],
   [24.26, '24.3 ms'],
   [99.96, '100 ms'],
-  [1234.5, '1235 ms'],
+  [1234.5, '1,235 ms'],
 ])('a round trip of %s ms reads %s', (ms, text) => {
   expect(formatRtt(ms)).toBe(text);
 });

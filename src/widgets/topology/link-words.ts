@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { TopologyLink } from '../../domain/topology/model';
 import { connectionsOf } from '../../domain/topology/tally';
+import { formatDecimal, withUnit } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import type { Marks } from '../marks';
 import { unknownText } from '../format';
@@ -24,14 +25,16 @@ export interface LinkWords {
 
 /** What a link is called, and what is to be said of it: for titles, tables and details alike. */
 export function linkWords(t: Translate): LinkWords {
-  const farEnd = ({ to, toCluster, kind }: TopologyLink): string => {
-    if (to !== null) return literal(to);
-    if (kind === 'leaf') return t('topology:nameless');
-    return toCluster === null ? t('topology:nameless') : t('topology:someOf', { cluster: literal(toCluster) });
+  const farEnd = (link: TopologyLink): string => {
+    if (link.to !== null) return literal(link.to);
+    const cluster = farCluster(link);
+    return cluster === null ? t('topology:unnamed') : t('topology:someOf', { cluster });
   };
   const name = (link: TopologyLink): string => {
-    const [from, to] = [literal(link.from), farEnd(link)];
-    return link.kind === 'route' ? `${from} – ${to}` : `${from} → ${to}`;
+    const from = literal(link.from);
+    if (link.to !== null) return `${from} ${link.kind === 'route' ? '–' : '→'} ${literal(link.to)}`;
+    const cluster = farCluster(link);
+    return cluster === null ? t('topology:toUnnamed', { from }) : t('topology:toSomeOf', { from, cluster });
   };
   const state = (link: TopologyLink): string => {
     if (link.state === 'both' && link.outlier !== null) return t('topology:state.slow');
@@ -39,33 +42,32 @@ export function linkWords(t: Translate): LinkWords {
       ? t('topology:state.oneSide')
       : t(`topology:state.${link.state}`);
   };
-  const sentence = (link: TopologyLink): string => {
-    const { words, from, outlier, rtt } = link;
-    const ends = { from: literal(from), to: farEnd(link) };
-    if (link.state === 'both' && outlier !== null) {
-      return t('topology:says.slow', { ...ends, rtt: formatRtt(rtt), usual: formatRtt(outlier) });
-    }
-    const listing = words[0] === 'listed' ? ends : { from: ends.to, to: ends.from };
-    switch (link.state) {
-      case 'oneWay':
-        return t('topology:says.oneWay', listing);
-      case 'oneEnd':
-        return words.includes('outside') ? t('topology:says.outside', listing) : t('topology:says.oneEnd', listing);
-      case 'ended':
-        return t('topology:says.ended', words[0] === 'absent' ? ends : { from: ends.to, to: ends.from });
-      case 'both':
-      case 'missing':
-      case 'unknown':
-        return t(`topology:says.${link.state}`, ends);
-    }
-  };
-  return { name, farEnd, state, sentence };
+  return { name, farEnd, state, sentence: (link) => linkSentence(t, link) };
+}
+
+/** The cluster that stands in for an unnamed far end. A leaf node is not described by its cluster. */
+function farCluster({ kind, toCluster }: TopologyLink): string | null {
+  return kind === 'leaf' || toCluster === null ? null : literal(toCluster);
+}
+
+function linkSentence(t: Translate, link: TopologyLink): string {
+  const { state, words, outlier, rtt } = link;
+  if (state === 'both' && outlier !== null)
+    return t('topology:detail.slow', { rtt: formatRtt(rtt), usual: formatRtt(outlier) });
+  if (state === 'both' || state === 'missing' || state === 'unknown') return t(`topology:detail.${state}`);
+  // Each sentence starts with the end that reports the link, or that has stopped reporting it.
+  const startsAtFrom = words[0] === (state === 'ended' ? 'absent' : 'listed');
+  const [from, to] = startsAtFrom ? [link.from, link.to] : [link.to, link.from];
+  if (from !== null && state === 'oneEnd' && words.includes('outside'))
+    return t('topology:detail.outside', { from: literal(from) });
+  if (from === null || to === null) return t(`topology:unnamedDetail.${state}`);
+  return t(`topology:detail.${state}`, { from: literal(from), to: literal(to) });
 }
 
 /** `0.42 ms`, `24 ms`; a dash where none was measured. */
 export function formatRtt(ms: number | null): string {
   if (ms === null) return unknownText;
-  return `${ms < 9.995 ? ms.toFixed(2) : ms < 99.95 ? ms.toFixed(1) : String(Math.round(ms))} ms`;
+  return withUnit(formatDecimal(ms, ms < 9.995 ? 2 : ms < 99.95 ? 1 : 0), 'ms');
 }
 
 export function linkMarks(link: TopologyLink): Marks {

@@ -2,9 +2,11 @@ import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type PointerEvent } from 'react';
 import type { ServerName } from '../../domain/ids';
 import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/topology/model';
+import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { literal, shorten } from '../literal';
+import { widthInCharacters } from '../text-width';
 import { cellsOf, cellSize, nameStep, rampOf, steps, type Cell, type Step } from './matrix-layout';
 import { formatRtt, useLinkWords } from './link-words';
 
@@ -54,7 +56,7 @@ function ClusterMatrix({
   const { t } = useTranslation();
   const { name: nameOf, sentence } = useLinkWords();
   const { servers, name } = cluster;
-  const longest = Math.max(...servers.map((server) => shorten(literal(server), written).length));
+  const longest = Math.max(...servers.map((server) => widthInCharacters(shorten(literal(server), written))));
   // Room for the names of the rows and columns, px.
   const names = Math.round(longest * 6.9) + 10;
   const size = cellSize(servers.length, width - names - 1);
@@ -80,7 +82,7 @@ function ClusterMatrix({
         <span className="type-small truncate text-text-2">
           {shown === null
             ? t('topology:matrixHint')
-            : `${nameOf(shown.link)} · ${formatRtt(shown.link.rtt)} · ${sentence(shown.link)}`}
+            : joinFacts([nameOf(shown.link), formatRtt(shown.link.rtt), sentence(shown.link)])}
         </span>
       </figcaption>
       <div className="overflow-x-auto">
@@ -220,7 +222,7 @@ function Cells({ cells, links, size, count }: CellsProps) {
 
 /** The number alone: the unit is in the words above. */
 function short(rtt: number | null): string {
-  return rtt === null ? '' : rtt < 9.95 ? rtt.toFixed(1) : String(Math.round(rtt));
+  return rtt === null ? '' : formatDecimal(rtt, rtt < 9.95 ? 1 : 0);
 }
 
 function crosses(cells: readonly Cell[], size: number): string {

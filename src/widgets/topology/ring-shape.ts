@@ -1,5 +1,6 @@
 import type { TopologyCluster } from '../../domain/topology/model';
 import { literal, shorten } from '../literal';
+import { widthInCharacters } from '../text-width';
 
 /** Half of the height of a server's plate, px. */
 export const plateHalf = 14;
@@ -56,7 +57,9 @@ export function shapeOf(cluster: TopologyCluster, width: number, nameless: strin
   const up = Math.max(0, ...corners.map((angle) => -Math.sin(angle))) * radius;
   const down = Math.max(0, ...corners.map((angle) => Math.sin(angle))) * radius;
   const least =
-    name === null ? (nameless.length * boldCharacter) / 2 + pad : Math.min(140, textWidth(name, 40) / 2 + 56);
+    name === null
+      ? (widthInCharacters(nameless) * boldCharacter) / 2 + pad
+      : Math.min(140, textWidth(name, 40) / 2 + 56);
   return {
     cluster,
     radius,
@@ -90,5 +93,5 @@ export function plateWidth(name: string): number {
 }
 
 function textWidth(name: string, most: number): number {
-  return shorten(literal(name), most).length * character;
+  return widthInCharacters(shorten(literal(name), most)) * character;
 }

@@ -10,7 +10,7 @@ export function barTone({ metas, streams, notKnown }: Consequence, streamsKnown:
   return streams.moves.length > 0 || metas.some(({ moves }) => moves !== null) ? 'busy' : 'ok';
 }
 
-/** First how many are chosen, then what their loss stops: `2 servers chosen:`, `3 streams would stop`. */
+/** First how many are chosen, then what their loss stops: `2 servers selected`, `3 streams would stop`. */
 export function barWords(
   t: Translate,
   consequence: Consequence,
@@ -21,7 +21,7 @@ export function barWords(
   const stops = metas.some(({ fate }) => fate === 'stops');
   const moves = streams.moves.length + metas.filter((meta) => meta.moves !== null).length;
   return [
-    t('what-if:bar.chosen', { count: chosen }),
+    t('what-if:bar.selected', { count: chosen }),
     ...(stops ? [t('what-if:bar.meta')] : []),
     ...(!streamsKnown
       ? [t('what-if:streamsUnread')]
@@ -30,7 +30,7 @@ export function barWords(
         : []),
     ...(streams.unreachable.length > 0 ? [t('what-if:bar.unreachable', { count: streams.unreachable.length })] : []),
     ...(moves > 0 ? [t('what-if:bar.moves', { count: moves })] : []),
-    ...(silent.length > 0 ? [t('what-if:bar.silent', { count: silent.length })] : []),
-    ...(notKnown.length > 0 ? [t('what-if:bar.notKnown', { count: notKnown.length })] : []),
+    ...(silent.length > 0 ? [t('what-if:bar.notResponding', { count: silent.length })] : []),
+    ...(notKnown.length > 0 ? [t('what-if:bar.unknown', { count: notKnown.length })] : []),
   ];
 }

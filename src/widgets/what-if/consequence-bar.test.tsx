@@ -36,7 +36,7 @@ describe('the line below a drawing', () => {
     const { expected } = show('healthy', ['n2', 'n3']);
     expect(expected.streams.stops.length).toBeGreaterThan(1);
     expect(bar().textContent).toContain(
-      `2 servers chosen: ${String(expected.streams.stops.length)} streams would stop`,
+      `2 servers selected · ${String(expected.streams.stops.length)} streams would stop`,
     );
     expect(bar().getAttribute('data-state')).toBe('crit');
     expect(bar().getAttribute('data-servers')).toBe('n2,n3');
@@ -44,18 +44,18 @@ describe('the line below a drawing', () => {
 
   it('says first that the meta group would stop', () => {
     show('healthy', ['n1', 'n2', 'n3']);
-    expect(bar().textContent).toMatch(/^.*3 servers chosen: the meta group would lose its quorum/);
+    expect(bar().textContent).toMatch(/^.*3 servers selected · the meta group would lose quorum/);
   });
 
   it('says how many leaders move where nothing stops', () => {
     const { expected } = show('healthy', ['n5']);
     expect(expected.streams.stops).toEqual([]);
-    expect(bar().textContent).toMatch(/1 server chosen: no stream would stop/);
+    expect(bar().textContent).toMatch(/1 server selected · no streams would stop/);
   });
 
   it('says which of the chosen are silent already', () => {
     show('oneSilent', ['n3']);
-    expect(bar().textContent).toContain('1 of them is silent already');
+    expect(bar().textContent).toContain('1 server is already not responding');
   });
 
   it('does not call anything fine while the streams are not read', () => {
@@ -67,13 +67,13 @@ describe('the line below a drawing', () => {
 
   it('does not know what a server means that nobody knows', () => {
     show('healthy', ['n9']);
-    expect(bar().textContent).toContain('of 1 it is not known whether it answers');
+    expect(bar().textContent).toContain('1 server is in an unknown state');
     expect(bar().getAttribute('data-state')).not.toBe('ok');
   });
 
   it('leads to the whole consequence, and is cleared', async () => {
     const { onClear } = show('healthy', ['n5']);
-    expect(screen.getByRole('link', { name: 'Open What if' }).getAttribute('href')).toBe('#/what-if');
+    expect(screen.getByRole('link', { name: 'Open failure impact' }).getAttribute('href')).toBe('#/what-if');
     await userEvent.click(screen.getByRole('button', { name: 'Clear' }));
     expect(onClear).toHaveBeenCalledOnce();
   });

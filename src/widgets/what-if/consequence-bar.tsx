@@ -1,6 +1,7 @@
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model';
 import type { ServerName } from '../../domain/ids';
 import { selectionText } from '../../domain/what-if/selection';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Button, ButtonLink } from '../../ui/button';
 import { Mark } from '../../ui/mark';
@@ -37,8 +38,9 @@ export function ConsequenceBar({ servers, metas, streams, chosen, href, onClear 
       <p aria-live="polite" className="flex min-w-0 flex-1 basis-60 items-start gap-2 text-pretty">
         <Mark tone={tone} className="mt-1" label={t(`model:mark.${tone}`)} />
         <span>
-          <span className="type-strong">{head}</span>{' '}
-          <span className={tone === 'ok' ? 'text-text-2' : toneText[tone]}>{rest.join(' · ')}</span>
+          <span className="type-strong">{head}</span>
+          {' · '}
+          <span className={tone === 'ok' ? 'text-text-2' : toneText[tone]}>{joinFacts(rest)}</span>
         </span>
       </p>
       <span className="ml-auto flex gap-2">

@@ -1,5 +1,6 @@
 import type { Mark as MarkValue, StreamModel } from '../../domain/cluster/model';
 import { stored, type Consequence, type MetaConsequence } from '../../domain/what-if/what-if';
+import { joinFacts } from '../../ui/locale';
 import { type Translate, useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
@@ -74,7 +75,7 @@ function metaLine(t: Translate, { domain, fate, after, moves }: MetaConsequence)
     rest: (
       <>
         <QuorumText quorum={after} />
-        {moves !== null && ` · ${t('what-if:meta.moves', { server: literal(moves) })}`}
+        {moves !== null && <> · {t('what-if:meta.moves', { server: literal(moves) })}</>}
       </>
     ),
   };
@@ -82,7 +83,7 @@ function metaLine(t: Translate, { domain, fate, after, moves }: MetaConsequence)
 
 function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } }: Consequence): Line {
   const rest = [
-    t('what-if:goOn', { count: keep }),
+    t('what-if:keep', { count: keep }),
     ...(without.length === 0 ? [] : [t('what-if:without', { count: without.length })]),
     ...(notKnown.length === 0 ? [] : [t('what-if:notKnown', { count: notKnown.length })]),
   ];
@@ -91,7 +92,7 @@ function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } 
     label: t('what-if:streams'),
     mark: stops.length > 0 ? 'crit' : notKnown.length > 0 ? 'unknown' : 'ok',
     words: t('what-if:stop', { count: stops.length }),
-    rest: rest.join(' · '),
+    rest: joinFacts(rest),
   };
 }
 

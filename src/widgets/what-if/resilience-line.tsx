@@ -16,16 +16,27 @@ export function ResilienceLine({ summary, known, href }: ResilienceLineProps) {
   const words = known ? resilienceWords(t, summary) : [];
   if (words.length === 0) return null;
   return (
-    <p data-testid="resilience" data-survives={summary.resilience.survives} className="text-text-2">
-      {words.join('; ')}.
+    <div
+      data-testid="resilience"
+      data-survives={summary.resilience.survives}
+      className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1.5"
+    >
+      <ul className="flex min-w-0 flex-wrap gap-1.5">
+        {words.map((statement) => (
+          // Looks like a chip, but wraps: server names can be long.
+          <li
+            key={statement}
+            className="type-small min-w-0 rounded-control border border-line px-2 py-0.75 break-words text-text-2"
+          >
+            {statement}
+          </li>
+        ))}
+      </ul>
       {href !== undefined && (
-        <>
-          {' '}
-          <a href={href} className="text-accent underline">
-            {t('what-if:survive.ask')}
-          </a>
-        </>
+        <a href={href} className="text-accent underline">
+          {t('what-if:link')}
+        </a>
       )}
-    </p>
+    </div>
   );
 }

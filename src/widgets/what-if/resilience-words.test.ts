@@ -23,15 +23,15 @@ const said = (change: Partial<Known>, resilience: Partial<Known['resilience']> =
 describe('the line of the whole cluster', () => {
   it('says how many servers may be lost, and which zone may not', () => {
     const zones = [{ kind: 'az', of: 3, stopping: [{ name: 'az:a', streams: 3, metas: 0 }] }];
-    expect(said({}, { zones })).toBe('Survives the loss of any 1 of 5 servers; of any az: no (az:a)');
-    expect(said({}, { zones: [{ kind: 'az', of: 3, stopping: [] }] })).toContain('of any az: yes');
+    expect(said({}, { zones })).toBe('Fault tolerance: any 1 of 5 servers; Does not tolerate losing zone az:a');
+    expect(said({}, { zones: [{ kind: 'az', of: 3, stopping: [] }] })).toContain('Tolerates losing any one zone (az)');
   });
 
   it('does not promise what streams with one copy do not survive', () => {
-    expect(said({}, { single: 4 })).toBe('Survives the loss of any 1 of 5 servers, except 4 streams with one copy');
+    expect(said({}, { single: 4 })).toBe('Fault tolerance: any 1 of 5 servers (excluding 4 R1 streams)');
     const zones = [{ kind: 'az', of: 3, stopping: [] }];
     expect(said({}, { answering: 4, single: 1, zones })).toBe(
-      'Survives the loss of any 1 more of the 4 servers that answer, except 1 stream with one copy; of any az: yes',
+      'Fault tolerance: any 1 of the 4 remaining servers (excluding 1 R1 stream); Tolerates losing any one zone (az)',
     );
   });
 
@@ -39,16 +39,26 @@ describe('the line of the whole cluster', () => {
     const nextLoss = [{ server: serverName('n2'), stops: 1 }];
     const metas = [{ domain: domainName(''), survives: 2, of: 5 }];
     expect(said({ nextLoss }, { survives: 0, metas })).toBe(
-      'Survives the loss of any 1 of 5 servers: no (n2); the meta group of any 2 of 5',
+      'Single point of failure: n2; Meta group tolerates losing 2 of 5 peers',
     );
   });
 
+  it('lists several single points of failure and clusters, and never shows an empty list', () => {
+    const nextLoss = [{ server: serverName('n2'), stops: 1 }];
+    const stopping = ['EAST', 'WEST'].map((name) => ({ name, streams: 1, metas: 0 }));
+    const zones = [{ kind: 'cluster', of: 2, stopping }];
+    expect(said({ nextLoss, metaNextLoss: [serverName('n3')] }, { survives: 0, zones })).toBe(
+      'Single points of failure: n2, n3; Does not tolerate losing any of these clusters: EAST, WEST',
+    );
+    expect(said({}, { survives: 0 })).toBe('Fault tolerance: none');
+  });
+
   it('counts from now on while a server is silent', () => {
-    expect(said({}, { answering: 4 })).toBe('Survives the loss of any 1 more of the 4 servers that answer');
+    expect(said({}, { answering: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
   });
 
   it('says where quorums are not known, and nothing while nobody answers', () => {
-    expect(said({ uncertain: 2 })).toContain('as far as quorums are known');
+    expect(said({ uncertain: 2 })).toContain('Groups with unknown quorum are not counted');
     expect(said({}, { answering: 0, survives: 0 })).toBe('');
   });
 });

@@ -66,15 +66,15 @@ describe('the lines of what follows', () => {
     const { of } = lines('healthy', ['n3']);
     for (const id of ['meta', 'streams', 'data', 'consumers', 'leaders', 'connections']) expect(of(id)).toBeDefined();
     expect(of('meta')?.dataset['state']).toBe('ok');
-    expect(of('meta')?.textContent).toContain('have 4 / need 3 / of 5');
-    expect(of('data')?.textContent).toContain('3 streams cannot be read');
+    expect(of('meta')?.textContent).toContain('4/5 peers up · quorum 3');
+    expect(of('data')?.textContent).toContain('3 streams become unreadable');
     expect(of('data')?.dataset['state']).toBe('crit');
   });
 
   it('says that the meta group stops, and that another leader is elected where it goes on', () => {
     expect(lines('healthy', ['n1', 'n2', 'n3']).of('meta')?.dataset['state']).toBe('crit');
     cleanup();
-    expect(lines('healthy', ['n1']).of('meta')?.textContent).toContain('it elects another leader than n1');
+    expect(lines('healthy', ['n1']).of('meta')?.textContent).toContain('a new leader replaces n1');
   });
 
   it('says nothing of streams that were not read', () => {

@@ -1,5 +1,6 @@
 import type { ServerName } from '../../domain/ids';
 import type { StoppingSet, StoppingSets } from '../../domain/what-if/stopping-sets';
+import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { EmptyState } from '../../ui/empty-state';
 import { literal, shorten } from '../literal';
@@ -39,23 +40,14 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
                     · <Stops set={set} />
                   </span>
                 </span>
-                {set.streams.length > 0 && (
-                  <bdi className="type-small truncate text-text-3">
-                    {set.streams
-                      .slice(0, shown)
-                      .map(({ name }) => short(name))
-                      .join(', ')}
-                    {set.streams.length > shown && ', …'}
-                  </bdi>
-                )}
+                {set.streams.length > 0 && <bdi className="type-small truncate text-text-3">{streamNames(set)}</bdi>}
               </a>
             </li>
           );
         })}
       </ul>
       <p className="type-small px-3 py-1.5 text-text-3">
-        {t('what-if:sets.also')}
-        {more && ` … ${t('what-if:sets.more')}.`}
+        {joinSentences([t('what-if:sets.note'), more ? t('what-if:sets.more') : ''])}
       </p>
     </>
   );
@@ -65,11 +57,16 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
 const shown = 8;
 const short = (name: string) => shorten(literal(name), 40);
 
+function streamNames({ streams }: StoppingSet): string {
+  const names = streams.slice(0, shown).map(({ name }) => short(name));
+  return formatList(streams.length > shown ? [...names, '…'] : names, 'comma');
+}
+
 function Stops({ set: { streams, single, metas } }: { readonly set: StoppingSet }) {
   const { t } = useTranslation();
-  return [
-    ...(metas.length === 0 ? [] : [t('what-if:sets.meta')]),
-    ...(streams.length === 0 ? [] : [t('what-if:sets.stop', { count: streams.length })]),
-    ...(single.length === 0 ? [] : [t('what-if:sets.single', { count: single.length })]),
-  ].join(' · ');
+  return joinFacts([
+    metas.length === 0 ? '' : t('what-if:sets.meta'),
+    streams.length === 0 ? '' : t('what-if:sets.stop', { count: streams.length }),
+    single.length === 0 ? '' : t('what-if:sets.single', { count: single.length }),
+  ]);
 }

@@ -21,9 +21,9 @@ export function ZonePicks({ servers, chosen, onChoose }: ZonePicksProps) {
   if (kinds.length === 0) return null;
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-b border-line px-3 py-2">
-      <span className="type-label text-text-3">{t('what-if:choose')}</span>
+      <span className="type-label text-text-3">{t('what-if:select')}</span>
       {kinds.map(({ kind, zones }) => (
-        <div key={kind} role="group" aria-label={kind}>
+        <div key={kind} role="group" aria-label={kind === 'cluster' ? t('what-if:clusters') : kind}>
           <ZoneButtons zones={zones} chosen={chosen} onChoose={onChoose} />
         </div>
       ))}
