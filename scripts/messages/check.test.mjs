@@ -25,6 +25,7 @@ describe('the check of messages', () => {
     "[t('a:title'), name].join('\\n');",
     "<p>{t('a:title')} · {name}</p>;",
     '<Kbd>Esc</Kbd>;',
+    '<p>{value}&nbsp;{unit}</p>;',
     "const name = t('a:title'); names.map((name) => `${name}.`);",
   ])('accepts %j', (code) => {
     expect(problems({ code })).toEqual([]);

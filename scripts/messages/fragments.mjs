@@ -123,7 +123,7 @@ function runsOn(children) {
 function isHardCoded(node) {
   if (ts.isJsxText(node)) {
     const tag = ts.isJsxElement(node.parent) ? node.parent.openingElement.tagName.getText() : '';
-    return /[a-z]{2}/.test(node.text) && !/^(Kbd|code)$/.test(tag);
+    return /[a-z]{2}/.test(node.text.replaceAll(/&\w+;/g, '')) && !/^(Kbd|code)$/.test(tag);
   }
   return (
     ts.isJsxAttribute(node) &&

@@ -9,9 +9,11 @@ import { EngineProvider } from '../state/engine-context';
 import { installationSettings, readInstallation, useInstallation } from '../state/installation';
 import { workerSpawner } from '../state/spawn-worker';
 import { Gate } from './gate';
-import { startI18n } from './i18n/start';
+import { preferredLanguage } from './i18n/language';
+import { showLanguage, startI18n } from './i18n/start';
 import { makeRouter } from './router';
 import { ConfigBanner } from './shell/config-banner';
+import { LanguageSwitch } from './shell/language-switch';
 import { Leaving } from './shell/leaving';
 import { Brand } from './shell/logo';
 
@@ -25,7 +27,7 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
   const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
-  await Promise.all([readInstallation(client), startI18n()]);
+  await Promise.all([readInstallation(client), startI18n().then(() => showLanguage(preferredLanguage()))]);
   const connect = <Connect offer={await loadDemo(client)} />;
   const router = makeRouter(() => (
     <>
@@ -51,6 +53,7 @@ function Connect({ offer }: { readonly offer: ReactNode }) {
       <ConfigBanner />
       <ConnectPage
         mark={<Brand />}
+        settings={<LanguageSwitch />}
         servers={servers}
         accountPrefix={accountPrefix}
         audit={audit}

@@ -49,6 +49,7 @@ function localeOf(language: Language) {
   const decimals = (digits: number) =>
     new Intl.NumberFormat(tag, { minimumFractionDigits: digits, maximumFractionDigits: digits });
   return {
+    language,
     ...conventions[language],
     number: new Intl.NumberFormat(tag),
     decimals: [decimals(0), decimals(1), decimals(2)] as const,
@@ -62,6 +63,10 @@ let locale = localeOf('en');
 /** Switches the conventions. `app/i18n` calls this together with the switch of the messages. */
 export function setLocale(language: Language): void {
   locale = localeOf(language);
+}
+
+export function currentLanguage(): Language {
+  return locale.language;
 }
 
 export function languageName(language: Language): string {

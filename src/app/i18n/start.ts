@@ -1,8 +1,16 @@
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
+import { setLocale, type Language } from '../../ui/locale';
 import { firstWords } from './first-words';
 
-/** Words before the first paint: English is part of the page. */
+type Namespaces = Readonly<Record<string, object>>;
+
+const loaders: Readonly<Record<Language, () => Promise<Namespaces>>> = {
+  en: () => Promise.resolve(firstWords),
+  'zh-CN': async () => (await import('./chinese')).chinese,
+};
+
+/** Starts in English, whose first messages are part of the page and so cannot fail to load. */
 export async function startI18n(): Promise<void> {
   await i18next.use(initReactI18next).init({
     lng: 'en',
@@ -10,25 +18,37 @@ export async function startI18n(): Promise<void> {
     defaultNS: 'ui',
     ns: Object.keys(firstWords),
     resources: { en: firstWords },
-    // React escapes what it draws; escaping twice would show entities.
+    // React escapes what it renders; escaping twice would show entities.
     interpolation: { escapeValue: false },
   });
 }
 
-/** The words of the screens; to be had before a screen is drawn. */
+/**
+ * Switches messages and locale without a reload, which would end the session. Resolves with `false`, and changes nothing, if
+ * the messages cannot be loaded.
+ */
+export async function showLanguage(language: Language): Promise<boolean> {
+  const namespaces = await loaders[language]().catch(() => null);
+  if (namespaces === null) return false;
+  add(language, namespaces);
+  setLocale(language);
+  document.documentElement.lang = language;
+  await i18next.changeLanguage(language);
+  return true;
+}
+
+/** Loads the English messages of the pages. Awaited before the first page renders. */
 export async function loadScreenWords(): Promise<void> {
-  const { screenWords } = await import('./screen-words');
-  add(screenWords);
+  add('en', (await import('./screen-words')).screenWords);
 }
 
-/** The words of the wizards, which are many. */
+/** Loads the English messages of the wizards. Awaited before the first wizard renders. */
 export async function loadWizardWords(): Promise<void> {
-  const { wizardWords } = await import('./wizard-words');
-  add(wizardWords);
+  add('en', (await import('./wizard-words')).wizardWords);
 }
 
-function add(catalogues: Readonly<Record<string, object>>): void {
-  for (const [namespace, words] of Object.entries(catalogues)) {
-    if (!i18next.hasResourceBundle('en', namespace)) i18next.addResourceBundle('en', namespace, words);
+function add(language: Language, namespaces: Namespaces): void {
+  for (const [namespace, messages] of Object.entries(namespaces)) {
+    if (!i18next.hasResourceBundle(language, namespace)) i18next.addResourceBundle(language, namespace, messages);
   }
 }

@@ -1,0 +1,72 @@
+import access from './zh-CN/access';
+import actions from './zh-CN/actions';
+import audit from './zh-CN/audit';
+import backup from './zh-CN/backup';
+import bucketFields from './zh-CN/bucket-fields';
+import buckets from './zh-CN/buckets';
+import checks from './zh-CN/checks';
+import client from './zh-CN/client';
+import config from './zh-CN/config';
+import connect from './zh-CN/connect';
+import consumer from './zh-CN/consumer';
+import consumerFields from './zh-CN/consumer-fields';
+import consumerRules from './zh-CN/consumer-rules';
+import effects from './zh-CN/effects';
+import evacuate from './zh-CN/evacuate';
+import lag from './zh-CN/lag';
+import leaders from './zh-CN/leaders';
+import messages from './zh-CN/messages';
+import meta from './zh-CN/meta';
+import model from './zh-CN/model';
+import moves from './zh-CN/moves';
+import overview from './zh-CN/overview';
+import placement from './zh-CN/placement';
+import problems from './zh-CN/problems';
+import restore from './zh-CN/restore';
+import servers from './zh-CN/servers';
+import shell from './zh-CN/shell';
+import streamFields from './zh-CN/stream-fields';
+import streamRules from './zh-CN/stream-rules';
+import streams from './zh-CN/streams';
+import topology from './zh-CN/topology';
+import ui from './zh-CN/ui';
+import whatIf from './zh-CN/what-if';
+import wizard from './zh-CN/wizard';
+
+/** Simplified Chinese, complete, in one chunk that only its readers load. */
+export const chinese = {
+  access,
+  actions,
+  audit,
+  backup,
+  'bucket-fields': bucketFields,
+  buckets,
+  checks,
+  client,
+  config,
+  connect,
+  consumer,
+  'consumer-fields': consumerFields,
+  'consumer-rules': consumerRules,
+  effects,
+  evacuate,
+  lag,
+  leaders,
+  messages,
+  meta,
+  model,
+  moves,
+  overview,
+  placement,
+  problems,
+  restore,
+  servers,
+  shell,
+  'stream-fields': streamFields,
+  'stream-rules': streamRules,
+  streams,
+  topology,
+  ui,
+  'what-if': whatIf,
+  wizard,
+};
