@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * `npm run docs:actions`: runs every action on real servers of several lines, and writes what came of it into
- * `docs/actions.md`. Fails, and writes nothing, when one of the tests does. `-- --report .cache/reports/real.json` takes the
- * report of a full run (`CI=true npm test`) instead.
+ * `npm run docs:actions`: runs every action on real servers of several release lines. Writes a table of outcomes to
+ * `docs/actions.md` and the detailed results to `.cache/reports/actions.md`. Fails without writing either if a test fails.
+ * `-- --report .cache/reports/real.json` uses the report of a full run (`CI=true npm test`) instead of running the tests.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { lines } from './nats-server/lines.mjs';
@@ -14,15 +14,18 @@ import { cacheDirectory, root, runPackage } from './setup/run.mjs';
 /** @typedef {{ fullName: string, status: string, meta?: { proofs?: Proof[] } }} Test of vitest's JSON report */
 
 const file = `${root}/docs/actions.md`;
+const reports = `${cacheDirectory}/reports`;
 const [begin, end] = ['<!-- made by npm run docs:actions -->', '<!-- end -->'];
+/** In the order in which a table cell lists them. */
+const outcomes = ['verified', 'not verified', 'refused', 'failed', 'aborted'];
 
 const at = process.argv.indexOf('--report');
 const given = at < 0 ? undefined : process.argv[at + 1];
 if (given === undefined) {
   await ensureDependencies();
   const prepared = await prepareLines();
-  mkdirSync(`${cacheDirectory}/reports`, { recursive: true });
-  const report = `${cacheDirectory}/reports/actions.json`;
+  mkdirSync(reports, { recursive: true });
+  const report = `${reports}/actions.json`;
   const run = await runPackage(
     'vitest/vitest.mjs',
     ['run', 'src/commands', '--reporter=json', `--outputFile=${report}`, '--reporter=default'],
@@ -33,7 +36,7 @@ if (given === undefined) {
   process.exitCode = run.code;
 } else write(given);
 
-/** @param {string} report of vitest, as JSON */
+/** @param {string} report Path of a Vitest JSON report. */
 function write(report) {
   /** @type {{ testResults: { name: string, assertionResults: Test[] }[] }} */
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
@@ -46,33 +49,51 @@ function write(report) {
   const text = readFileSync(file, 'utf8');
   const [before = '', rest = ''] = text.split(begin);
   const after = rest.split(end)[1] ?? '';
-  writeFileSync(file, `${before}${begin}\n\n${table(proofs)}\n${list(tests)}\n\n${end}${after}`);
-  console.log(`${proofs.length} results of ${tests.length} tests written into docs/actions.md`);
+  writeFileSync(file, `${before}${begin}\n\n${table(proofs)}\n\n${end}${after}`);
+  mkdirSync(reports, { recursive: true });
+  writeFileSync(`${reports}/actions.md`, details(tests));
+  console.log(`Wrote ${proofs.length} results to docs/actions.md, with details in .cache/reports/actions.md`);
 }
 
 /**
- * A row for each action, a column for each line.
+ * One row per action and one column per release line. Each cell lists the distinct outcomes.
  * @param {readonly Proof[]} proofs
  */
 function table(proofs) {
   const kinds = [...new Set(proofs.map(({ kind }) => kind))].sort();
   const rows = kinds.map((kind) => {
     const cells = lines.map(({ line }) => {
-      const results = proofs.filter((proof) => proof.kind === kind && proof.line === line);
-      return [...new Set(results.map(({ result }) => result))].sort().join('<br>') || '–';
+      const seen = new Set(proofs.filter((proof) => proof.kind === kind && proof.line === line).map(outcomeOf));
+      return outcomes.filter((outcome) => seen.has(outcome)).join(', ') || '–';
     });
-    return `| \`${kind}\` | ${cells.join(' | ')} |`;
+    return row([`\`${kind}\``, ...cells]);
   });
-  return `| Action | ${lines.map(({ line }) => line).join(' | ')} |\n|${' --- |'.repeat(lines.length + 1)}\n${rows.join('\n')}\n`;
+  const header = ['Action', ...lines.map(({ line }) => line)];
+  return [row(header), row(header.map(() => '---')), ...rows].join('\n');
 }
 
 /**
- * What was shown on real servers, in the tests' own words.
+ * A result either starts with its outcome, as in "refused (sealed)", or describes a scenario that the test verified.
+ * @param {Proof} proof
+ */
+function outcomeOf({ result }) {
+  return outcomes.find((outcome) => result.startsWith(outcome)) ?? 'verified';
+}
+
+/**
+ * Every distinct result, with its reason or error code and the test that produced it.
  * @param {readonly Test[]} tests
  */
-function list(tests) {
-  return tests
-    .filter(({ meta }) => meta?.proofs !== undefined)
-    .map(({ fullName }) => `- ${fullName}`)
-    .join('\n');
+function details(tests) {
+  const rows = tests.flatMap(({ fullName, meta }) =>
+    (meta?.proofs ?? []).map(({ kind, line, result }) => row([`\`${kind}\``, line, result, fullName])),
+  );
+  const header = ['Action', 'Server', 'Result', 'Test'];
+  const body = [row(header), row(header.map(() => '---')), ...[...new Set(rows)].sort()].join('\n');
+  return `# Action results\n\n${body}\n`;
+}
+
+/** @param {readonly string[]} cells */
+function row(cells) {
+  return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
