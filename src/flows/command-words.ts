@@ -1,7 +1,7 @@
 import { isLeafNode } from '../domain/command/clients';
 import { notLoaded, type Outcome, type Plan } from '../domain/command/command';
-import { nameIn } from '../domain/command/name-in';
-import { consumerPlace, streamPlace, type ServerName } from '../domain/ids';
+import { subjectOf } from '../domain/command/subject';
+import { streamPlace, type ServerName } from '../domain/ids';
 import type { OpError } from '../engine/protocol';
 import type { Result } from '../lib/result';
 import { formatList } from '../ui/locale';
@@ -16,48 +16,15 @@ import { nameList } from './name-list';
 /** Names written out before the rest is counted. */
 const most = 6;
 
-/** The server that a command is about, as its button names it; `null`: none is known. */
+/** What the confirm button names: the command's subject, or the part of it that changes. `null`: no leader is known. */
 export function targetOf({ command, basis }: Pick<Plan, 'command' | 'basis'>): string | null {
-  switch (command.kind) {
-    case 'metaStepDown':
-    case 'streamStepDown':
-    case 'consumerStepDown':
-    case 'streamCancelMove':
-    case 'metaRescue':
-      return basis.leader;
-    case 'streamPeerRemove':
-      return command.server;
-    case 'streamMove':
-      return command.from;
-    case 'streamScale':
-      return String(command.replicas);
-    case 'streamDelete':
-    case 'streamUpdate':
-    case 'streamPurge':
-      return streamPlace(command.stream).name;
-    case 'messageDelete':
-      return String(command.sequence);
-    case 'streamCreate':
-    case 'streamRestore':
-      return nameIn(command.config, 'name');
-    case 'consumerCreate':
-      return nameIn(command.config, 'name', 'durable_name');
-    case 'consumerUpdate':
-    case 'consumerDelete':
-    case 'consumerPause':
-    case 'consumerReset':
-    case 'consumerUnpin':
-      return consumerPlace(command.consumer).name;
-    case 'clientNudge':
-    case 'clientClose':
-      return `#${String(command.cid)}`;
-    case 'serverReload':
-      return command.server;
-    case 'serverRemove':
-      return targetText(command.target);
-    case 'serverEvacuate':
-      return command.server;
-  }
+  if ('preferred' in command || command.kind === 'streamCancelMove' || command.kind === 'metaRescue')
+    return basis.leader;
+  if (command.kind === 'streamPeerRemove') return command.server;
+  if (command.kind === 'streamMove') return command.from;
+  if (command.kind === 'streamScale') return String(command.replicas);
+  if (command.kind === 'messageDelete') return String(command.sequence);
+  return subjectOf(command).names.at(-1) ?? null;
 }
 
 /** What has to be typed before it is sent; `null`: nothing. */

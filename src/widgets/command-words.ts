@@ -1,6 +1,5 @@
 import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/command/command';
-import { nameIn } from '../domain/command/name-in';
-import { consumerPlace, streamPlace } from '../domain/ids';
+import { subjectOf } from '../domain/command/subject';
 import { formatList, formatMoment, joinSentences } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
@@ -19,47 +18,8 @@ export function wordOf(command: Command): CommandKind | 'consumerResume' {
 
 /** What a command is about, as one name after the other. `nameOf`: what an account is called. */
 export function objectText(command: Command, nameOf: (account: string) => string): string {
-  switch (command.kind) {
-    case 'metaStepDown':
-    case 'metaRescue':
-      return command.domain;
-    case 'serverRemove':
-      return targetText(command.target);
-    case 'clientNudge':
-    case 'clientClose':
-      return `${command.server}/#${String(command.cid)}`;
-    case 'serverReload':
-    case 'serverEvacuate':
-      return command.server;
-    case 'streamCreate':
-    case 'streamRestore':
-      return `${nameOf(command.account)}/${nameIn(command.config, 'name')}`;
-    case 'consumerCreate': {
-      const { account, name } = streamPlace(command.stream);
-      return `${nameOf(account)}/${name}/${nameIn(command.config, 'name', 'durable_name')}`;
-    }
-    case 'consumerUpdate':
-    case 'consumerDelete':
-    case 'consumerPause':
-    case 'consumerReset':
-    case 'consumerUnpin':
-    case 'consumerStepDown': {
-      const { stream, name } = consumerPlace(command.consumer);
-      return `${nameOf(streamPlace(stream).account)}/${streamPlace(stream).name}/${name}`;
-    }
-    case 'streamStepDown':
-    case 'streamPeerRemove':
-    case 'streamMove':
-    case 'streamCancelMove':
-    case 'streamDelete':
-    case 'streamUpdate':
-    case 'streamPurge':
-    case 'messageDelete':
-    case 'streamScale': {
-      const { account, name } = streamPlace(command.stream);
-      return `${nameOf(account)}/${name}`;
-    }
-  }
+  const { account, names } = subjectOf(command);
+  return (account === null ? names : [nameOf(account), ...names]).join('/');
 }
 
 /** What came of a command: the tone of a notice and its text. */
