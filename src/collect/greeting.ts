@@ -1,7 +1,7 @@
+import type { Identity } from '../domain/access/identity';
 import type { AccountId } from '../domain/ids';
 import type { UserInfoReply } from '../domain/replies/servers';
 import { localMs, type LocalMs } from '../domain/time';
-import type { Identity } from '../engine/protocol';
 import { patiently } from '../transport/patient';
 import { subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';

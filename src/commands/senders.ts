@@ -1,12 +1,13 @@
 import { isInboxRefused } from '../collect/greeting';
 import { askOwnUser } from '../collect/own-user';
+import type { OpError } from '../domain/access/errors';
+import type { AccountLogin } from '../domain/access/identity';
 import { mayPublish } from '../domain/access/rights';
 import { isAccountApi, type OwnConnection } from '../domain/access/route';
 import type { ChangeRequest } from '../domain/command/command';
 import type { RefusalReason } from '../domain/command/refusal';
 import type { AccountId, ServerId } from '../domain/ids';
 import type { UserInfoReply, UserPermissions } from '../domain/replies/servers';
-import type { AccountLogin, OpError } from '../engine/protocol';
 import { err, ok, type Result } from '../lib/result';
 import { subject } from '../transport/subject';
 import type { ChangeOptions, GatherOptions, Reply, Transport } from '../transport/transport';

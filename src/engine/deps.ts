@@ -1,4 +1,6 @@
 import type { CommandDeps } from '../commands/deps';
+import type { OpError } from '../domain/access/errors';
+import type { AccountLogin } from '../domain/access/identity';
 import type { OwnConnection } from '../domain/access/route';
 import type { Clock } from '../domain/clock';
 import type { ClientList } from '../domain/command/clients';
@@ -12,7 +14,7 @@ import type { AuditStore } from './audit-store';
 import type { InventoryStore } from './inventory-store';
 import type { KeyStore } from './key-store';
 import type { KnownClusterStore } from './known-cluster-store';
-import type { AccountLogin, EngineEntry, FromEngine, OpError, ToEngine } from './protocol';
+import type { EngineEntry, FromEngine, ToEngine } from './protocol';
 
 /** What the engine needs of its surroundings. It knows no worker and no page: it runs in plain Node as well. */
 export interface EngineDeps {

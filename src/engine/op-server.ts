@@ -1,20 +1,13 @@
+import type { ConnectProblem, OpError } from '../domain/access/errors';
+import type { Identity } from '../domain/access/identity';
+import { randomId } from '../lib/random-id';
+import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import type { EngineDeps } from './deps';
 import type { EngineSession } from './engine-session';
 import { describe } from './fault';
 import { inTime } from './in-time';
-import type {
-  ConnectProblem,
-  ConnectRequest,
-  FromEngine,
-  Identity,
-  InstallationSettings,
-  OpError,
-  OpName,
-  Ops,
-} from './protocol';
-import { randomId } from '../lib/random-id';
-import { err, ok, type Result } from '../lib/result';
+import type { ConnectRequest, FromEngine, InstallationSettings, OpName, Ops } from './protocol';
 
 export interface OpServerDeps {
   readonly post: (message: FromEngine) => void;

@@ -1,3 +1,10 @@
+import type { Credentials } from '../domain/access/credentials';
+import type { ConnectProblem, OpError } from '../domain/access/errors';
+import type { AccountLogin, Identity } from '../domain/access/identity';
+import type { AccessReport, OwnConnection } from '../domain/access/route';
+import type { ActivityRow } from '../domain/activity';
+import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditTarget } from '../domain/audit/target';
 import type {
   AccountModel,
   ConsumerModel,
@@ -6,22 +13,16 @@ import type {
   ServerModel,
   StreamModel,
 } from '../domain/cluster/model';
-import type { Credentials } from '../domain/access/credentials';
-import type { AccessReport, OwnConnection } from '../domain/access/route';
-import type { ActivityRow } from '../domain/activity';
-import type { AuditEntry } from '../domain/audit/entry';
 import type { ClientList } from '../domain/command/clients';
-import type { AuditTarget } from '../domain/audit/target';
 import type { Command, Outcome, Plan } from '../domain/command/command';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
 import type { Finding } from '../domain/diagnosis/finding';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
 import type { AccountId, ServerId, StreamKey } from '../domain/ids';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import type { LagBoard, LagSeries } from '../domain/lag-history/model';
 import type { Leaderships } from '../domain/meta/leaderships';
 import type { LinkState } from '../domain/observation';
 import type { RaftLog } from '../domain/raft-log/model';
-import type { UserPermissions } from '../domain/replies/servers';
 import type { Summary } from '../domain/summary/summary';
 import type { DurationMs, LocalMs } from '../domain/time';
 import type { TopologyModel } from '../domain/topology/model';
@@ -130,27 +131,6 @@ export interface EngineStatus {
   } | null;
 }
 
-/** Who we are to the cluster, as far as it tells. */
-export interface Identity {
-  readonly user: string | null;
-  readonly account: string | null;
-  /** What people call both, where they are known by keys and the servers tell names. */
-  readonly userName?: string;
-  readonly accountName?: string;
-  /** `system`: member of the system account. `observer`: its requests are answered through imports. */
-  readonly role: 'system' | 'observer' | 'unknown';
-  /** Requests that were refused or not answered at connect, by their short name (for example `JSZ`). */
-  readonly missing: readonly string[];
-  readonly expires: LocalMs | null;
-  /**
-   * Nothing can be changed from this page: it came over plain http, where a browser offers no locks among tabs and no safe
-   * keys, or nobody can tell whether the installation asks for an audit.
-   */
-  readonly readOnly?: boolean;
-  /** As USER.INFO tells them (2.10+). `null`: everything, as far as anybody told. */
-  readonly permissions: UserPermissions | null;
-}
-
 /** What the installation of the page says of every login. */
 export interface InstallationSettings {
   /** Account prefix pattern for `$JS.API` imports. */
@@ -166,42 +146,6 @@ export interface ConnectRequest extends InstallationSettings {
   readonly urls: readonly string[];
   readonly credentials: Credentials;
   readonly inboxPrefix: string | null;
-}
-
-/** A login of one account, for what the login in use cannot do there. */
-export interface AccountLogin {
-  /** The account that it has to be of; `null`: whichever it is of. */
-  readonly account: AccountId | null;
-  /** None: those of the login in use. */
-  readonly urls: readonly string[];
-  readonly credentials: Credentials;
-  readonly inboxPrefix: string | null;
-}
-
-export type ConnectProblemCode =
-  | 'invalidUrl'
-  | 'mixedContent'
-  | 'blockedByPolicy'
-  | 'unreachable'
-  | 'wrongPassword'
-  | 'badCredentials'
-  | 'expiredCredentials'
-  | 'notSystemAccount'
-  | 'permissionsMissing'
-  | 'inboxRefused'
-  | 'jetstreamDisabled'
-  | 'unreadable'
-  | 'connectionLimit'
-  | 'noReply'
-  | 'engineLost'
-  | 'unknown';
-
-/** Why a connection failed, as a code; the page has the words, the likely causes and the configuration that helps. */
-export interface ConnectProblem {
-  readonly code: ConnectProblemCode;
-  readonly url: string | null;
-  /** Short text of the server or client, cleaned of credentials; shown literally. */
-  readonly detail: string | null;
 }
 
 /** Request operations: name to arguments and value. Both sides take their types from here. */
@@ -239,13 +183,3 @@ export interface SealedLogin {
   readonly iv: Uint8Array;
   readonly data: Uint8Array;
 }
-
-export type OpError =
-  | { readonly code: 'connect'; readonly problem: ConnectProblem }
-  | { readonly code: 'aborted' }
-  | { readonly code: 'engineLost' }
-  | { readonly code: 'notAvailable' }
-  | { readonly code: 'refused'; readonly reason: string }
-  /** The login is of another account than the one asked for; `null`: the server does not tell of which (2.9). */
-  | { readonly code: 'wrongAccount'; readonly account: string | null }
-  | { readonly code: 'bug'; readonly detail: string };

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { Identity } from '../domain/access/identity';
 import {
   protocolVersion,
   type ConnectRequest,
   type EngineStatus,
   type FromEngine,
-  type Identity,
   type PatchMessage,
   type ToEngine,
 } from '../engine/protocol';

@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { OpError } from '../domain/access/errors';
 import {
   protocolVersion,
   type EngineStatus,
   type FromEngine,
-  type OpError,
   type OpName,
   type Ops,
   type SealedLogin,
@@ -14,8 +14,8 @@ import { err, ok, type Result } from '../lib/result';
 import type { EnginePort, SpawnEngine } from './engine-port';
 import { Heart, type Health } from './heart';
 import { PendingCalls } from './pending-calls';
-import { Watches } from './watches';
 import type { RowStore } from './row-store';
+import { Watches } from './watches';
 
 export interface EngineState {
   readonly health: Health;

@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
+import type { OpError } from '../domain/access/errors';
+import type { AccountLogin } from '../domain/access/identity';
 import type { AccessReport, OwnConnection } from '../domain/access/route';
 import type { AccountId } from '../domain/ids';
-import type { AccountLogin, OpError } from '../engine/protocol';
 import { err, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';

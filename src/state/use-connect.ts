@@ -1,5 +1,6 @@
 import { useState } from 'react';
-import type { ConnectProblem, ConnectRequest, OpError } from '../engine/protocol';
+import type { ConnectProblem, OpError } from '../domain/access/errors';
+import type { ConnectRequest } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import { mayEnd } from './under-way';
 

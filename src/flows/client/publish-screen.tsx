@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import type { OpError } from '../../domain/access/errors';
 import type { StreamModel } from '../../domain/cluster/model';
 import { streamPlace, type StreamKey } from '../../domain/ids';
 import type { InsideFailure } from '../../domain/inside/ops';
@@ -12,7 +13,6 @@ import {
   type DraftFaults,
   type PublishDraft,
 } from '../../domain/inside/publish-draft';
-import type { OpError } from '../../engine/protocol';
 import type { Result } from '../../lib/result';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';

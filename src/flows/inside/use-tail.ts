@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
+import type { OpError } from '../../domain/access/errors';
 import { add, approximate, compare, max, subtract, type Count } from '../../domain/count';
 import type { StreamKey } from '../../domain/ids';
 import type { MessagePage, Order } from '../../domain/inside/messages';
 import type { InsideFailure } from '../../domain/inside/ops';
-import type { OpError } from '../../engine/protocol';
 import { useAskInside, type AskInside, type Inside } from '../../state/use-inside';
 import { rowsOf, type Row } from './rows';
 

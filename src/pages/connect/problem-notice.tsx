@@ -1,7 +1,7 @@
-import type { ConnectProblem } from '../../engine/protocol';
+import type { ConnectProblem } from '../../domain/access/errors';
 import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
 import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { problemConfig, type PageFacts } from './problem-config';
 

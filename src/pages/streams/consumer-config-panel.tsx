@@ -1,11 +1,11 @@
-import type { ConsumerModel } from '../../domain/cluster/model';
+import type { OpError } from '../../domain/access/errors';
 import { jsonText } from '../../domain/asset-config/json-text';
+import type { ConsumerModel } from '../../domain/cluster/model';
 import type { ConsumerConfig } from '../../domain/consumer-config/fields';
 import { consumerSettings } from '../../domain/consumer-config/wire';
 import { consumerPlace, streamPlace } from '../../domain/ids';
 import type { ConsumerDetail } from '../../domain/inside/consumer';
 import type { InsideFailure } from '../../domain/inside/ops';
-import type { OpError } from '../../engine/protocol';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

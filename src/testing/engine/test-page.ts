@@ -1,4 +1,5 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import type { OpError } from '../../domain/access/errors';
 import { memoryAuditStore } from '../../engine/audit-store';
 import type { EngineDeps, EnginePort } from '../../engine/deps';
 import { memoryInventoryStore } from '../../engine/inventory-store';
@@ -6,7 +7,6 @@ import { memoryKnownClusterStore } from '../../engine/known-cluster-store';
 import type {
   ClusterRow,
   FromEngine,
-  OpError,
   OpName,
   Ops,
   PatchMessage,
