@@ -18,12 +18,12 @@ import {
   streamPlace,
   type StreamKey,
 } from '../domain/ids';
-import { bucketStream, type BucketKind } from '../domain/inside/buckets';
-import { useTranslation } from '../ui/translate';
+import { bucketStream, type BucketKind } from '../domain/stream-config/bucket-names';
 import { useFlows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
 import { EmptyState } from '../ui/empty-state';
+import { useTranslation } from '../ui/translate';
 import { loadScreenWords } from './i18n/start';
 
 const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);

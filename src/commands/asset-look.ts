@@ -1,10 +1,9 @@
+import { readAsked, type HeldConfig } from '../domain/asset-config/hold';
 import type { ClusterModel } from '../domain/cluster/model';
-import { readAsked } from '../domain/asset-config/hold';
-import type { AssetLook, HeldConfig, Looked, StreamContent } from '../domain/command/looked';
-import { nothingLooked } from '../domain/command/looked';
-import { subtract } from '../domain/count';
+import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/command/looked';
 import { consumerConfig } from '../domain/consumer-config/fields';
 import { holdConsumer } from '../domain/consumer-config/hold';
+import { subtract } from '../domain/count';
 import {
   consumerPlace,
   streamKey,
@@ -19,8 +18,8 @@ import { fitContext } from '../domain/placement/fit';
 import { serverLimits } from '../domain/stream-config/context';
 import { existingStreams } from '../domain/stream-config/existing';
 import { holdStream, type StreamWorld } from '../domain/stream-config/hold';
-import { readStreamConfig } from '../domain/stream-config/wire';
 import { lostBy, oldestKept, type Stored } from '../domain/stream-config/stored';
+import { readStreamConfig } from '../domain/stream-config/wire';
 import { lowestVersion } from '../domain/version';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';

@@ -1,5 +1,3 @@
-import type { ServerModel } from './cluster/model';
-
 /** A server version. Pre-releases (`2.15.0-beta.1`) count as before the release. */
 export interface Version {
   readonly major: number;
@@ -27,7 +25,11 @@ export function isAtLeast(text: string | null, minimum: Version): boolean {
   return version !== null && compareVersions(version, minimum) >= 0;
 }
 
-type Versioned = Pick<ServerModel, 'presence' | 'version'>;
+/** The part of a server's model that is needed here. */
+interface Versioned {
+  readonly presence: { readonly kind: string };
+  readonly version: string | null;
+}
 
 /** The lowest version among the servers that answer: features are gated on it. `null`: nobody answers, or one is unreadable. */
 export function lowestVersion(servers: Iterable<Versioned>): Version | null {

@@ -1,9 +1,10 @@
-import type { ClusterModel, Leadership, Presence } from '../domain/cluster/model';
+import type { ActivityRow } from '../domain/activity';
+import type { ClusterModel, Presence } from '../domain/cluster/model';
+import type { EvacuationRun, RunState } from '../domain/evacuate/model';
 import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/ids';
 import type { Advisory, Observation } from '../domain/observation';
+import type { Leadership } from '../domain/raft/leadership';
 import type { LocalMs } from '../domain/time';
-import type { ActivityRow } from '../domain/activity';
-import type { EvacuationRun, RunState } from '../domain/evacuate/model';
 
 /** Entries kept of the time line. */
 export const maxEntries = 500;

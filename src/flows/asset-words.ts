@@ -1,4 +1,5 @@
-import type { AssetEffect, ConfigChange, ConfigProblem } from '../domain/command/asset-commands';
+import type { ConfigChange, ConfigProblem } from '../domain/asset-config/hold';
+import type { AssetEffect } from '../domain/command/asset-commands';
 import type { Command, Effect } from '../domain/command/command';
 import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';

@@ -2,7 +2,7 @@ import { createContext, useContext, type ComponentType, type PropsWithChildren, 
 import type { AccountReach } from '../domain/access/route';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/ids';
-import type { BucketKind } from '../domain/inside/buckets';
+import type { BucketKind } from '../domain/stream-config/bucket-names';
 import { useOnlyReads } from './use-engine-state';
 
 /** Changes to the cluster that a document offers. A read-only document offers none, and pages then draw no control. */

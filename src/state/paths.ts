@@ -1,6 +1,6 @@
 import type { FindingSubject } from '../domain/diagnosis/finding';
 import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamPlace } from '../domain/ids';
-import { bucketOf, type BucketKind } from '../domain/inside/buckets';
+import { bucketOf, type BucketKind } from '../domain/stream-config/bucket-names';
 import { selectionText } from '../domain/what-if/selection';
 
 /** Extra values of an address: sort, filter, tab. Empty ones are left out. */

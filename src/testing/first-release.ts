@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { AuditEntry } from '../domain/audit/entry';
 import type { Inventory } from '../domain/inventory/inventory';
-import { isRecord } from '../domain/asset-config/config';
+import { isRecord } from '../lib/is-record';
 
 /** A file that the first release wrote: see the README of the folder. */
 export function releasedFile(name: string): Buffer<ArrayBuffer> {

@@ -1,11 +1,13 @@
-import type { CatchUp, ContactLamp, LogLamp, Mark, Presence, ReplicaModel } from '../domain/cluster/model';
+import type { Mark, Presence, ReplicaModel } from '../domain/cluster/model';
 import { isLeaving, isStaying } from '../domain/cluster/presence';
+import type { ContactLamp, LogLamp } from '../domain/raft/lamps';
+import type { CatchUp } from '../domain/raft/store-lamp';
 import { formatClock, joinFacts } from '../ui/locale';
-import { type Translate, useTranslation } from '../ui/translate';
+import { Mark as MarkGlyph } from '../ui/mark';
+import { useTranslation, type Translate } from '../ui/translate';
 import { formatDuration, formatHeard, formatShare, unknownText } from './format';
 import { presenceInk, PresenceWord } from './presence';
 import { Status } from './status';
-import { Mark as MarkGlyph } from '../ui/mark';
 
 /** Lamp 1. A copy on a server that does not answer is silent, whatever its leader last heard. */
 export function Contact({ lamp, presence }: { readonly lamp: ContactLamp; readonly presence: Presence }) {

@@ -1,11 +1,10 @@
 import type { RoundModel } from '../domain/cluster/model';
-import type { Reading } from '../domain/cluster/reading';
 import type { LinkState, RequestKind } from '../domain/observation';
-import type { Summary } from '../domain/summary/summary';
-import { formatClock, formatList, formatNumber } from '../ui/locale';
-import { useTranslation } from '../ui/translate';
+import type { Reading, Summary } from '../domain/summary/summary';
 import { Chip } from '../ui/chip';
+import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { Tooltip } from '../ui/tooltip';
+import { useTranslation } from '../ui/translate';
 import { formatShare } from './format';
 import { literal, shorten } from './literal';
 

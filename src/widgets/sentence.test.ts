@@ -1,12 +1,13 @@
 import { beforeAll, describe, expect, it, test } from 'vitest';
-import type { Leadership, Quorum } from '../domain/cluster/model';
 import { accountId, domainName, peerId, serverName } from '../domain/ids';
+import type { Leadership } from '../domain/raft/leadership';
+import type { Quorum } from '../domain/raft/quorum';
 import type { Summary } from '../domain/summary/summary';
 import { localMs } from '../domain/time';
-import type { Translate } from '../ui/translate';
-import { englishWords } from '../testing/words';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
 import { fc, test as property } from '../testing/property';
+import { englishWords } from '../testing/words';
+import type { Translate } from '../ui/translate';
 import { sentence, type SentenceInput } from './sentence';
 
 let t: Translate;

@@ -1,7 +1,6 @@
 import type { AccountModel, MetaGroup } from '../domain/cluster/model';
-import type { Reading } from '../domain/cluster/reading';
 import type { Finding } from '../domain/diagnosis/finding';
-import type { Summary } from '../domain/summary/summary';
+import type { Reading, Summary } from '../domain/summary/summary';
 import type { LocalMs } from '../domain/time';
 import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';

@@ -1,9 +1,9 @@
 import { useLocation } from '@tanstack/react-router';
-import { navItems, type Screen } from './nav';
 import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/ids';
-import { bucketStream } from '../../domain/inside/buckets';
+import { bucketStream } from '../../domain/stream-config/bucket-names';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
+import { navItems, type Screen } from './nav';
 
 /** Where the address leads, as far as the frame needs it. */
 export interface Place {

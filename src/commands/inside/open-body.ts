@@ -1,6 +1,6 @@
-import { packingOf } from '../../domain/body/packing';
+import { packingOf, type Packing } from '../../domain/body/packing';
 import { zstdFrame, zstdParts } from '../../domain/body/zstd';
-import type { Opened, Packing } from '../../domain/inside/messages';
+import type { Opened } from '../../domain/inside/messages';
 
 /** Bytes that are opened of one body: a small one may hold any number. */
 const mostOpened = 8 * 1024 * 1024;

@@ -1,4 +1,5 @@
 import { invariant } from '../../lib/invariant';
+import { isRecord } from '../../lib/is-record';
 import type { ConfigOf, Shape, Shapes } from './field';
 
 /** Every field at its default: what `{}` means to a server. */
@@ -55,8 +56,4 @@ function fits(shape: Shape, value: unknown): boolean {
 /** An integer that a `number` holds exactly, or a `bigint`. */
 export function isInteger(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || (typeof value === 'number' && Number.isSafeInteger(value));
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

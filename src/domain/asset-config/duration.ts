@@ -1,7 +1,5 @@
 import { count, type Count } from '../count';
-
-/** A span in nanoseconds, as configurations hold it; a `bigint` beyond 2^53 ns, which is 104 days. */
-export type DurationNs = Count;
+import type { DurationNs } from '../time';
 
 export const microsecond = 1_000;
 export const millisecond = 1_000 * microsecond;

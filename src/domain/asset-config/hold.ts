@@ -1,7 +1,7 @@
-import type { ConfigChange, ConfigProblem } from '../command/asset-commands';
-import type { HeldConfig } from '../command/looked';
+import { isRecord } from '../../lib/is-record';
+import type { Count } from '../count';
+import type { ServerName } from '../ids';
 import { deepEqual } from '../same';
-import { isRecord } from './config';
 import type { Mark } from './diff';
 import type { ConfigOf, Shape, Shapes } from './field';
 import { jsonText, parseJsonText } from './json-text';
@@ -9,6 +9,55 @@ import { moment } from './moment';
 import type { Problem } from './problem';
 import type { Misread, Reading, Unknown } from './read';
 import { isObject, writeConfig, type Json, type JsonObject } from './write';
+
+/**
+ * A configuration as JSON, integers exact: `jsonText(streamRequest(config, unknown))`. Text, so that it can be compared and
+ * written down as it is. Fields that this console does not know are kept; metadata that servers write themselves is never sent.
+ */
+export type ConfigText = string;
+
+/** One field that differs, in the servers' names; values as JSON, `null`: left out. */
+export interface ConfigChange {
+  readonly field: string;
+  readonly before: string | null;
+  readonly after: string | null;
+  /** It cannot be taken back later. */
+  readonly isFinal: boolean;
+}
+
+/** What a server would refuse: the code of a rule of `stream-config` or `consumer-config`, and the field to blame in the server's name. */
+export interface ConfigProblem {
+  readonly rule: string;
+  readonly field: string;
+}
+
+/** A configuration that is asked for, held against the one that is there. */
+export interface HeldConfig {
+  /** The one that is there, as text in one order; `null`: nothing of that name. */
+  readonly present: ConfigText | null;
+  /** When it was made, as told: another one of the same name is another one. */
+  readonly created: string;
+  /** What is sent: the whole configuration; `null`: what is asked for is none. */
+  readonly body: ConfigText | null;
+  readonly cli: string;
+  readonly name: string;
+  /** Copies that are asked for, and (0: not there) that are configured now. */
+  readonly replicas: number;
+  readonly replicasNow: number;
+  /** From what is there to what a server makes of what is asked for. */
+  readonly changes: readonly ConfigChange[];
+  /** Fields in which what is there is not as asked for, by the servers' names. */
+  readonly differing: readonly string[];
+  readonly problems: readonly ConfigProblem[];
+  /** It is asked to be sealed, and is not. */
+  readonly seals: boolean;
+  /** Copies are made or dropped: another number of them, or another placement. */
+  readonly moves: boolean;
+  /** Messages that a tighter limit deletes; `null`: some, or not known how many. */
+  readonly messages: Count | null;
+  /** Servers that could take a copy. */
+  readonly candidates: readonly ServerName[];
+}
 
 /*
  * A configuration that is asked for, held against the one that is there: what differs, and whether what was told

@@ -1,6 +1,7 @@
+import { isRecord } from '../../lib/is-record';
 import { count, type Count, type Limit } from '../count';
 import { deepEqual } from '../same';
-import { assertConfig, defaults, isRecord } from './config';
+import { assertConfig, defaults } from './config';
 import type { ConfigOf, Shape, Shapes } from './field';
 import { isServerMetadata } from './server-metadata';
 

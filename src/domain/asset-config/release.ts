@@ -1,6 +1,6 @@
+import { isRecord } from '../../lib/is-record';
 import { deepEqual } from '../same';
 import { compareVersions, type Version } from '../version';
-import { isRecord } from './config';
 import type { Shapes, Since } from './field';
 
 const releases: Readonly<Record<Since, Version>> = {

@@ -1,7 +1,9 @@
+import { isRecord } from '../../lib/is-record';
 import type { Count } from '../count';
 import { deepEqual } from '../same';
-import { isInteger, isRecord } from './config';
-import { goDuration, type DurationNs } from './duration';
+import type { DurationNs } from '../time';
+import { isInteger } from './config';
+import { goDuration } from './duration';
 import type { Shape, Shapes } from './field';
 import type { Json } from './write';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { isRecord } from '../../lib/is-record';
 import { anyConfig } from '../../testing/asset-config/any-config';
 import { test } from '../../testing/property';
-import { isRecord } from '../asset-config/config';
 import { readConfig } from '../asset-config/read';
 import { writeConfig } from '../asset-config/write';
 import { consumerFields } from '../consumer-config/fields';

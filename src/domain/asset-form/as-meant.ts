@@ -1,4 +1,4 @@
-import { isRecord } from '../asset-config/config';
+import { isRecord } from '../../lib/is-record';
 import type { Shape, Shapes } from '../asset-config/field';
 import { count } from '../count';
 import { parseBytes, parseDuration } from './units';

@@ -1,4 +1,4 @@
-import { isRecord } from '../asset-config/config';
+import { isRecord } from '../../lib/is-record';
 
 /**
  * Names by which the sources of several versions of a list are told apart: the stream and where it is, and the filter as well

@@ -1,11 +1,11 @@
-import { isRecord } from '../asset-config/config';
+import { isRecord } from '../../lib/is-record';
 import type { ConfigOf, Fields } from '../asset-config/field';
 import { jsonText, parseJsonText } from '../asset-config/json-text';
 import { readConfig } from '../asset-config/read';
 import { writeConfig } from '../asset-config/write';
+import { deepEqual } from '../same';
 import { adoptDrafts, draftsOf, readDrafts, type Draft } from './draft';
 import { typedFields, type Edit } from './edit';
-import { deepEqual } from '../same';
 
 /*
  * An edit as it is kept in the browser: the fields that were typed, and what it began with as a server tells it, so that

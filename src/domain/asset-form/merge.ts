@@ -1,4 +1,4 @@
-import { isRecord } from '../asset-config/config';
+import { isRecord } from '../../lib/is-record';
 import type { Shape } from '../asset-config/field';
 import { deepEqual } from '../same';
 import { identities } from './identity';

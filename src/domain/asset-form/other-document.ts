@@ -1,4 +1,4 @@
-import { isRecord } from '../asset-config/config';
+import { isRecord } from '../../lib/is-record';
 import { err, ok, type Result } from '../../lib/result';
 
 /** What is no configuration, and yet of those who have one: it is told by name. */

@@ -1,6 +1,7 @@
+import type { HeldConfig } from '../asset-config/hold';
 import type { AuditEntry } from '../audit/entry';
 import type { Command } from '../command/command';
-import type { HeldConfig, StreamContent } from '../command/looked';
+import type { StreamContent } from '../command/looked';
 import { nameIn } from '../command/name-in';
 import { compare } from '../count';
 import { streamKey, streamName, type StreamKey } from '../ids';

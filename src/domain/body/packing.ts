@@ -1,5 +1,6 @@
-import type { Packing } from '../inside/messages';
 import { isReadable, textStart } from './utf8';
+
+export type Packing = 'gzip' | 'zlib' | 'zstd' | 'snappy' | 's2' | 'lz4';
 
 const magics: readonly (readonly [Packing, readonly number[]])[] = [
   ['gzip', [0x1f, 0x8b, 0x08]],

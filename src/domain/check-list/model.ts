@@ -1,6 +1,7 @@
-import type { Presence, Quorum, StreamModel } from '../cluster/model';
+import type { Presence, StreamModel } from '../cluster/model';
 import type { Verdict } from '../evacuate/model';
 import type { DomainName, ServerName } from '../ids';
+import type { Quorum } from '../raft/quorum';
 import type { LocalMs } from '../time';
 
 /**

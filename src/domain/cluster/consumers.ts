@@ -1,23 +1,23 @@
 import { isNewer } from '../facts/stamp';
 import { consumerKey, type ConsumerKey, type ConsumerName, type ServerName, type StreamName } from '../ids';
 import type { BlockKey } from '../inventory/inventory';
-import { lastingLogLamp, logLamp } from '../raft/lamps';
-import { leadershipOf, strongestClaim } from '../raft/leadership';
-import { quorumOf } from '../raft/quorum';
+import { lastingLogLamp, logLamp, type LogLamp } from '../raft/lamps';
+import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
+import { quorumOf, type Quorum } from '../raft/quorum';
 import type { ConsumerDetail } from '../replies/jsz';
 import type { PeerFacts } from '../replies/raft';
+import { deepEqual } from '../same';
 import type { LocalMs, ServerMs } from '../time';
 import { isLost, isPartlyUnseen, lastWordOf, presenceIn, withUnseen, type Context, type Station } from './context';
 import { deliveryOf, type Delivery } from './delivery';
 import { contactOf, logFollowerMark } from './marks';
 import { membersOf, rowOf, type Members } from './members';
-import type { ConsumerModel, Leadership, LogLamp, Mark, Quorum, ReplicaModel, StreamModel } from './model';
-import { namesItself, type StreamRecord } from './record';
-import { samePresence, type StreamBlock } from './streams';
+import type { ConsumerModel, Mark, ReplicaModel, StreamModel } from './model';
 import { withNames } from './peer-names';
 import { withoutLeaving } from './presence';
+import { namesItself, type StreamRecord } from './record';
 import { asOfSlack, sameAsOf, sameCopies } from './same-row';
-import { deepEqual } from '../same';
+import { samePresence, type StreamBlock } from './streams';
 
 interface ConsumerRecord {
   readonly station: Station;

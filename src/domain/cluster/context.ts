@@ -2,9 +2,10 @@ import { domainOf, lastHeard, type Facts, type ServerFacts } from '../facts/fact
 import type { DomainName, ServerName } from '../ids';
 import type { Round } from '../observation';
 import { peerIdOf } from '../raft/peer-id';
+import type { Quorum } from '../raft/quorum';
 import type { LocalMs } from '../time';
 import { peerWords } from './leaving';
-import type { Presence, Quorum } from './model';
+import type { Presence } from './model';
 import type { PeerNames } from './peer-names';
 import { isAnswering, isGone, neverHeard, presenceClass, presenceOf, usableRounds } from './presence';
 

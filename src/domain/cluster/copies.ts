@@ -1,15 +1,15 @@
+import { currentListing } from '../facts/listing';
 import type { AccountId, PeerId, ServerName } from '../ids';
-import { contactLamp, logLamp } from '../raft/lamps';
+import { contactLamp, logLamp, type ContactLamp, type LogLamp } from '../raft/lamps';
 import { isLate } from '../raft/same-round';
-import { silentStoreLamp, storeLamp } from '../raft/store-lamp';
+import { silentStoreLamp, storeLamp, type StoreLamp } from '../raft/store-lamp';
 import { storePosition, type StorePosition } from '../raft/store-position';
 import type { PeerFacts } from '../replies/raft';
-import { currentListing } from '../facts/listing';
 import { presenceIn, type Context, type Station } from './context';
 import { contactOf, followerMark } from './marks';
-import type { ContactLamp, LogLamp, Mark, Presence, ReplicaModel, StoreLamp } from './model';
-import type { StreamRecord } from './record';
 import { rowOf, type Members } from './members';
+import type { Mark, Presence, ReplicaModel } from './model';
+import type { StreamRecord } from './record';
 
 /** One member of a stream's group, before it becomes a row. */
 interface Copy {

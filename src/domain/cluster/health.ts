@@ -1,8 +1,9 @@
 import { add, approximate, compare, type Count, type Limit } from '../count';
-import { isStuck } from '../raft/leadership';
+import { isStuck, type Leadership } from '../raft/leadership';
+import type { Quorum } from '../raft/quorum';
 import type { SourceFacts, StreamConfig, StreamState } from '../replies/jsz';
 import type { DurationMs, LocalMs } from '../time';
-import type { Leadership, Mark, Quorum, ReplicaModel, StreamModel } from './model';
+import type { Mark, ReplicaModel, ServerHealth, StreamModel } from './model';
 
 /** How the copies of a stream are. */
 export type StreamHealth =
@@ -121,4 +122,12 @@ export const originSilentAfter: DurationMs = 10_000;
 
 function isStalled({ active, error }: SourceFacts, ledFor: DurationMs | null): boolean {
   return error !== null || (active ?? ledFor ?? Infinity) > originSilentAfter;
+}
+
+/** After its start, and while leaders change, a server finds itself unhealthy for some seconds (ms). */
+const passing: DurationMs = 30_000;
+
+/** Has it said for so long that it is unhealthy that this does not pass by itself? */
+export function isUnhealthy(health: ServerHealth | null): health is ServerHealth {
+  return health !== null && !health.ok && health.asOf - health.since >= passing;
 }

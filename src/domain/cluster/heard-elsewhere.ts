@@ -1,5 +1,6 @@
+import type { ContactLamp } from '../raft/lamps';
 import type { DurationMs, LocalMs } from '../time';
-import type { ContactLamp, Presence } from './model';
+import type { Presence } from './model';
 
 /** Two rounds of liveness: what has died was heard by its leader until then, and by us up to a round before (ms). */
 const margin: DurationMs = 4000;

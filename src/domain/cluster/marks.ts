@@ -1,7 +1,7 @@
-import { contactLamp } from '../raft/lamps';
+import { contactLamp, type ContactLamp, type LogLamp } from '../raft/lamps';
 import type { PeerFacts } from '../replies/raft';
 import type { LocalMs } from '../time';
-import type { ContactLamp, LogLamp, Mark, Presence } from './model';
+import type { Mark, Presence } from './model';
 
 /** Mark of a follower by what the leader says of it. Silent and unheard is `unknown`: not proven bad, never good. */
 export function followerMark(presence: Presence, contact: ContactLamp, row: PeerFacts | null): Mark {

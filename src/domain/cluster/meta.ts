@@ -1,13 +1,13 @@
 import type { DomainName, PeerId, ServerName } from '../ids';
 import { lastingLogLamp, logLamp } from '../raft/lamps';
 import { leadershipOf, strongestClaim, type Claim } from '../raft/leadership';
-import { quorumOf } from '../raft/quorum';
+import { quorumOf, type Quorum } from '../raft/quorum';
 import type { MetaFacts, PeerFacts } from '../replies/raft';
 import { keepIdentity } from '../same';
 import type { LocalMs } from '../time';
 import { lastWordOf, presenceIn, type Context, type Station } from './context';
 import { contactOf, logFollowerMark } from './marks';
-import type { Mark, MetaGroup, MetaPeer, Quorum } from './model';
+import type { Mark, MetaGroup, MetaPeer } from './model';
 import { nameOf, type PeerNames } from './peer-names';
 import { isLeaving, withoutLeaving } from './presence';
 

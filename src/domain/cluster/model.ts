@@ -1,4 +1,5 @@
 import type { Count } from '../count';
+import type { Finding } from '../diagnosis/finding';
 import type {
   AccountId,
   ClusterName,
@@ -12,6 +13,10 @@ import type {
   StreamName,
 } from '../ids';
 import type { AccountAccess, Departure, LinkState, RequestKind, Undecodable } from '../observation';
+import type { ContactLamp, LogLamp } from '../raft/lamps';
+import type { Leadership } from '../raft/leadership';
+import type { Quorum } from '../raft/quorum';
+import type { StoreLamp } from '../raft/store-lamp';
 import type {
   ConsumerConfig,
   ConsumerPosition,
@@ -23,9 +28,8 @@ import type {
 import type { DesiredFacts, MetaSnapshot } from '../replies/raft';
 import type { HealthError } from '../replies/servers';
 import type { ServerLoad } from '../replies/statsz';
-import type { DurationMs, LocalMs, ServerMs } from '../time';
-import type { Finding } from '../diagnosis/finding';
 import type { Summary } from '../summary/summary';
+import type { LocalMs, ServerMs } from '../time';
 import type { Delivery } from './delivery';
 import type { Intake, StreamHealth } from './health';
 
@@ -137,24 +141,6 @@ export interface ServerHealth {
 
 export type MetaRole = 'leader' | 'member' | 'notMember' | 'unknown';
 
-/** Who leads a Raft group, by self-claim of an answering server only. */
-export type Leadership =
-  | { readonly kind: 'led'; readonly by: ServerName; readonly since: ServerMs | null }
-  /** Nobody who answers claims to lead; members enough for an election answer. `last`: the last claimant. */
-  | { readonly kind: 'electing'; readonly last: ServerName | null; readonly since: LocalMs }
-  /** Fewer members answer than are needed to elect one. */
-  | { readonly kind: 'noQuorum'; readonly last: ServerName | null; readonly since: LocalMs }
-  /** No member answered, one that answers has not been read, or our own connection is down. */
-  | { readonly kind: 'unknown'; readonly last: ServerName | null };
-
-/** Quorum, always as have / need / of. */
-export interface Quorum {
-  /** Members that answer, and do not leave. `null`: not known. */
-  readonly have: number | null;
-  readonly need: number;
-  readonly of: number;
-}
-
 export interface RaftGroup {
   /** For example `S-R3F-a1b2c3`; `null` for a single copy, which has no Raft group, and below 2.10. */
   readonly name: string | null;
@@ -189,37 +175,6 @@ export interface MetaPeer {
   readonly ghost: boolean;
   /** The leader knows its id alone: that is how it has to be named in requests. */
   readonly byId?: true;
-}
-
-/** Lamp 1: did the leader hear from this copy within 2.5 s (fresh), 10 s (late), or longer ago (lost)? */
-export type ContactLamp =
-  | { readonly kind: 'self' }
-  | { readonly kind: 'fresh' | 'late' | 'lost'; readonly age: DurationMs }
-  | { readonly kind: 'unknown' };
-
-/** Lamp 2: Raft log entries behind, by the leader's row. Entries, never messages. */
-export type LogLamp =
-  | { readonly kind: 'leader' }
-  | { readonly kind: 'even' }
-  /** Until it is `lasting` the entries are on their way: a poll lands in a burst of writes now and then. */
-  | { readonly kind: 'behind'; readonly entries: Count; readonly lasting: boolean }
-  | { readonly kind: 'unknown'; readonly lastEntries: Count | null };
-
-/** Lamp 3: messages behind, by the copy's own `last_seq` against the leader's. Messages, never entries. */
-export type StoreLamp =
-  | { readonly kind: 'leader' }
-  | { readonly kind: 'complete' }
-  | { readonly kind: 'behind'; readonly messages: Count; readonly catchUp: CatchUp | null }
-  /** A copy that is silent, or answers but has not said for a round where it is: its last known position against the leader's present one. */
-  | { readonly kind: 'atMost'; readonly messages: Count; readonly asOf: LocalMs }
-  | { readonly kind: 'unknown' };
-
-export interface CatchUp {
-  /** 0 to 1. */
-  readonly share: number;
-  /** Messages a second. */
-  readonly rate: number;
-  readonly left: DurationMs | null;
 }
 
 /** One copy of a stream or consumer. */

@@ -8,14 +8,6 @@ const wordKept: DurationMs = 90_000;
 /** Reasons that are kept of a server: one that has just started gives one for each of its streams. */
 const mostErrors = 50;
 
-/** After its start, and while leaders change, a server finds itself unhealthy for some seconds (ms). */
-const passing: DurationMs = 30_000;
-
-/** Has it said for so long that it is unhealthy that this does not pass by itself? */
-export function isUnhealthy(health: ServerHealth | null): health is ServerHealth {
-  return health !== null && !health.ok && health.asOf - health.since >= passing;
-}
-
 /** What the present run of a server that answers says of its own health. `before`: what was known of it. */
 export function ownHealth(
   { facts, answering }: Station,

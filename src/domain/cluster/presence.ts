@@ -1,8 +1,9 @@
 import { lastHeard, type Facts, type ServerFacts } from '../facts/facts';
 import type { Round } from '../observation';
+import type { Quorum } from '../raft/quorum';
 import type { DurationMs, LocalMs } from '../time';
 import { isCountedOffline, type PeerWords } from './leaving';
-import type { Presence, Quorum } from './model';
+import type { Presence } from './model';
 
 /** Without any sign of life or round for that long, nothing is known of anybody: rounds come every 2 s. */
 const evidenceHorizon: DurationMs = 10_000;

@@ -1,14 +1,7 @@
 import { currentListing } from '../facts/listing';
 import type { AccountId } from '../ids';
+import type { Reading } from '../summary/summary';
 import type { Context } from './context';
-import type { StreamModel } from './model';
-
-/** How much has been read of what the servers count. */
-export interface Reading {
-  readonly read: number;
-  /** By the servers' own totals. */
-  readonly of: number;
-}
 
 /** Does a server that answers have this account, and has not told its streams yet? */
 export function isBeingRead({ stations }: Context, account: AccountId): boolean {
@@ -16,11 +9,6 @@ export function isBeingRead({ stations }: Context, account: AccountId): boolean 
     ({ answering, facts }) =>
       answering && facts?.listed?.accounts.has(account) === true && currentListing(facts, account) === null,
   );
-}
-
-/** Consumers that a server counts and has yet to name. They come with the configuration, which is asked for after all streams. */
-export function unreadConsumers({ config, consumers, copies }: StreamModel): number {
-  return config === null && copies.some(({ presence }) => presence.kind === 'answering') ? (consumers?.count ?? 0) : 0;
 }
 
 /** Of the streams, in copies: of an account that is still to be read nothing else is known. */

@@ -1,7 +1,9 @@
+import type { ContactLamp, LogLamp } from '../raft/lamps';
+import type { StoreLamp } from '../raft/store-lamp';
+import type { StreamState } from '../replies/jsz';
 import { deepEqual } from '../same';
 import type { DurationMs, LocalMs } from '../time';
-import type { StreamState } from '../replies/jsz';
-import type { ContactLamp, LogLamp, Presence, RaftGroup, ReplicaModel, StoreLamp, StreamModel } from './model';
+import type { Presence, RaftGroup, ReplicaModel, StreamModel } from './model';
 import { presenceClass } from './presence';
 
 /** By so much (ms) `asOf` of a row may lag behind the latest reply while nothing else changes, at least and at most. */

@@ -1,9 +1,9 @@
 import { compare } from '../count';
-import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../ids';
 import { currentListing } from '../facts/listing';
+import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../ids';
 import type { RememberedStream } from '../inventory/inventory';
-import { leadershipOf, strongestClaim } from '../raft/leadership';
-import { quorumOf } from '../raft/quorum';
+import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
+import { quorumOf, type Quorum } from '../raft/quorum';
 import type { StreamConfig } from '../replies/jsz';
 import type { DurationMs, LocalMs, ServerMs } from '../time';
 import { consumerCount } from './consumer-count';
@@ -11,7 +11,7 @@ import { isLost, isPartlyUnseen, lastWordOf, withUnseen, type Context } from './
 import { copiesOf, takesPart } from './copies';
 import { conditionMark, conditionOf, healthOf, intakeOf } from './health';
 import { membersOf, rowOf, type Members } from './members';
-import type { Leadership, Quorum, ReplicaModel, StreamModel, StreamSource } from './model';
+import type { ReplicaModel, StreamModel, StreamSource } from './model';
 import { withNames } from './peer-names';
 import { withoutLeaving } from './presence';
 import { namesItself, type StreamRecord } from './record';

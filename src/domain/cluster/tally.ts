@@ -1,6 +1,5 @@
 import type { ServerName } from '../ids';
 import type { Mark, StreamModel } from './model';
-import { unreadConsumers } from './reading';
 import { stopGroups, type StopGroup } from './stop-groups';
 import { isReplicated } from './votes';
 
@@ -159,4 +158,9 @@ function countCopies(sum: Sum, { group, copies }: StreamModel): void {
     own.copies += 1;
     if (role === 'single') own.onlyCopies += 1;
   }
+}
+
+/** Consumers that a server counts and has yet to name. They come with the configuration, which is asked for after all streams. */
+export function unreadConsumers({ config, consumers, copies }: StreamModel): number {
+  return config === null && copies.some(({ presence }) => presence.kind === 'answering') ? (consumers?.count ?? 0) : 0;
 }

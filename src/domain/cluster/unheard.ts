@@ -1,14 +1,6 @@
-import type {
-  ConsumerModel,
-  Leadership,
-  LogLamp,
-  MetaGroup,
-  MetaPeer,
-  RaftGroup,
-  ReplicaModel,
-  ServerModel,
-  StreamModel,
-} from './model';
+import type { LogLamp } from '../raft/lamps';
+import type { Leadership } from '../raft/leadership';
+import type { ConsumerModel, MetaGroup, MetaPeer, RaftGroup, ReplicaModel, ServerModel, StreamModel } from './model';
 
 /*
  * What remains of a row when nobody keeps it up to date any more: where things were and what they held, with their

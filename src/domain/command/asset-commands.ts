@@ -1,13 +1,9 @@
+import type { ConfigChange, ConfigProblem, ConfigText } from '../asset-config/hold';
 import type { StreamHolding } from '../backup/holding';
+import type { ConsumerSpot } from '../consumer-config/info';
 import type { Count } from '../count';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '../ids';
 import type { DurationMs, ServerMs } from '../time';
-
-/**
- * A configuration as JSON, integers exact: `jsonText(streamRequest(config, unknown))`. Text, so that it can be compared and
- * written down as it is. Fields that this console does not know are kept; metadata that servers write themselves is never sent.
- */
-export type ConfigText = string;
 
 /** Wishes about what is inside an account. */
 export type AssetCommand =
@@ -75,21 +71,6 @@ export type AssetCommand =
   | { readonly kind: 'consumerReset'; readonly consumer: ConsumerKey; readonly sequence: Count | null }
   /** The client that a priority group is pinned to gives way to another one (2.11+). */
   | { readonly kind: 'consumerUnpin'; readonly consumer: ConsumerKey; readonly group: string };
-
-/** One field that differs, in the servers' names; values as JSON, `null`: left out. */
-export interface ConfigChange {
-  readonly field: string;
-  readonly before: string | null;
-  readonly after: string | null;
-  /** It cannot be taken back later. */
-  readonly isFinal: boolean;
-}
-
-/** What a server would refuse: the code of a rule of `stream-config` or `consumer-config`, and the field to blame in the server's name. */
-export interface ConfigProblem {
-  readonly rule: string;
-  readonly field: string;
-}
 
 /** What will be different, counted. */
 export type AssetEffect =
@@ -165,13 +146,6 @@ export interface StreamPosition {
   readonly messages: Count;
   readonly firstSeq: Count;
   readonly lastSeq: Count;
-}
-
-/** How far a consumer is. Consumer sequences count deliveries from 1 on. */
-export interface ConsumerSpot {
-  readonly delivered: { readonly consumerSeq: Count; readonly streamSeq: Count };
-  readonly ackFloor: { readonly consumerSeq: Count; readonly streamSeq: Count };
-  readonly ackPending: Count;
 }
 
 /** A message without its body. */

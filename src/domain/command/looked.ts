@@ -1,9 +1,10 @@
-import type { AccountId, ConsumerKey, DomainName, ServerId, ServerName, StreamKey, StreamName } from '../ids';
+import type { ConfigText, HeldConfig } from '../asset-config/hold';
+import type { ConsumerFacts } from '../consumer-config/info';
 import type { Count } from '../count';
-import type { ConsumerFacts } from '../inside/consumer';
+import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../ids';
 import type { ConnectionFacts } from '../replies/servers';
 import type { ServerMs } from '../time';
-import type { ConfigChange, ConfigProblem, ConfigText, MessageHead, StreamPosition } from './asset-commands';
+import type { MessageHead, StreamPosition } from './asset-commands';
 
 /** What has to be asked for one command alone, because no poll brings it. */
 export type Look =
@@ -70,34 +71,6 @@ export type Looked =
   | { readonly kind: 'streamContent'; readonly content: StreamContent }
   /** `message`: `null` where there is none at that sequence. */
   | { readonly kind: 'message'; readonly content: StreamContent; readonly message: MessageHead | null };
-
-/** A configuration that is asked for, held against the one that is there. */
-export interface HeldConfig {
-  /** The one that is there, as text in one order; `null`: nothing of that name. */
-  readonly present: ConfigText | null;
-  /** When it was made, as told: another one of the same name is another one. */
-  readonly created: string;
-  /** What is sent: the whole configuration; `null`: what is asked for is none. */
-  readonly body: ConfigText | null;
-  readonly cli: string;
-  readonly name: string;
-  /** Copies that are asked for, and (0: not there) that are configured now. */
-  readonly replicas: number;
-  readonly replicasNow: number;
-  /** From what is there to what a server makes of what is asked for. */
-  readonly changes: readonly ConfigChange[];
-  /** Fields in which what is there is not as asked for, by the servers' names. */
-  readonly differing: readonly string[];
-  readonly problems: readonly ConfigProblem[];
-  /** It is asked to be sealed, and is not. */
-  readonly seals: boolean;
-  /** Copies are made or dropped: another number of them, or another placement. */
-  readonly moves: boolean;
-  /** Messages that a tighter limit deletes; `null`: some, or not known how many. */
-  readonly messages: Count | null;
-  /** Servers that could take a copy. */
-  readonly candidates: readonly ServerName[];
-}
 
 /** A stream as its leader tells it now, in what deleting messages depends on. */
 export interface StreamContent extends StreamPosition {

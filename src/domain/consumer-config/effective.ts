@@ -1,6 +1,7 @@
-import { minute, second, type DurationNs } from '../asset-config/duration';
+import { minute, second } from '../asset-config/duration';
 import type { Count, Limit } from '../count';
 import { limitsFor, lowered } from '../stream-config/context';
+import type { DurationNs } from '../time';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 

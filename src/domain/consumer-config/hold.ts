@@ -1,5 +1,3 @@
-import type { HeldConfig } from '../command/looked';
-import type { StreamName } from '../ids';
 import {
   changesOf,
   differingFields,
@@ -8,9 +6,11 @@ import {
   nothingHeld,
   readAsked,
   refusals,
+  type HeldConfig,
 } from '../asset-config/hold';
 import { jsonText } from '../asset-config/json-text';
 import type { Reading } from '../asset-config/read';
+import type { StreamName } from '../ids';
 import type { ConsumerContext } from './context';
 import { consumerChanges } from './diff';
 import { effectiveConsumer } from './effective';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
 import { isSubject } from '../asset-config/subjects';
-import { bucketOf, bucketStream, isKey, isKeyFilter } from './buckets';
+import { bucketOf, bucketStream } from '../stream-config/bucket-names';
+import { isKey, isKeyFilter } from './buckets';
 
 describe('a bucket', () => {
   it('is known by the name of its stream', () => {

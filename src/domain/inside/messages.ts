@@ -1,8 +1,9 @@
+import type { Packing } from '../body/packing';
+import type { Preview } from '../body/preview';
 import type { Count } from '../count';
 import type { StreamKey } from '../ids';
 import type { StreamState } from '../replies/jsz';
 import type { LocalMs, ServerMs } from '../time';
-import type { Preview } from '../body/preview';
 
 /** Questions about what is in a stream. */
 export interface MessageOps {
@@ -81,8 +82,6 @@ export type MessageHeaders =
   | { readonly kind: 'read'; readonly fields: readonly (readonly [name: string, value: string])[] }
   /** Not of the form that clients write; `block` is what there is. */
   | { readonly kind: 'unreadable'; readonly block: Uint8Array };
-
-export type Packing = 'gzip' | 'zlib' | 'zstd' | 'snappy' | 's2' | 'lz4';
 
 /** What became of opening a compressed body. */
 export type Opened =

@@ -1,9 +1,10 @@
 import { blocksIn } from '../cluster/assemble';
-import type { ClusterModel, ReplicaModel, StoreLamp, StreamModel } from '../cluster/model';
+import type { ClusterModel, ReplicaModel, StreamModel } from '../cluster/model';
 import { approximate } from '../count';
 import type { ServerName, StreamKey } from '../ids';
 import { blockKey, type BlockKey } from '../inventory/inventory';
 import { oneReply } from '../raft/lamps';
+import type { StoreLamp } from '../raft/store-lamp';
 import { localMs, type DurationMs, type LocalMs } from '../time';
 import { BlindTimes } from './blind';
 import { gap } from './reduce';

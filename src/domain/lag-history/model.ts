@@ -1,5 +1,7 @@
-import type { LogLamp, Mark, Presence, ReplicaModel, StoreLamp } from '../cluster/model';
+import type { Mark, Presence, ReplicaModel } from '../cluster/model';
 import type { AccountId, DomainName, ServerName, StreamKey, StreamName } from '../ids';
+import type { LogLamp } from '../raft/lamps';
+import type { StoreLamp } from '../raft/store-lamp';
 import type { LocalMs } from '../time';
 import type { LagUse } from './store';
 

@@ -1,7 +1,8 @@
 import type { ClusterModel } from '../cluster/model';
 import type { Basis } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
 import type { Looked } from '../command/looked';
+import type { RefusalReason } from '../command/refusal';
+import type { ConsumerFacts } from '../consumer-config/info';
 import {
   consumerPlace,
   streamPlace,
@@ -10,7 +11,6 @@ import {
   type StreamKey,
   type StreamName,
 } from '../ids';
-import type { ConsumerFacts } from '../inside/consumer';
 import { configRefusal } from './asset';
 import type { PermitContext } from './context';
 

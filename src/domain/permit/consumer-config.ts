@@ -1,8 +1,9 @@
+import type { HeldConfig } from '../asset-config/hold';
 import type { ClusterModel } from '../cluster/model';
 import type { Command } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
-import { nothingLooked, type HeldConfig } from '../command/looked';
+import { nothingLooked } from '../command/looked';
 import { nameIn } from '../command/name-in';
+import type { RefusalReason } from '../command/refusal';
 import { consumerKey, consumerName } from '../ids';
 import { assetPlan, configRefusal } from './asset';
 import { consumerAt, consumerRefusal, factsIn } from './consumer-asset';

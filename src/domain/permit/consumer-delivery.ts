@@ -1,11 +1,10 @@
 import { natsCommand } from '../asset-config/shell';
 import type { ClusterModel } from '../cluster/model';
 import type { Command } from '../command/command';
-import type { ConsumerSpot } from '../command/asset-commands';
-import type { RefusalReason } from '../command/refusal';
 import type { Looked } from '../command/looked';
+import type { RefusalReason } from '../command/refusal';
+import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../consumer-config/info';
 import { add, compare, subtract, type Count } from '../count';
-import type { ConsumerFacts, PriorityGroup } from '../inside/consumer';
 import type { ServerMs } from '../time';
 import type { Version } from '../version';
 import { assetPlan, isSystemMade, jsonBody } from './asset';

@@ -1,8 +1,9 @@
+import type { HeldConfig } from '../asset-config/hold';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, Effect } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
+import { nothingLooked, type Looked } from '../command/looked';
 import { nameIn } from '../command/name-in';
-import { nothingLooked, type HeldConfig, type Looked } from '../command/looked';
+import type { RefusalReason } from '../command/refusal';
 import { streamKey, streamName, type StreamKey } from '../ids';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, isSystemMade, type AssetParts } from './asset';

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import type { HeldConfig } from '../asset-config/hold';
 import type { Command } from '../command/command';
-import type { HeldConfig, Looked, StreamContent } from '../command/looked';
+import type { Looked, StreamContent } from '../command/looked';
 import { accountId, domainName, streamKey, streamName } from '../ids';
 import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';

@@ -1,9 +1,9 @@
+import type { HeldConfig } from '../asset-config/hold';
 import { natsCommand } from '../asset-config/shell';
 import { holdsAll } from '../backup/holding';
-import type { Command, Plan } from '../command/command';
-import type { HeldConfig } from '../command/looked';
-import { nameIn } from '../command/name-in';
 import type { ClusterModel } from '../cluster/model';
+import type { Command, Plan } from '../command/command';
+import { nameIn } from '../command/name-in';
 import type { DurationMs } from '../time';
 import { isAtLeast } from '../version';
 import { assetPlan } from './asset';

@@ -1,9 +1,9 @@
-import type { CatchUp, LogLamp } from '../cluster/model';
 import { compare, max, subtract, type Count } from '../count';
 import type { RaftWord } from '../facts/raft';
 import type { ServerName } from '../ids';
+import type { LogLamp } from '../raft/lamps';
 import { isLate, ofOneRound } from '../raft/same-round';
-import { storeLamp } from '../raft/store-lamp';
+import { storeLamp, type CatchUp } from '../raft/store-lamp';
 import { storeRate, uncertainty, type StorePosition } from '../raft/store-position';
 import type { LocalMs } from '../time';
 import type { EntriesBehind, MessagesBehind, Trend } from './model';

@@ -1,8 +1,9 @@
-import type { CatchUp, Mark, Presence, ReplicaModel } from '../cluster/model';
+import type { Mark, Presence, ReplicaModel } from '../cluster/model';
 import type { Count } from '../count';
 import type { PeerId, ServerName, StreamKey } from '../ids';
-import type { RaftNode } from '../replies/raftz';
+import type { CatchUp } from '../raft/store-lamp';
 import type { StreamState } from '../replies/jsz';
+import type { RaftNode } from '../replies/raftz';
 import type { LocalMs } from '../time';
 
 /** The Raft log of one stream's group: where each copy is in it, and in the stream. */

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { at, peerRow } from '../../testing/builders';
-import type { LogLamp } from '../cluster/model';
 import type { PeerFacts } from '../replies/raft';
 import type { LocalMs } from '../time';
-import { contactLamp, lastingLogLamp, logLamp } from './lamps';
+import { contactLamp, lastingLogLamp, logLamp, type LogLamp } from './lamps';
 
 describe('the contact lamp', () => {
   it.each([

@@ -1,7 +1,20 @@
-import type { ContactLamp, LogLamp } from '../cluster/model';
-import { compare } from '../count';
+import { compare, type Count } from '../count';
 import type { PeerFacts } from '../replies/raft';
 import type { DurationMs, LocalMs } from '../time';
+
+/** Lamp 1: did the leader hear from this copy within 2.5 s (fresh), 10 s (late), or longer ago (lost)? */
+export type ContactLamp =
+  | { readonly kind: 'self' }
+  | { readonly kind: 'fresh' | 'late' | 'lost'; readonly age: DurationMs }
+  | { readonly kind: 'unknown' };
+
+/** Lamp 2: Raft log entries behind, by the leader's row. Entries, never messages. */
+export type LogLamp =
+  | { readonly kind: 'leader' }
+  | { readonly kind: 'even' }
+  /** Until it is `lasting` the entries are on their way: a poll lands in a burst of writes now and then. */
+  | { readonly kind: 'behind'; readonly entries: Count; readonly lasting: boolean }
+  | { readonly kind: 'unknown'; readonly lastEntries: Count | null };
 
 /** Heartbeats come every 1 s: two missed are normal on a busy host. */
 const contactFresh: DurationMs = 2_500;

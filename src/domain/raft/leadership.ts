@@ -1,6 +1,6 @@
-import type { Leadership, Quorum } from '../cluster/model';
 import type { ServerName } from '../ids';
 import type { DurationMs, LocalMs, ServerMs } from '../time';
+import type { Quorum } from './quorum';
 
 /** A server whose own record names itself leader. Nobody else's word counts: survivors name a dead leader for seconds. */
 export interface Claim {
@@ -10,6 +10,16 @@ export interface Claim {
   /** When the record was received. */
   readonly at: LocalMs;
 }
+
+/** Who leads a Raft group, by self-claim of an answering server only. */
+export type Leadership =
+  | { readonly kind: 'led'; readonly by: ServerName; readonly since: ServerMs | null }
+  /** Nobody who answers claims to lead; members enough for an election answer. `last`: the last claimant. */
+  | { readonly kind: 'electing'; readonly last: ServerName | null; readonly since: LocalMs }
+  /** Fewer members answer than are needed to elect one. */
+  | { readonly kind: 'noQuorum'; readonly last: ServerName | null; readonly since: LocalMs }
+  /** No member answered, one that answers has not been read, or our own connection is down. */
+  | { readonly kind: 'unknown'; readonly last: ServerName | null };
 
 /** The claim that holds: the later `leader_since`; where one of them does not say, the record received later. */
 export function strongestClaim<T extends Claim>(claims: readonly T[]): T | null {

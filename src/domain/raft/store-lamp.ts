@@ -1,8 +1,24 @@
-import type { CatchUp, StoreLamp } from '../cluster/model';
 import { add, approximate, compare, subtract, type Count } from '../count';
 import type { DurationMs, LocalMs, ServerMs } from '../time';
 import { ofOneRound } from './same-round';
 import { storeRate, uncertainty, type StorePosition } from './store-position';
+
+/** Lamp 3: messages behind, by the copy's own `last_seq` against the leader's. Messages, never entries. */
+export type StoreLamp =
+  | { readonly kind: 'leader' }
+  | { readonly kind: 'complete' }
+  | { readonly kind: 'behind'; readonly messages: Count; readonly catchUp: CatchUp | null }
+  /** A copy that is silent, or answers but has not said for a round where it is: its last known position against the leader's present one. */
+  | { readonly kind: 'atMost'; readonly messages: Count; readonly asOf: LocalMs }
+  | { readonly kind: 'unknown' };
+
+export interface CatchUp {
+  /** 0 to 1. */
+  readonly share: number;
+  /** Messages a second. */
+  readonly rate: number;
+  readonly left: DurationMs | null;
+}
 
 /** Copies store a message one after the other, and a poll lands in between: what is missing for less than that (ms) is on its way. */
 const onItsWay: DurationMs = 1_000;

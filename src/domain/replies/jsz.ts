@@ -1,7 +1,6 @@
-import type { DurationNs } from '../asset-config/duration';
 import type { Count, Limit } from '../count';
 import type { AccountId, ConsumerName, StreamName } from '../ids';
-import type { DurationMs, ServerMs } from '../time';
+import type { DurationMs, DurationNs, ServerMs } from '../time';
 import type { GroupFacts, MetaFacts } from './raft';
 import type { ServerInfo } from './server';
 

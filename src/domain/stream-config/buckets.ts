@@ -1,7 +1,7 @@
 import { defaults } from '../asset-config/config';
 import type { ConfigOf, Edit, Fields } from '../asset-config/field';
 import { byteLimit, choice, count, duration, entries, flag, name, part, text, texts } from '../asset-config/shape';
-import type { BucketKind } from '../inside/buckets';
+import type { BucketKind } from './bucket-names';
 import { streamConfig, type StreamConfig } from './fields';
 
 /*

@@ -1,8 +1,8 @@
 import { compare, type Count, type Limit } from '../count';
-import type { DurationNs } from '../asset-config/duration';
 import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '../ids';
 import type { FitContext } from '../placement/fit';
 import type { ServerLimits } from '../replies/jsz';
+import type { DurationNs } from '../time';
 import type { Version } from '../version';
 import type { StreamConfig } from './fields';
 import type { Stored } from './stored';

@@ -1,7 +1,8 @@
-import { minute, type DurationNs } from '../asset-config/duration';
+import { minute } from '../asset-config/duration';
 import { knows } from '../asset-config/release';
 import { compare, type Limit } from '../count';
 import type { ServerLimits } from '../replies/jsz';
+import type { DurationNs } from '../time';
 import type { Version } from '../version';
 import { finderOf, lowered, serverLimits, type StreamContext } from './context';
 import type { StreamConfig } from './fields';

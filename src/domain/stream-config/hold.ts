@@ -1,8 +1,3 @@
-import type { HeldConfig } from '../command/looked';
-import { max, type Count } from '../count';
-import type { ServerName } from '../ids';
-import { deepEqual } from '../same';
-import type { Version } from '../version';
 import {
   changesOf,
   differingFields,
@@ -11,9 +6,14 @@ import {
   nothingHeld,
   readAsked,
   refusals,
+  type HeldConfig,
 } from '../asset-config/hold';
 import { jsonText } from '../asset-config/json-text';
 import type { Reading } from '../asset-config/read';
+import { max, type Count } from '../count';
+import type { ServerName } from '../ids';
+import { deepEqual } from '../same';
+import type { Version } from '../version';
 import { exceeds, serverLimits, type ExistingStream, type Room, type StreamContext } from './context';
 import { streamChanges, type StreamChange } from './diff';
 import { effectiveIn } from './effective';

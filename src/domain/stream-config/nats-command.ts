@@ -1,15 +1,14 @@
-import { deepEqual } from '../same';
-import type { Count, Limit } from '../count';
 import { defaults } from '../asset-config/config';
 import { goDuration } from '../asset-config/duration';
 import type { NatsCommand } from '../asset-config/export';
 import { jsonText } from '../asset-config/json-text';
 import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '../asset-config/shell';
 import { writeConfig } from '../asset-config/write';
-import { bucketOf } from '../inside/buckets';
+import type { Count, Limit } from '../count';
+import { deepEqual } from '../same';
+import { bucketOf } from './bucket-names';
 import { asToolsTakeIt } from './effective';
-import type { StreamConfig, StreamField } from './fields';
-import { streamFields } from './fields';
+import { streamFields, type StreamConfig, type StreamField } from './fields';
 import { sourceFields, type Source } from './source-fields';
 import { streamRequest } from './wire';
 

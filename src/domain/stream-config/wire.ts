@@ -1,4 +1,4 @@
-import { isRecord } from '../asset-config/config';
+import { isRecord } from '../../lib/is-record';
 import { readConfig, type Reading, type Unknown } from '../asset-config/read';
 import { writeConfig, type JsonObject } from '../asset-config/write';
 import { streamFields, type StreamConfig } from './fields';

@@ -1,4 +1,3 @@
-import type { Reading } from '../cluster/reading';
 import type { Mark } from '../cluster/model';
 import type { AccountId, PeerId, ServerName } from '../ids';
 import type { LocalMs } from '../time';
@@ -50,4 +49,11 @@ export interface Summary {
   readonly readingConsumers: Reading | null;
   /** Accounts whose streams on silent servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
+}
+
+/** How much has been read of what the servers count. */
+export interface Reading {
+  readonly read: number;
+  /** By the servers' own totals. */
+  readonly of: number;
 }

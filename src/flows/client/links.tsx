@@ -1,6 +1,6 @@
 import type { ConsumerModel, StreamModel } from '../../domain/cluster/model';
 import { streamPlace } from '../../domain/ids';
-import { bucketOf } from '../../domain/inside/buckets';
+import { bucketOf } from '../../domain/stream-config/bucket-names';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

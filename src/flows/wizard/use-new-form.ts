@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import { isRecord } from '../../domain/asset-config/config';
 import type { Fields } from '../../domain/asset-config/field';
 import type { Unknown } from '../../domain/asset-config/read';
 import { adoptDrafts, draftsOf, readDrafts, type Drafts } from '../../domain/asset-form/draft';
 import { deepEqual } from '../../domain/same';
+import { isRecord } from '../../lib/is-record';
 import { keptDraft, type DraftKeys } from '../../state/kept-drafts';
 import { useKeeping } from './use-keeping';
 import type { Beginning, WizardForm } from './wizard-form';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import type { PriorityGroup } from '../../domain/consumer-config/info';
 import type { ConsumerKey } from '../../domain/ids';
-import type { PriorityGroup } from '../../domain/inside/consumer';
 import { useFlows, type Flows } from '../../state/flows';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { formatMoment } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ConsumerModel } from '../../domain/cluster/model';
-import { unreadConsumers } from '../../domain/cluster/reading';
+import { unreadConsumers } from '../../domain/cluster/tally';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/ids';
 import type { ServerMs } from '../../domain/time';
 import { useFlows } from '../../state/flows';

@@ -1,5 +1,5 @@
 import type { ConsumerModel } from '../../domain/cluster/model';
-import type { ConsumerFacts } from '../../domain/inside/consumer';
+import type { ConsumerFacts } from '../../domain/consumer-config/info';
 import type { ConsumerPosition } from '../../domain/replies/jsz';
 import { KeyValues, Readings, type KeyValue } from '../../ui/key-values';
 import { formatExact, formatMoment } from '../../ui/locale';

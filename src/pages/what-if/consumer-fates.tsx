@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import type { ConsumerModel, Mark as MarkValue, ServerModel, StreamModel } from '../../domain/cluster/model';
-import { unreadConsumers } from '../../domain/cluster/reading';
+import { unreadConsumers } from '../../domain/cluster/tally';
 import { withoutServers, type Consequence, type ConsumerFates } from '../../domain/what-if/what-if';
-import { joinFacts } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';
 import { EmptyState } from '../../ui/empty-state';
+import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
+import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 
 /** Streams whose consumers are asked for: of thousands it would be a load. */

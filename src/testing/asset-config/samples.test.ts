@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isRecord } from '../../domain/asset-config/config';
 import type { Fields, Shape, Shapes } from '../../domain/asset-config/field';
 import { consumerFields } from '../../domain/consumer-config/fields';
 import { deepEqual } from '../../domain/same';
 import { streamFields } from '../../domain/stream-config/fields';
+import { isRecord } from '../../lib/is-record';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { moreStreamSamples, streamSamples } from './stream-samples';
 

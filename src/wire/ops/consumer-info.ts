@@ -1,6 +1,7 @@
-import { serverName } from '../../domain/ids';
-import type { ConsumerDetail, ConsumerFacts, PriorityGroup } from '../../domain/inside/consumer';
+import type { ConsumerFacts, PriorityGroup } from '../../domain/consumer-config/info';
 import { readConsumerConfig } from '../../domain/consumer-config/wire';
+import { serverName } from '../../domain/ids';
+import type { ConsumerDetail } from '../../domain/inside/consumer';
 import {
   counter,
   field,
@@ -15,8 +16,8 @@ import {
   timeOrNull,
   type Fields,
 } from '../decode';
-import { apiFamily } from '../family';
 import { exact } from '../exact';
+import { apiFamily } from '../family';
 
 /** `CONSUMER.INFO`: its state and its configuration. */
 export const consumerInfoReply = apiFamily<ConsumerDetail>('CONSUMER.INFO', (reply) => {

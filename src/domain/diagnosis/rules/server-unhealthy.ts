@@ -1,5 +1,5 @@
+import { isUnhealthy } from '../../cluster/health';
 import type { ClusterModel, ServerModel } from '../../cluster/model';
-import { isUnhealthy } from '../../cluster/own-health';
 import { isMissing, isStaying } from '../../cluster/presence';
 import { streamKey } from '../../ids';
 import type { HealthError } from '../../replies/servers';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { ConfigOf, Fields } from '../../../domain/asset-config/field';
 import { accountId, domainName, streamName } from '../../../domain/ids';
-import type { BucketKind } from '../../../domain/inside/buckets';
+import type { BucketKind } from '../../../domain/stream-config/bucket-names';
 import {
   bucketPath,
   bucketProblems,

@@ -1,8 +1,8 @@
 import { Plus, X } from 'lucide-react';
 import { useFieldArray } from 'react-hook-form';
-import { isRecord } from '../../../domain/asset-config/config';
 import type { Shape } from '../../../domain/asset-config/field';
 import { blankDrafts } from '../../../domain/asset-form/draft';
+import { isRecord } from '../../../lib/is-record';
 import { Button, IconButton } from '../../../ui/button';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
