@@ -17,7 +17,7 @@ import {
   streamName,
   streamPlace,
   type StreamKey,
-} from '../domain/ids';
+} from '../domain/base/ids';
 import { bucketStream, type BucketKind } from '../domain/stream-config/bucket-names';
 import { useFlows } from '../state/flows';
 import { paths } from '../state/paths';

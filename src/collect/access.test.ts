@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName } from '../domain/ids';
+import { accountId, domainName } from '../domain/base/ids';
 import { err } from '../lib/result';
 import { replyOf } from '../testing/command-session';
 import { fakeClock } from '../testing/fakes/fake-clock';

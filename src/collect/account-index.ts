@@ -1,7 +1,7 @@
+import type { AccountId, ServerName, StreamName } from '../domain/base/ids';
 import { isMereName } from '../domain/cluster/mere-name';
-import type { AccountId, ServerName, StreamName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
 import type { AccountDetail } from '../domain/replies/jsz';
+import type { Observation } from '../domain/replies/observation';
 
 /** The accounts with JetStream, and how many copies of streams each has: what requests are divided by. */
 export class AccountIndex {

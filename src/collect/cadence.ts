@@ -1,5 +1,5 @@
-import type { Cancel, Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Cancel, Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 
 /** `again`: poll once more at once, as after one that brought nothing. A number: how long the cluster worked on it (ms). */
 export type AfterPoll = 'again' | 'wait' | DurationMs;

@@ -1,5 +1,5 @@
-import type { Cancel, Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Cancel, Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 
 /**
  * Gathers what asks for a refresh: the first at once, what follows together, at most one flush per interval. A loss of

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { localMs } from '../domain/time';
+import { localMs } from '../domain/base/time';
 import { decodeEvent } from './decode-event';
 
 it("an account's own advisory is of the account under whose prefix it is imported", () => {

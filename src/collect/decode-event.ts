@@ -1,6 +1,6 @@
-import { accountId } from '../domain/ids';
-import type { Advisory, Observation } from '../domain/observation';
-import type { LocalMs } from '../domain/time';
+import { accountId } from '../domain/base/ids';
+import type { LocalMs } from '../domain/base/time';
+import type { Advisory, Observation } from '../domain/replies/observation';
 import { err, ok } from '../lib/result';
 import { advisoryEvent } from '../wire/advisory';
 import type { Decoded } from '../wire/decoded';

@@ -1,5 +1,5 @@
-import type { StreamName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
+import type { StreamName } from '../domain/base/ids';
+import type { Observation } from '../domain/replies/observation';
 import { err, ok } from '../lib/result';
 import type { Decoded } from '../wire/decoded';
 import { streamNamesPage } from '../wire/stream-names';

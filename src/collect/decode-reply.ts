@@ -1,6 +1,6 @@
-import type { ServerName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
-import type { LocalMs } from '../domain/time';
+import type { ServerName } from '../domain/base/ids';
+import type { LocalMs } from '../domain/base/time';
+import type { Observation } from '../domain/replies/observation';
 import { assertNever } from '../lib/invariant';
 import { err, ok } from '../lib/result';
 import type { Decoded } from '../wire/decoded';

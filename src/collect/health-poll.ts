@@ -1,6 +1,6 @@
-import type { Clock } from '../domain/clock';
-import type { Observation } from '../domain/observation';
-import type { Version } from '../domain/version';
+import type { Clock } from '../domain/base/clock';
+import type { Version } from '../domain/base/version';
+import type { Observation } from '../domain/replies/observation';
 import { Cadence, type AfterPoll } from './cadence';
 import type { HeavyLane } from './heavy-lane';
 import { periods } from './periods';

@@ -1,7 +1,7 @@
-import type { ServerName, StreamName } from '../domain/ids';
-import type { Observation, RequestKind, Undecodable } from '../domain/observation';
+import type { ServerName, StreamName } from '../domain/base/ids';
+import type { LocalMs } from '../domain/base/time';
+import type { Observation, RequestKind, Undecodable } from '../domain/replies/observation';
 import { assertNever } from '../lib/invariant';
-import type { LocalMs } from '../domain/time';
 import type { Decoded, ReplyProblem } from '../wire/decoded';
 import { offlineReason } from '../wire/stream-names';
 import { decodeEvent } from './decode-event';

@@ -1,6 +1,6 @@
-import type { AccountId, DomainName, StreamName } from '../domain/ids';
-import type { AccountAccess, LinkState, RequestKind } from '../domain/observation';
-import type { LocalMs } from '../domain/time';
+import type { AccountId, DomainName, StreamName } from '../domain/base/ids';
+import type { LocalMs } from '../domain/base/time';
+import type { AccountAccess, LinkState, RequestKind } from '../domain/replies/observation';
 
 /**
  * One thing that came in. Everything the model ever learns passes as one of these, so that a recorded log gives the same

@@ -1,6 +1,6 @@
-import type { Clock } from '../domain/clock';
-import type { LinkState } from '../domain/observation';
-import type { LocalMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { LocalMs } from '../domain/base/time';
+import type { LinkState } from '../domain/replies/observation';
 import type { Transport, Unsubscribe } from '../transport/transport';
 import { newConnection } from './periods';
 import type { Take } from './pipe';

@@ -1,4 +1,4 @@
-import type { Clock } from '../domain/clock';
+import type { Clock } from '../domain/base/clock';
 import type { AfterPoll } from './cadence';
 import { liveness, statsz, to } from './requests';
 import type { Roster } from './roster';

@@ -1,5 +1,5 @@
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { UserInfoReply } from '../domain/replies/servers';
-import type { DurationMs, LocalMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import { patiently } from '../transport/patient';
 import { subject } from '../transport/subject';

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../domain/time';
+import type { DurationMs } from '../domain/base/time';
 
 /** Above so many copies of streams (1,000 streams of three), the accounts are asked one by one. */
 export const wholeLimit = 3000;

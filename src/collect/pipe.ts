@@ -1,6 +1,6 @@
-import type { Observation } from '../domain/observation';
-import { IntakeDecoder, type Taken } from './intake-decoder';
+import type { Observation } from '../domain/replies/observation';
 import type { Intake } from './intake';
+import { IntakeDecoder, type Taken } from './intake-decoder';
 import type { Recording } from './recording';
 
 /** Takes one entry in. `urgent`: what it says should be on the screen at once. */

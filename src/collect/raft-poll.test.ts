@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId } from '../domain/ids';
+import { accountId } from '../domain/base/ids';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { RaftPoll, type WatchedGroup } from './raft-poll';
 import type { RoundResult } from './round';

@@ -1,6 +1,6 @@
-import type { Clock } from '../domain/clock';
-import type { AccountId } from '../domain/ids';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { AccountId } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
 import { Cadence, type AfterPoll } from './cadence';
 import { raftGroup } from './requests';
 import type { RoundResult, RoundSpec } from './round';

@@ -1,4 +1,4 @@
-import type { AccountId, ServerName } from '../domain/ids';
+import type { AccountId, ServerName } from '../domain/base/ids';
 import { isToken, subject, tokens } from '../transport/subject';
 import { accountJszBody, healthzBody, jszBody, raftzBody } from '../wire/requests';
 import type { RoundSpec } from './round';

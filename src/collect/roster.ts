@@ -1,9 +1,9 @@
-import type { DomainName, ServerName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
+import type { DomainName, ServerName } from '../domain/base/ids';
+import type { DurationMs, LocalMs } from '../domain/base/time';
+import { isAtLeast, type Version } from '../domain/base/version';
 import type { JszReply } from '../domain/replies/jsz';
+import type { Observation } from '../domain/replies/observation';
 import type { ServerInfo } from '../domain/replies/server';
-import type { DurationMs, LocalMs } from '../domain/time';
-import { isAtLeast, type Version } from '../domain/version';
 
 /** What a liveness round changed. */
 export interface RosterChange {

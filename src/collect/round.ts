@@ -1,7 +1,7 @@
-import type { Clock } from '../domain/clock';
-import type { ServerName } from '../domain/ids';
-import type { RequestKind } from '../domain/observation';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { ServerName } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
+import type { RequestKind } from '../domain/replies/observation';
 import type { Subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import type { ReplyFamily } from './intake';

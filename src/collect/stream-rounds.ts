@@ -1,5 +1,5 @@
-import type { AccountId } from '../domain/ids';
-import type { DurationMs } from '../domain/time';
+import type { AccountId } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
 import type { AccountIndex } from './account-index';
 import type { HeavyLane, Priority } from './heavy-lane';
 import { wholeLimit } from './periods';

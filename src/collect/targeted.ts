@@ -1,7 +1,7 @@
-import type { Cancel, Clock } from '../domain/clock';
-import { accountId, type AccountId, type PeerId, type ServerName, type StreamName } from '../domain/ids';
-import type { Advisory, Observation } from '../domain/observation';
+import type { Cancel, Clock } from '../domain/base/clock';
+import { accountId, type AccountId, type PeerId, type ServerName, type StreamName } from '../domain/base/ids';
 import type { AccountDetail, JszReply } from '../domain/replies/jsz';
+import type { Advisory, Observation } from '../domain/replies/observation';
 import { Coalescer } from './coalescer';
 
 /** Refreshes that are asked for outside their turn. */

@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 import { Cadence, type AfterPoll } from './cadence';
 import { configurationPeriod, periods, placementPeriod } from './periods';
 

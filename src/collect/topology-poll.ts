@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import { localMs, type DurationMs, type LocalMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import { localMs, type DurationMs, type LocalMs } from '../domain/base/time';
 import { fewServers, topologyPeriod } from '../domain/topology/period';
 import { Cadence, type AfterPoll } from './cadence';
 import type { HeavyLane } from './heavy-lane';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { emptyFacts } from '../domain/facts/facts';
 import { observe } from '../domain/facts/observe';
-import type { Observation } from '../domain/observation';
+import type { Observation } from '../domain/replies/observation';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { fakeTransport } from '../testing/fakes/fake-transport';
-import { cutRoute } from '../testing/scripted-server/links';
-import { generateCluster, nodeOf } from '../testing/scripted-server/cluster';
-import { Collector } from './collector';
 import { replay } from '../testing/replay-recording';
+import { generateCluster, nodeOf } from '../testing/scripted-server/cluster';
+import { cutRoute } from '../testing/scripted-server/links';
+import { Collector } from './collector';
 import { Recording } from './recording';
 
 async function running(servers = 5) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { UnreadConfigurations } from './unread-configurations';
 

@@ -1,6 +1,6 @@
-import type { Clock } from '../domain/clock';
-import type { AccountId, StreamKey } from '../domain/ids';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { AccountId, StreamKey } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
 import { Coalescer } from './coalescer';
 
 /** Between two requests (ms). */

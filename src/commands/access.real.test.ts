@@ -8,9 +8,9 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
 import type { Credentials } from '../domain/access/credentials';
 import { routeOf, type AccountReach } from '../domain/access/route';
+import { accountId, type AccountId } from '../domain/base/ids';
 import type { Command, Plan } from '../domain/command/command';
 import { mayPass } from '../domain/command/refusal';
-import { accountId, type AccountId } from '../domain/ids';
 import { systemClock } from '../engine/system-clock';
 import {
   configuredAccounts,

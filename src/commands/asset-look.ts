@@ -1,9 +1,5 @@
 import { readAsked, type HeldConfig } from '../domain/asset-config/hold';
-import type { ClusterModel } from '../domain/cluster/model';
-import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/command/looked';
-import { consumerConfig } from '../domain/consumer-config/fields';
-import { holdConsumer } from '../domain/consumer-config/hold';
-import { subtract } from '../domain/count';
+import { subtract } from '../domain/base/count';
 import {
   consumerPlace,
   streamKey,
@@ -11,7 +7,12 @@ import {
   type ConsumerKey,
   type StreamKey,
   type StreamPlace,
-} from '../domain/ids';
+} from '../domain/base/ids';
+import { lowestVersion } from '../domain/base/version';
+import type { ClusterModel } from '../domain/cluster/model';
+import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/command/looked';
+import { consumerConfig } from '../domain/consumer-config/fields';
+import { holdConsumer } from '../domain/consumer-config/hold';
 import type { InsideFailure } from '../domain/inside/ops';
 import { membersOf } from '../domain/permit/group';
 import { fitContext } from '../domain/placement/fit';
@@ -20,7 +21,6 @@ import { existingStreams } from '../domain/stream-config/existing';
 import { holdStream, type StreamWorld } from '../domain/stream-config/hold';
 import { lostBy, oldestKept, type Stored } from '../domain/stream-config/stored';
 import { readStreamConfig } from '../domain/stream-config/wire';
-import { lowestVersion } from '../domain/version';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
 import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';

@@ -7,7 +7,6 @@ import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { jsonText } from '../domain/asset-config/json-text';
 import type { Json } from '../domain/asset-config/write';
-import type { Command } from '../domain/command/command';
 import {
   accountId,
   consumerKey,
@@ -17,8 +16,9 @@ import {
   streamName,
   type ConsumerKey,
   type StreamKey,
-} from '../domain/ids';
-import { serverMs } from '../domain/time';
+} from '../domain/base/ids';
+import { serverMs } from '../domain/base/time';
+import type { Command } from '../domain/command/command';
 import { operate } from '../testing/engine/operate';
 import type { TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';

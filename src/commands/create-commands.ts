@@ -1,14 +1,14 @@
+import type { ServerId } from '../domain/base/ids';
 import type { ClientList } from '../domain/command/clients';
 import type { CommandPort, Plan } from '../domain/command/command';
-import type { ServerId } from '../domain/ids';
 import type { EvacuationRun } from '../domain/evacuate/model';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import { changesMembers } from '../domain/permit/actions';
 import { err, ok, type Result } from '../lib/result';
-import { clientsOf } from './look';
 import { runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
+import { clientsOf } from './look';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
 import { Senders } from './senders';

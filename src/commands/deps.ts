@@ -1,8 +1,8 @@
 import type { AccountLogin } from '../domain/access/identity';
 import type { AuditLog } from '../domain/audit/log';
-import type { Clock } from '../domain/clock';
+import type { Clock } from '../domain/base/clock';
+import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ClusterModel } from '../domain/cluster/model';
-import type { AccountId, DomainName, ServerName } from '../domain/ids';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';

@@ -1,3 +1,5 @@
+import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { Outcome } from '../domain/command/command';
 import {
   clusterOf,
@@ -10,8 +12,6 @@ import {
 } from '../domain/evacuate/model';
 import { alarmIn, nextStep } from '../domain/evacuate/next';
 import { evacuation, isLeaving } from '../domain/evacuate/plan';
-import { streamPlace, type AccountId, type StreamKey } from '../domain/ids';
-import type { DurationMs, LocalMs } from '../domain/time';
 import { invariant } from '../lib/invariant';
 import type { PipeDeps } from './deps';
 import { isFailure, nothingToCancel, readAgain, sendLocked } from './evacuation-send';

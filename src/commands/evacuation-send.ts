@@ -1,6 +1,6 @@
+import { streamPlace } from '../domain/base/ids';
 import type { Command, Outcome, Plan } from '../domain/command/command';
 import type { RefusalReason } from '../domain/command/refusal';
-import { streamPlace } from '../domain/ids';
 import { ok } from '../lib/result';
 import { runAudited } from './audited';
 import type { PipeDeps } from './deps';

@@ -1,13 +1,12 @@
-import type { Look, Looked } from '../domain/command/looked';
-import { nothingLooked } from '../domain/command/looked';
-import type { DurationMs, ServerMs } from '../domain/time';
+import { serverId, type ServerId } from '../domain/base/ids';
+import type { DurationMs, ServerMs } from '../domain/base/time';
+import type { ClientList } from '../domain/command/clients';
+import { nothingLooked, type Look, type Looked } from '../domain/command/looked';
 import { isToken } from '../transport/subject';
-import { streamConfigReply } from '../wire/ops/stream-config';
 import { connzReply } from '../wire/connz';
 import { connzBody } from '../wire/connz-request';
+import { streamConfigReply } from '../wire/ops/stream-config';
 import { varzReply } from '../wire/varz';
-import { serverId, type ServerId } from '../domain/ids';
-import type { ClientList } from '../domain/command/clients';
 import type { PipeDeps } from './deps';
 
 /** Leaders answer within 10 ms; one that does not is silent (ms). */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { domainName } from '../domain/base/ids';
 import { rescueChecks, type Command } from '../domain/command/command';
-import { domainName } from '../domain/ids';
 import { commandSession } from '../testing/command-session';
 import { electMetaLeader } from '../testing/scripted-server/answer';
 import { nodeOf } from '../testing/scripted-server/cluster';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { domainName } from '../domain/ids';
+import { domainName } from '../domain/base/ids';
 import { err, ok, type Result } from '../lib/result';
 import { commandSession, replyOf } from '../testing/command-session';
 import { nodeOf } from '../testing/scripted-server/cluster';

@@ -1,4 +1,5 @@
 import { accountOf } from '../domain/access/account-of';
+import type { DurationMs } from '../domain/base/time';
 import type { Command, Outcome, Plan } from '../domain/command/command';
 import { nothingLooked, type Looked } from '../domain/command/looked';
 import { mayPass, type RefusalReason } from '../domain/command/refusal';
@@ -13,7 +14,6 @@ import {
   verifyDeadlineOf,
 } from '../domain/permit/actions';
 import { defaultMaxAge, type Verdict } from '../domain/permit/context';
-import type { DurationMs } from '../domain/time';
 import { err, ok, type Result } from '../lib/result';
 import { isToken } from '../transport/subject';
 import type { TransportError } from '../transport/transport';

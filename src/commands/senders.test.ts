@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
+import { localMs } from '../domain/base/time';
 import type { UserPermissions } from '../domain/replies/servers';
-import { accountId, domainName, streamKey, streamName } from '../domain/ids';
-import { localMs } from '../domain/time';
 import { err, ok } from '../lib/result';
 import { commandSession, replyOf } from '../testing/command-session';
 import { subject } from '../transport/subject';

@@ -7,7 +7,7 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { jsonText } from '../domain/asset-config/json-text';
 import type { Json } from '../domain/asset-config/write';
 import { draftOf, restoreCommand } from '../domain/backup/restore-draft';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/ids';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import type { JobNews, KeyWriteArgs } from '../domain/inside/client-ops';
 import { clientPage, ended, follow, type ClientPage } from '../testing/engine/client-page';
 import { operate } from '../testing/engine/operate';

@@ -1,6 +1,6 @@
+import type { LocalMs } from './base/time';
 import type { FindingSubject } from './diagnosis/finding';
-import type { AssetEvent } from './observation';
-import type { LocalMs } from './time';
+import type { AssetEvent } from './replies/observation';
 
 /** One entry of the time line. */
 export interface ActivityRow {

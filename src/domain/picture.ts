@@ -1,10 +1,10 @@
+import type { LocalMs } from './base/time';
 import { assemble, blocksIn, withFindings } from './cluster/assemble';
 import type { ClusterModel } from './cluster/model';
 import { diagnose, noDiagnosis, type Diagnosis } from './diagnosis/diagnose';
 import type { Facts } from './facts/facts';
-import { remember } from './inventory/remember';
 import type { Inventory } from './inventory/inventory';
-import type { LocalMs } from './time';
+import { remember } from './inventory/remember';
 
 /** All that is carried from one assembly to the next. */
 export interface Picture {

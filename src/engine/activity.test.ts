@@ -1,9 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '../domain/base/ids';
+import type { Advisory, AssetEvent, Observation } from '../domain/replies/observation';
 import { aCluster, at } from '../testing/builders';
 import { aRun } from '../testing/evacuate';
 import { Replay } from '../testing/replay';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../domain/ids';
-import type { Advisory, AssetEvent, Observation } from '../domain/observation';
 import { Activity, maxEntries } from './activity';
 
 const asset = (stream: string, consumer: string | null = null) => ({

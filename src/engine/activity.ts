@@ -1,10 +1,10 @@
 import type { ActivityRow } from '../domain/activity';
+import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/base/ids';
+import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel, Presence } from '../domain/cluster/model';
 import type { EvacuationRun, RunState } from '../domain/evacuate/model';
-import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/ids';
-import type { Advisory, Observation } from '../domain/observation';
 import type { Leadership } from '../domain/raft/leadership';
-import type { LocalMs } from '../domain/time';
+import type { Advisory, Observation } from '../domain/replies/observation';
 
 /** Entries kept of the time line. */
 export const maxEntries = 500;

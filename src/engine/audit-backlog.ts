@@ -1,6 +1,6 @@
 import type { AuditEntry } from '../domain/audit/entry';
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 import type { AuditStore } from './audit-store';
 import { inTime } from './in-time';
 

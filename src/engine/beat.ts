@@ -1,5 +1,5 @@
-import type { Cancel, Clock } from '../domain/clock';
-import type { DurationMs, LocalMs } from '../domain/time';
+import type { Cancel, Clock } from '../domain/base/clock';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 
 /** Between two beats (ms). */
 const beatPeriod: DurationMs = 1000;

@@ -1,4 +1,4 @@
-import type { LocalMs } from '../domain/time';
+import type { LocalMs } from '../domain/base/time';
 
 /** Milliseconds between two faults told to the page: a throw in a short timer comes hundreds of times a second. */
 const interval = 1000;

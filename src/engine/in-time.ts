@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 
 /** So long anybody waits for what the browser stores: the disk may be full, or another page hold the database (ms). */
 const patience: DurationMs = 2000;

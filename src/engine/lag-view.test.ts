@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { StreamKey } from '../domain/base/ids';
 import { aCluster, peerRow, type TestCluster } from '../testing/builders';
 import { pairsOf } from '../testing/lag';
 import { Replay } from '../testing/replay';
-import type { StreamKey } from '../domain/ids';
 import { LagView } from './lag-view';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');

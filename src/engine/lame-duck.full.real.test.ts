@@ -5,11 +5,11 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { newestStart, rollingRestart } from '../domain/check-list/rolling-restart';
+import { domainName } from '../domain/base/ids';
+import type { ServerMs } from '../domain/base/time';
 import type { RollingRestart } from '../domain/check-list/model';
+import { newestStart, rollingRestart } from '../domain/check-list/rolling-restart';
 import { isLeaving } from '../domain/cluster/presence';
-import { domainName } from '../domain/ids';
-import type { ServerMs } from '../domain/time';
 import { compareNames } from '../lib/compare-names';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 

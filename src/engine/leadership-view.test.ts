@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { domainName } from '../domain/base/ids';
+import type { Observation } from '../domain/replies/observation';
 import { aCluster, at, peerOf, type TestCluster } from '../testing/builders';
 import { Replay } from '../testing/replay';
-import { domainName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
 import { LeadershipView } from './leadership-view';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');

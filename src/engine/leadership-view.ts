@@ -1,10 +1,10 @@
+import type { DomainName, PeerId, ServerName } from '../domain/base/ids';
+import { keepIdentity } from '../domain/base/same';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model';
-import type { DomainName, PeerId, ServerName } from '../domain/ids';
 import { evidenceOf, note, type Evidence } from '../domain/meta/evidence';
 import { spansOf, type Leaderships } from '../domain/meta/leaderships';
-import type { Observation } from '../domain/observation';
-import { keepIdentity } from '../domain/same';
-import type { DurationMs, LocalMs } from '../domain/time';
+import type { Observation } from '../domain/replies/observation';
 
 /** Models come at least once a second: after so long (ms) without one this program did not run. */
 const slept: DurationMs = 15_000;

@@ -1,13 +1,13 @@
-import type { Cancel, Clock } from '../domain/clock';
+import type { Cancel, Clock } from '../domain/base/clock';
+import type { StreamKey } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model';
 import { emptyFacts } from '../domain/facts/facts';
 import { observe } from '../domain/facts/observe';
-import type { StreamKey } from '../domain/ids';
 import { emptyInventory, type Inventory } from '../domain/inventory/inventory';
-import type { Observation } from '../domain/observation';
 import { advance, newPicture, type Picture } from '../domain/picture';
 import type { RaftLog } from '../domain/raft-log/model';
-import type { DurationMs } from '../domain/time';
+import type { Observation } from '../domain/replies/observation';
 import type { TopologyModel } from '../domain/topology/model';
 import { Later } from './later';
 import { mergeInventories } from './merge-inventories';

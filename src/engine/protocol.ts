@@ -5,6 +5,8 @@ import type { AccessReport, OwnConnection } from '../domain/access/route';
 import type { ActivityRow } from '../domain/activity';
 import type { AuditEntry } from '../domain/audit/entry';
 import type { AuditTarget } from '../domain/audit/target';
+import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import type {
   AccountModel,
   ConsumerModel,
@@ -17,14 +19,12 @@ import type { ClientList } from '../domain/command/clients';
 import type { Command, Outcome, Plan } from '../domain/command/command';
 import type { Finding } from '../domain/diagnosis/finding';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
-import type { AccountId, ServerId, StreamKey } from '../domain/ids';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import type { LagBoard, LagSeries } from '../domain/lag-history/model';
 import type { Leaderships } from '../domain/meta/leaderships';
-import type { LinkState } from '../domain/observation';
 import type { RaftLog } from '../domain/raft-log/model';
+import type { LinkState } from '../domain/replies/observation';
 import type { Summary } from '../domain/summary/summary';
-import type { DurationMs, LocalMs } from '../domain/time';
 import type { TopologyModel } from '../domain/topology/model';
 import type { Result } from '../lib/result';
 

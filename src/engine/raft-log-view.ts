@@ -1,9 +1,9 @@
+import type { StreamKey } from '../domain/base/ids';
+import { keepIdentity } from '../domain/base/same';
 import type { ClusterModel } from '../domain/cluster/model';
 import type { Facts } from '../domain/facts/facts';
-import type { StreamKey } from '../domain/ids';
 import { assembleRaftLog } from '../domain/raft-log/assemble';
 import type { RaftLog } from '../domain/raft-log/model';
-import { keepIdentity } from '../domain/same';
 
 /** Where the copies of a stream are in their Raft log, when somebody looks; the known object while nothing changed. */
 export class RaftLogView {

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AuditEntry } from '../domain/audit/entry';
-import { domainName } from '../domain/ids';
-import type { LinkState } from '../domain/observation';
+import { domainName } from '../domain/base/ids';
+import type { LinkState } from '../domain/replies/observation';
 import { aCluster, at, live, type TestCluster } from '../testing/builders';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { Replay } from '../testing/replay';

@@ -1,10 +1,10 @@
+import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model';
+import type { Inventory } from '../domain/inventory/inventory';
 import { inherit } from '../domain/known-clusters/inherit';
 import type { KnownCluster } from '../domain/known-clusters/known-cluster';
 import { sightOf } from '../domain/known-clusters/sight';
-import type { Inventory } from '../domain/inventory/inventory';
-import type { Observation } from '../domain/observation';
-import type { LocalMs } from '../domain/time';
+import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
 import type { EngineDeps } from './deps';
 import { InventoryKeeper } from './inventory-keeper';

@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import { localMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import { localMs } from '../domain/base/time';
 
 /** The clock of this browser or process. */
 export function systemClock(): Clock {

@@ -1,4 +1,4 @@
-import type { StreamKey } from '../domain/ids';
+import type { StreamKey } from '../domain/base/ids';
 import type { PatchMessage, TopicFilter, TopicName } from './protocol';
 import { rowsOf, type View } from './topics';
 import { Watch } from './watch';

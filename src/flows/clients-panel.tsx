@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
+import type { ServerName } from '../domain/base/ids';
 import type { ServerModel } from '../domain/cluster/model';
 import { isLeafNode } from '../domain/command/clients';
 import type { ConnectionFacts } from '../domain/replies/servers';
-import type { ServerName } from '../domain/ids';
 import { useAccountNames } from '../state/use-account-names';
 import { useClients } from '../state/use-clients';
-import { DataTable } from '../ui/data-table/data-table';
 import type { Column } from '../ui/data-table/column';
+import { DataTable } from '../ui/data-table/data-table';
 import { EmptyState } from '../ui/empty-state';
 import { Panel } from '../ui/panel';
 import { Skeleton } from '../ui/skeleton';

@@ -1,7 +1,15 @@
 import { expect, it } from 'vitest';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '../domain/base/ids';
+import { localMs, serverMs } from '../domain/base/time';
 import type { Command, Effect } from '../domain/command/command';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../domain/ids';
-import { localMs, serverMs } from '../domain/time';
 import { englishWords } from '../testing/words';
 import { effectWords } from './command-words';
 

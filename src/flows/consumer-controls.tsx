@@ -1,16 +1,16 @@
+import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
+import { serverMs } from '../domain/base/time';
+import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
 import type { ConsumerModel } from '../domain/cluster/model';
-import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/ids';
 import { pauseSince, resetSince } from '../domain/permit/since';
-import { serverMs } from '../domain/time';
-import { compareVersions, lowestVersion, type Version } from '../domain/version';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';
 import { useServers } from '../state/use-rows';
 import { ButtonLink } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { CommandButton } from './command-button';
 import { ConsumerLinks } from './client/links';
+import { CommandButton } from './command-button';
 
 const hour = 3_600_000;
 

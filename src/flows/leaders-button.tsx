@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import type { ServerName } from '../domain/ids';
+import type { ServerName } from '../domain/base/ids';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 

@@ -1,11 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import type { LeaderLoad, LeaderPlan } from '../domain/balance/leaders';
+import { runSteps, type SequenceStep, type StepState, type StopReason } from '../domain/balance/run-steps';
+import type { ServerName } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
 import { isSilent } from '../domain/cluster/presence';
-import type { ServerName } from '../domain/ids';
-import type { DurationMs } from '../domain/time';
 import type { ClusterRow } from '../engine/protocol';
-import { useCommand } from '../state/use-command';
 import { beginWork } from '../state/under-way';
+import { useCommand } from '../state/use-command';
 import { useCluster, useServers } from '../state/use-rows';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
@@ -17,7 +18,6 @@ import { formatCount, readRate, textOf } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { LeaderStepRow } from './leader-step-row';
-import { runSteps, type SequenceStep, type StepState, type StopReason } from '../domain/balance/run-steps';
 import { useLeaderPlan } from './use-leader-plan';
 
 export interface LeadersDialogProps {

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { backupCommands } from '../domain/backup/commands';
-import { streamPlace, type StreamKey } from '../domain/ids';
+import { streamPlace, type StreamKey } from '../domain/base/ids';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { Notice } from '../ui/notice';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { StreamKey } from '../domain/ids';
+import type { StreamKey } from '../domain/base/ids';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';
 import { useStream } from '../state/use-rows';

@@ -1,12 +1,12 @@
+import type { ServerName } from '../domain/base/ids';
 import { mostReplicas, type Command, type PeerTarget, type Plan, type Within } from '../domain/command/command';
-import type { ServerName } from '../domain/ids';
 import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
+import { targetText } from '../widgets/command-words';
+import { literal } from '../widgets/literal';
 import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice';
 import { nameList } from './name-list';
 import { RescueChecks } from './rescue-checks';
-import { targetText } from '../widgets/command-words';
-import { literal } from '../widgets/literal';
 
 /** A server that a command may be aimed at. */
 export interface Target {

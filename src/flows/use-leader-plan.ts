@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react';
 import { leadersAway, leadersBalanced, stepOf, type LeaderPlan } from '../domain/balance/leaders';
+import type { SequenceStep } from '../domain/balance/run-steps';
+import type { ServerName } from '../domain/base/ids';
+import { localMs } from '../domain/base/time';
+import { compareVersions, lowestVersion } from '../domain/base/version';
 import type { ServerModel, StreamModel } from '../domain/cluster/model';
-import type { ServerName } from '../domain/ids';
 import { preferredSince } from '../domain/permit/since';
 import { rateAt, readRates, type Readings } from '../domain/placement/rates';
-import { compareVersions, lowestVersion } from '../domain/version';
-import { localMs } from '../domain/time';
 import { useReached } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
-import type { SequenceStep } from '../domain/balance/run-steps';
 
 /** The plan as of now, and what it takes. */
 export interface LeaderSteps {

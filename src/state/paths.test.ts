@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, serverName, streamName } from '../domain/ids';
+import { accountId, domainName, serverName, streamName } from '../domain/base/ids';
 import { paths } from './paths';
 
 const stream = { domain: domainName(''), account: accountId('APP'), name: streamName('ORDERS') };

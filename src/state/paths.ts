@@ -1,5 +1,5 @@
+import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamPlace } from '../domain/base/ids';
 import type { FindingSubject } from '../domain/diagnosis/finding';
-import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamPlace } from '../domain/ids';
 import { bucketOf, type BucketKind } from '../domain/stream-config/bucket-names';
 import { selectionText } from '../domain/what-if/selection';
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { accountId } from '../domain/ids';
+import { accountId } from '../domain/base/ids';
 import { beginWork, mayEnd, underWay, type Work } from './under-way';
 
 const app = accountId('APP');

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { AccountId } from '../domain/ids';
+import type { AccountId } from '../domain/base/ids';
 
 /** Something that ends unfinished with this page, with its login, or with the connection that it goes over. */
 export interface Work {

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { OpError } from '../domain/access/errors';
 import type { AccountLogin } from '../domain/access/identity';
 import type { AccessReport, OwnConnection } from '../domain/access/route';
-import type { AccountId } from '../domain/ids';
+import type { AccountId } from '../domain/base/ids';
 import { err, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';

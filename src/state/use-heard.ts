@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { LocalMs } from '../domain/time';
+import type { LocalMs } from '../domain/base/time';
 import type { ClusterRow } from '../engine/protocol';
 import { useCluster } from './use-rows';
 

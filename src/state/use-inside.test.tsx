@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { StreamKey } from '../domain/ids';
+import type { StreamKey } from '../domain/base/ids';
 import type { InsideFailure } from '../domain/inside/ops';
 import { err, ok, type Result } from '../lib/result';
 import type { EngineClient } from './engine-client';

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react';
-import { streamPlace } from '../domain/ids';
+import { streamPlace } from '../domain/base/ids';
 import { nameIn } from '../domain/command/name-in';
 import type { JobOrder, JobReport } from '../domain/inside/client-ops';
 import type { EngineClient } from './engine-client';

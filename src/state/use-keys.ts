@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { StreamKey } from '../domain/ids';
+import type { StreamKey } from '../domain/base/ids';
 import type { KeyRow } from '../domain/inside/buckets';
 import { followJob, type JobView } from './follow-job';
 import { GatheredKeys } from './gathered-keys';

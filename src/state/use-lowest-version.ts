@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { lowestVersion, type Version } from '../domain/version';
+import { lowestVersion, type Version } from '../domain/base/version';
 import { useServers } from './use-rows';
 
 /** The lowest version among the servers that answer; `null`: not known. */

@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { streamKey } from '../domain/ids';
+import { streamKey } from '../domain/base/ids';
+import { protocolVersion, type FromEngine, type ToEngine, type TopicName } from '../engine/protocol';
 import { aCluster } from '../testing/builders';
 import { modelOf } from '../testing/replay';
-import { protocolVersion, type FromEngine, type ToEngine, type TopicName } from '../engine/protocol';
 import { EngineClient } from './engine-client';
 import { EngineProvider } from './engine-context';
 import type { EngineListener } from './engine-port';

@@ -1,5 +1,5 @@
-import type { Observation } from '../domain/observation';
-import { accountId, streamName } from '../domain/ids';
+import { accountId, streamName } from '../domain/base/ids';
+import type { Observation } from '../domain/replies/observation';
 import { aCluster, at, peerRow, type TestCluster } from './builders';
 import { fc } from './property';
 

@@ -9,7 +9,7 @@ import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { createCommands } from '../commands/create-commands';
 import { unpackCommand } from '../domain/backup/commands';
-import { accountId, domainName, streamKey, streamName } from '../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { NatsCli } from './asset-config/nats-cli';
 import { clientPage, ended, follow, type ClientPage } from './engine/client-page';
 import { operate } from './engine/operate';

@@ -1,4 +1,4 @@
-import type { Count } from '../domain/count';
+import type { Count } from '../domain/base/count';
 import {
   accountId,
   clusterName,
@@ -8,8 +8,8 @@ import {
   serverName,
   streamName,
   type ServerName,
-} from '../domain/ids';
-import type { Observation, RequestKind, Round } from '../domain/observation';
+} from '../domain/base/ids';
+import { localMs, serverMs, type LocalMs } from '../domain/base/time';
 import { peerIdOf } from '../domain/raft/peer-id';
 import type {
   AccountDetail,
@@ -20,11 +20,11 @@ import type {
   StreamDetail,
   StreamState,
 } from '../domain/replies/jsz';
+import type { Observation, RequestKind, Round } from '../domain/replies/observation';
 import type { GroupFacts, MetaFacts, PeerFacts } from '../domain/replies/raft';
 import type { ServerInfo } from '../domain/replies/server';
 import type { HealthError, HealthzReply } from '../domain/replies/servers';
 import type { StatszReply } from '../domain/replies/statsz';
-import { localMs, serverMs, type LocalMs } from '../domain/time';
 import { limitsOf } from './server-limits';
 
 export const peerOf = (name: string) => peerIdOf(serverName(name));

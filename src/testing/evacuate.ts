@@ -1,7 +1,7 @@
+import { domainName, serverName } from '../domain/base/ids';
 import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model';
 import { clusterOf, type Evacuation, type EvacuationCluster, type EvacuationRun } from '../domain/evacuate/model';
 import { evacuation } from '../domain/evacuate/plan';
-import { domainName, serverName } from '../domain/ids';
 import { at, type TestCluster } from './builders';
 import { modelOf } from './replay';
 

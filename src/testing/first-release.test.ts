@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { replay } from './replay-recording';
 import { openBackup, readBackup } from '../commands/inside/backup-file';
 import type { Fields } from '../domain/asset-config/field';
 import { readDrafts } from '../domain/asset-form/draft';
@@ -7,17 +6,18 @@ import { startFrom } from '../domain/asset-form/start';
 import { auditLines } from '../domain/audit/entry';
 import { auditRecord } from '../domain/audit/record';
 import { ArchiveCheck } from '../domain/backup/archive-check';
+import { localMs } from '../domain/base/time';
 import { assemble } from '../domain/cluster/assemble';
 import { consumerFields } from '../domain/consumer-config/fields';
 import { emptyInventory } from '../domain/inventory/inventory';
-import type { Observation } from '../domain/observation';
 import { placementCsv } from '../domain/placement/csv';
+import type { Observation } from '../domain/replies/observation';
 import { keyValueFields, objectFields } from '../domain/stream-config/buckets';
 import { streamFields } from '../domain/stream-config/fields';
-import { localMs } from '../domain/time';
 import { objectText, outcomeWords, wordOf } from '../widgets/command-words';
 import { releasedFile, releasedInventory, releasedJournal, releasedLines, releasedText } from './first-release';
 import { fold, Replay } from './replay';
+import { replay } from './replay-recording';
 import { englishWords } from './words';
 
 const beyond = 9_007_199_254_740_993n;

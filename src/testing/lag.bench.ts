@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { report } from '../../e2e/bench/results';
-import { accountId, domainName, serverName, streamKey, streamName } from '../domain/ids';
+import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
 import { lagBudget, SeriesStore } from '../domain/lag-history/store';
 
 setFlagsFromString('--expose-gc');

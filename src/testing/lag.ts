@@ -1,5 +1,5 @@
+import { serverName } from '../domain/base/ids';
 import type { StreamModel } from '../domain/cluster/model';
-import { serverName } from '../domain/ids';
 import type { LagHistory } from '../domain/lag-history/history';
 import type { LagSeries } from '../domain/lag-history/model';
 import { readSeries } from '../domain/lag-history/read';

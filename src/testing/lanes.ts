@@ -1,5 +1,5 @@
-import type { Count } from '../domain/count';
-import { accountId, domainName, serverName, streamKey, streamName } from '../domain/ids';
+import type { Count } from '../domain/base/count';
+import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
 import type { RaftLog, RaftLogLane, RaftPosition } from '../domain/raft-log/model';
 import { at, peerOf, streamState } from './builders';
 

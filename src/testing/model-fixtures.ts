@@ -1,10 +1,10 @@
+import { clusterName, serverName } from '../domain/base/ids';
+import { serverMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model';
-import type { Observation } from '../domain/observation';
-import { clusterName, serverName } from '../domain/ids';
-import type { GroupFacts } from '../domain/replies/raft';
 import type { JszTotals } from '../domain/replies/jsz';
+import type { Observation } from '../domain/replies/observation';
+import type { GroupFacts } from '../domain/replies/raft';
 import type { ServerLoad } from '../domain/replies/statsz';
-import { serverMs } from '../domain/time';
 import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders';
 import { Replay } from './replay';
 

@@ -1,5 +1,5 @@
+import { clusterName, serverName } from '../domain/base/ids';
 import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '../domain/cluster/model';
-import { clusterName, serverName } from '../domain/ids';
 import {
   holdersOf,
   placementColumns,

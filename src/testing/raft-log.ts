@@ -1,6 +1,6 @@
-import type { Count } from '../domain/count';
-import { accountId, serverName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
+import type { Count } from '../domain/base/count';
+import { accountId, serverName } from '../domain/base/ids';
+import type { Observation } from '../domain/replies/observation';
 import type { RaftNode, RaftPeer } from '../domain/replies/raftz';
 import { at, peerOf, type TestCluster } from './builders';
 

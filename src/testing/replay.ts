@@ -1,11 +1,11 @@
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { assemble } from '../domain/cluster/assemble';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model';
 import { emptyFacts, type Facts } from '../domain/facts/facts';
 import { observe } from '../domain/facts/observe';
-import { accountId, domainName, streamKey, streamName } from '../domain/ids';
 import { emptyInventory, type Inventory } from '../domain/inventory/inventory';
-import type { Observation } from '../domain/observation';
 import { advance, newPicture, type DrawnPicture } from '../domain/picture';
+import type { Observation } from '../domain/replies/observation';
 import { at, live } from './builders';
 
 export function fold(observations: readonly Observation[], facts: Facts = emptyFacts()): Facts {

@@ -1,14 +1,14 @@
 import type { Msg, NatsConnection } from 'nats.ws';
 import { dataFile, descriptionFile, type ChosenFile, type RestoreReport } from '../domain/backup/backup';
+import { accountId, domainName } from '../domain/base/ids';
 import type { Command, Plan } from '../domain/command/command';
-import { accountId, domainName } from '../domain/ids';
 import type { JobEnd } from '../domain/inside/client-ops';
 import type { CommandFactory } from '../engine/deps';
 import { err, type Result } from '../lib/result';
-import { FakeLink } from './fakes/fake-link';
 import type { Reply, Transport, TransportError } from '../transport/transport';
 import { recordedBackup, tarOf } from './backups';
 import { commandSession, replyOf, type SessionOptions } from './command-session';
+import { FakeLink } from './fakes/fake-link';
 import { addStream, streamId, type ScriptedStream } from './scripted-server/cluster';
 
 type Answer = Result<Reply, TransportError>;

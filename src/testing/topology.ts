@@ -1,11 +1,11 @@
+import { accountId, clusterName, domainName, serverId, serverName } from '../domain/base/ids';
+import { serverMs, type DurationMs } from '../domain/base/time';
 import type { Presence, ServerModel } from '../domain/cluster/model';
 import { emptyFacts } from '../domain/facts/facts';
 import { observe } from '../domain/facts/observe';
-import { accountId, clusterName, domainName, serverId, serverName } from '../domain/ids';
-import type { Observation } from '../domain/observation';
-import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
+import type { Observation } from '../domain/replies/observation';
 import type { ServerInfo } from '../domain/replies/server';
-import { serverMs, type DurationMs } from '../domain/time';
+import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
 import { assembleTopology } from '../domain/topology/assemble';
 import type { TopologyModel } from '../domain/topology/model';
 import { at } from './builders';

@@ -1,8 +1,8 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
-import type { LinkState } from '../domain/observation';
-import { pull, sendOnce, subjectOf } from './account-client';
+import type { LinkState } from '../domain/replies/observation';
 import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
+import { pull, sendOnce, subjectOf } from './account-client';
 import { subject } from './subject';
 import type { Transport } from './transport';
 

@@ -1,6 +1,6 @@
 import { headers as newHeaders, type Msg, type MsgHdrs, type NatsConnection } from 'nats.ws';
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import type { Link } from './link';
 import { subject as build, tokens, type Subject } from './subject';

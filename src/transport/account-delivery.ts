@@ -1,6 +1,6 @@
 import type { Msg } from 'nats.ws';
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { headersOf, nativeOf, subjectOf } from './account-client';
 import type { Transport, TransportError, Unsubscribe } from './transport';

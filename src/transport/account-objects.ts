@@ -1,5 +1,5 @@
 import type { JetStreamClient, ObjectInfo, ObjectStore } from 'nats.ws';
-import type { DurationMs } from '../domain/time';
+import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import { guarded, jetstream, type BucketPlace, type StoreFault } from './account-stores';
 import { isToken } from './subject';

@@ -1,11 +1,11 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
-import type { LinkState } from '../domain/observation';
-import { localMs } from '../domain/time';
+import { localMs } from '../domain/base/time';
+import type { LinkState } from '../domain/replies/observation';
 import { ok, type Result } from '../lib/result';
+import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
 import { deliver } from './account-delivery';
 import { receiveSnapshot } from './account-snapshot';
-import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
 import { subject } from './subject';
 import type { Reply, Transport, TransportError } from './transport';
 

@@ -1,5 +1,5 @@
 import { NatsError, type JetStreamClient, type NatsConnection } from 'nats.ws';
-import type { DurationMs } from '../domain/time';
+import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { nativeOf } from './account-client';
 import type { Transport, TransportError, Unsubscribe } from './transport';

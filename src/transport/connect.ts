@@ -1,4 +1,4 @@
-import type { Clock } from '../domain/clock';
+import type { Clock } from '../domain/base/clock';
 import { err, ok, type Result } from '../lib/result';
 import { checkUrl, surroundings } from './address';
 import { Keeper } from './keeper';

@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import type { DurationMs, LocalMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import type { Link, LinkMessage } from './link';
 import type { StateHolder } from './state';

@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 import type { Link } from './link';
 
 /** A PING without an answer for that long (ms) makes a link stale. */

@@ -1,5 +1,5 @@
-import type { Clock } from '../domain/clock';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { Heartbeat } from './heartbeat';
 import type { Dial, Link } from './link';

@@ -1,5 +1,5 @@
 import type { NatsConnection } from 'nats.ws';
-import type { DurationMs } from '../domain/time';
+import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import type { Subject } from './subject';
 import type { ConnectedServer, LinkProblem, Unsubscribe } from './transport';

@@ -1,6 +1,6 @@
 import type * as Nats from 'nats.ws';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
-import type { Clock } from '../domain/clock';
+import type { Clock } from '../domain/base/clock';
 import { err, ok } from '../lib/result';
 import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from './link';
 import type { Login } from './login';

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../domain/time';
+import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import type { TransportError } from './transport';
 

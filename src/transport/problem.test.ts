@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { localMs } from '../domain/time';
+import { localMs } from '../domain/base/time';
 import type { Login } from './login';
 import { watchPolicy } from './policy-watch';
 import { clean, isAboutLogin, nameProblem, type Ending } from './problem';

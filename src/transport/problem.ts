@@ -1,4 +1,4 @@
-import type { LocalMs } from '../domain/time';
+import type { LocalMs } from '../domain/base/time';
 import type { Login } from './login';
 import type { LinkProblem, LinkProblemCode } from './transport';
 

@@ -1,6 +1,6 @@
-import type { Clock } from '../domain/clock';
-import type { LinkState } from '../domain/observation';
-import type { DurationMs } from '../domain/time';
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
+import type { LinkState } from '../domain/replies/observation';
 import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 import { exchange } from './exchange';

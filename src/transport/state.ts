@@ -1,4 +1,4 @@
-import type { LinkState } from '../domain/observation';
+import type { LinkState } from '../domain/replies/observation';
 import type { Unsubscribe } from './transport';
 
 /** The state of the connection and who wants to know of its changes. */

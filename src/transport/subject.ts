@@ -1,4 +1,4 @@
-import { isToken } from '../domain/token';
+import { isToken } from '../domain/base/token';
 import type { Brand } from '../lib/brand';
 
 export { isToken };

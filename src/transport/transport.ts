@@ -1,6 +1,6 @@
 import type { Credentials } from '../domain/access/credentials';
-import type { LinkState } from '../domain/observation';
-import type { DurationMs, LocalMs } from '../domain/time';
+import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { LinkState } from '../domain/replies/observation';
 import type { Result } from '../lib/result';
 import type { Link } from './link';
 import type { Subject } from './subject';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import type { VerifiedResult } from '../domain/command/command';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/ids';
 import { englishWords } from '../testing/words';
 import { objectText, outcomeWords } from './command-words';
 

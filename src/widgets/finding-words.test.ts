@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
+import { domainName } from '../domain/base/ids';
 import type { Finding } from '../domain/diagnosis/finding';
-import { domainName } from '../domain/ids';
-import type { Translate } from '../ui/translate';
-import { englishWords } from '../testing/words';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
+import { englishWords } from '../testing/words';
+import type { Translate } from '../ui/translate';
 import { findingWords } from './finding-words';
 
 let t: Translate;

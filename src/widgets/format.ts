@@ -1,5 +1,5 @@
-import { approximate, type Count } from '../domain/count';
-import type { DurationMs } from '../domain/time';
+import { approximate, type Count } from '../domain/base/count';
+import type { DurationMs } from '../domain/base/time';
 import { formatDecimal, formatNumber, withUnit, type DurationUnit } from '../ui/locale';
 
 /** A rounded value with its unit apart, so that the unit can be drawn weaker; `exact` for hover and copy. */

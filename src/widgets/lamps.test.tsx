@@ -5,10 +5,10 @@ import type { ReactNode } from 'react';
 import { I18nextProvider, initReactI18next } from 'react-i18next';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { english } from '../app/i18n/catalogues';
+import { localMs } from '../domain/base/time';
 import type { Presence, ReplicaModel } from '../domain/cluster/model';
 import type { ContactLamp, LogLamp } from '../domain/raft/lamps';
 import type { StoreLamp } from '../domain/raft/store-lamp';
-import { localMs } from '../domain/time';
 import { Contact, Log, Store } from './lamps';
 
 const words = i18next.createInstance();

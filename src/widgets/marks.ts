@@ -1,4 +1,4 @@
-import { max, type Count } from '../domain/count';
+import { max, type Count } from '../domain/base/count';
 import type {
   ConsumerModel,
   MetaGroup,

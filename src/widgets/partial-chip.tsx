@@ -1,5 +1,5 @@
 import type { RoundModel } from '../domain/cluster/model';
-import type { LinkState, RequestKind } from '../domain/observation';
+import type { LinkState, RequestKind } from '../domain/replies/observation';
 import type { Reading, Summary } from '../domain/summary/summary';
 import { Chip } from '../ui/chip';
 import { formatClock, formatList, formatNumber } from '../ui/locale';

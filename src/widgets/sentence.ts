@@ -1,7 +1,7 @@
+import type { LocalMs } from '../domain/base/time';
 import type { AccountModel, MetaGroup } from '../domain/cluster/model';
 import type { Finding } from '../domain/diagnosis/finding';
 import type { Reading, Summary } from '../domain/summary/summary';
-import type { LocalMs } from '../domain/time';
 import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';

@@ -1,4 +1,4 @@
-import { compare, type Count } from '../domain/count';
+import { compare, type Count } from '../domain/base/count';
 import type { ServerModel } from '../domain/cluster/model';
 import type { JszTotals } from '../domain/replies/jsz';
 import type { Column } from '../ui/data-table/column';

@@ -1,26 +1,26 @@
 import { clsx } from 'clsx';
 import { useMemo, type ReactNode } from 'react';
-import { isUsedUp } from '../domain/cluster/storage';
-import { approximate, type Count, type Limit } from '../domain/count';
+import { approximate, type Count, type Limit } from '../domain/base/count';
 import type { MessageRate, ServerModel } from '../domain/cluster/model';
 import { isStaying } from '../domain/cluster/presence';
+import { isUsedUp } from '../domain/cluster/storage';
 import { compareNames } from '../lib/compare-names';
-import { formatClock, joinFacts } from '../ui/locale';
-import { type Translate, useTranslation } from '../ui/translate';
 import { Bar } from '../ui/bar';
-import { DataTable } from '../ui/data-table/data-table';
 import type { Column, Sort } from '../ui/data-table/column';
+import { DataTable } from '../ui/data-table/data-table';
+import { formatClock, joinFacts } from '../ui/locale';
+import { Mark } from '../ui/mark';
+import { useTranslation, type Translate } from '../ui/translate';
 import { Crown } from './crown';
-import { reportColumns } from './server-report';
 import { formatBytes, formatCount, readRate, unknownText, type Reading } from './format';
 import { serverMarks } from './marks';
 import { countedOf } from './message-rate';
 import { Name } from './name';
 import { presenceInk, PresenceWord } from './presence';
 import { Quantity } from './quantity';
+import { reportColumns } from './server-report';
 import { Status } from './status';
 import { toldWords } from './told';
-import { Mark } from '../ui/mark';
 
 export interface ServerTableProps {
   readonly servers: readonly ServerModel[];

@@ -1,11 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
+import { compare, type Count } from '../domain/base/count';
 import { conditionOf } from '../domain/cluster/health';
-import { compare, type Count } from '../domain/count';
 import type { Mark, StreamModel } from '../domain/cluster/model';
 import { compareNames } from '../lib/compare-names';
-import { type Translate, useTranslation } from '../ui/translate';
-import { DataTable } from '../ui/data-table/data-table';
 import type { Column, Sort } from '../ui/data-table/column';
+import { DataTable } from '../ui/data-table/data-table';
+import { useTranslation, type Translate } from '../ui/translate';
 import { Age } from './age';
 import { Copies } from './copies';
 import { formatCount, readBytes, readTally, unknownText, type Reading } from './format';

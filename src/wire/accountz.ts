@@ -1,4 +1,4 @@
-import { accountId } from '../domain/ids';
+import { accountId } from '../domain/base/ids';
 import type { AccountzReply } from '../domain/replies/servers';
 import { named, nameOrNull, optional, rows } from './decode';
 import { systemFamily } from './family';

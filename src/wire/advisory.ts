@@ -7,8 +7,8 @@ import {
   serverName,
   streamName,
   type DomainName,
-} from '../domain/ids';
-import type { Advisory, AssetEvent } from '../domain/observation';
+} from '../domain/base/ids';
+import type { Advisory, AssetEvent } from '../domain/replies/observation';
 import {
   field,
   fields,

@@ -1,4 +1,4 @@
-import type { AccountId } from '../domain/ids';
+import type { AccountId } from '../domain/base/ids';
 import { invariant } from '../lib/invariant';
 import { body, filter, type ServerFilter } from './requests';
 

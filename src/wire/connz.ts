@@ -1,4 +1,4 @@
-import { accountId, defaultAccount } from '../domain/ids';
+import { accountId, defaultAccount } from '../domain/base/ids';
 import type { ConnectionFacts, ConnzReply } from '../domain/replies/servers';
 import {
   counter,

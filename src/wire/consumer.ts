@@ -1,4 +1,4 @@
-import { consumerName } from '../domain/ids';
+import { consumerName } from '../domain/base/ids';
 import type { ConsumerConfig, ConsumerDetail, ConsumerPosition } from '../domain/replies/jsz';
 import {
   counter,

@@ -1,5 +1,5 @@
-import { count, type Count, type Limit } from '../domain/count';
-import { serverMs, type DurationMs, type ServerMs } from '../domain/time';
+import { count, type Count, type Limit } from '../domain/base/count';
+import { serverMs, type DurationMs, type ServerMs } from '../domain/base/time';
 import { maxDepth } from '../lib/max-depth';
 import { exactInteger, isMarked } from './json';
 

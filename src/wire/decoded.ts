@@ -1,5 +1,5 @@
-import type { ServerName } from '../domain/ids';
-import type { Undecodable } from '../domain/observation';
+import type { ServerName } from '../domain/base/ids';
+import type { Undecodable } from '../domain/replies/observation';
 import type { Result } from '../lib/result';
 
 /** What became of a reply: a typed value, an answer that says no, or something that could not be read. */

@@ -1,4 +1,4 @@
-import { serverName, type ServerName } from '../domain/ids';
+import { serverName, type ServerName } from '../domain/base/ids';
 import type { ServerInfo } from '../domain/replies/server';
 import { err, ok } from '../lib/result';
 import {

@@ -1,4 +1,4 @@
-import { clusterName, serverId } from '../domain/ids';
+import { clusterName, serverId } from '../domain/base/ids';
 import type { GatewayFacts, GatewayzReply } from '../domain/replies/servers';
 import { counter, durationText, entries, fields, flag, list, name, nameOrNull, optional, textOrNull } from './decode';
 import { systemFamily } from './family';

@@ -1,4 +1,4 @@
-import { accountId, consumerName, streamName } from '../domain/ids';
+import { accountId, consumerName, streamName } from '../domain/base/ids';
 import type { HealthError, HealthzReply } from '../domain/replies/servers';
 import { field, fields, nameOrNull, oneOf, optional, rows, text, textOrNull } from './decode';
 import { systemFamily } from './family';

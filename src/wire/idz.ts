@@ -1,4 +1,4 @@
-import { serverId, serverName } from '../domain/ids';
+import { serverId, serverName } from '../domain/base/ids';
 import type { IdzReply } from '../domain/replies/servers';
 import { field, named } from './decode';
 import { refusable } from './family';

@@ -1,4 +1,4 @@
-import { accountId } from '../domain/ids';
+import { accountId } from '../domain/base/ids';
 import type { AccountDetail, JszReply, JszTotals, ServerLimits } from '../domain/replies/jsz';
 import type { ServerInfo } from '../domain/replies/server';
 import {

@@ -1,4 +1,4 @@
-import { accountId, serverName } from '../domain/ids';
+import { accountId, serverName } from '../domain/base/ids';
 import type { LeafFacts, LeafzReply } from '../domain/replies/servers';
 import {
   counter,

@@ -1,7 +1,7 @@
-import type { Count } from '../domain/count';
-import { clusterName, peerId, serverName, type ServerName } from '../domain/ids';
+import type { Count } from '../domain/base/count';
+import { clusterName, peerId, serverName, type ServerName } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
 import type { DesiredFacts, GroupFacts, MetaFacts, MetaSnapshot, PeerFacts } from '../domain/replies/raft';
-import type { DurationMs } from '../domain/time';
 import {
   counter,
   field,

@@ -1,4 +1,4 @@
-import { accountId, peerId } from '../domain/ids';
+import { accountId, peerId } from '../domain/base/ids';
 import type { RaftNode, RaftPeer, RaftzReply } from '../domain/replies/raftz';
 import {
   counter,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, serverName } from '../domain/ids';
+import { accountId, serverName } from '../domain/base/ids';
 import { connzBody } from './connz-request';
 import { accountJszBody, jszBody, raftzBody, streamNamesBody, type JszOptions } from './requests';
 

@@ -1,4 +1,4 @@
-import type { AccountId, ServerName } from '../domain/ids';
+import type { AccountId, ServerName } from '../domain/base/ids';
 import { invariant } from '../lib/invariant';
 
 /**

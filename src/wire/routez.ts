@@ -1,4 +1,4 @@
-import { accountId, serverId, serverName } from '../domain/ids';
+import { accountId, serverId, serverName } from '../domain/base/ids';
 import type { RouteFacts, RoutezReply } from '../domain/replies/servers';
 import { counter, durationText, field, fields, named, nameOrNull, optional, rows, textOrNull } from './decode';
 import { systemFamily } from './family';

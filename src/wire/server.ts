@@ -1,4 +1,4 @@
-import { clusterName, domainName, serverId, serverName } from '../domain/ids';
+import { clusterName, domainName, serverId, serverName } from '../domain/base/ids';
 import type { ServerInfo } from '../domain/replies/server';
 import { field, fields, flag, named, nameOrNull, optional, rows, size, text, time } from './decode';
 

@@ -1,4 +1,4 @@
-import { domainName, streamName, type DomainName } from '../domain/ids';
+import { domainName, streamName, type DomainName } from '../domain/base/ids';
 import type { StreamNamesPage } from '../domain/replies/js-api';
 import { field, named, nameOrNull, optional, rows, size } from './decode';
 import { apiFamily } from './family';

@@ -1,4 +1,4 @@
-import { streamName } from '../domain/ids';
+import { streamName } from '../domain/base/ids';
 import type { SourceFacts, StreamConfig, StreamDetail, StreamState } from '../domain/replies/jsz';
 import { consumerDetail } from './consumer';
 import {

@@ -1,4 +1,4 @@
-import { accountId } from '../domain/ids';
+import { accountId } from '../domain/base/ids';
 import type { SubjectPermissions, UserInfoReply, UserPermissions } from '../domain/replies/servers';
 import { field, fields, list, named, nanoseconds, optional, rows, text, textOrNull, type Decoder } from './decode';
 import { refusable } from './family';

@@ -1,4 +1,4 @@
-import { accountId } from '../domain/ids';
+import { accountId } from '../domain/base/ids';
 import type { VarzReply } from '../domain/replies/servers';
 import {
   counter,

@@ -1,11 +1,11 @@
 import type { RoundModel } from '../../domain/cluster/model';
-import type { Undecodable } from '../../domain/observation';
-import { formatList } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
+import type { Undecodable } from '../../domain/replies/observation';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
 import { Chip } from '../../ui/chip';
+import { formatList } from '../../ui/locale';
 import { Tooltip } from '../../ui/tooltip';
+import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 import { unreadIn } from './unread';
 

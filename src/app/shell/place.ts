@@ -1,5 +1,5 @@
 import { useLocation } from '@tanstack/react-router';
-import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/ids';
+import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/base/ids';
 import { bucketStream } from '../../domain/stream-config/bucket-names';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';

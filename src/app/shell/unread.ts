@@ -1,6 +1,6 @@
+import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { RoundModel } from '../../domain/cluster/model';
-import type { Undecodable } from '../../domain/observation';
-import type { DurationMs, LocalMs } from '../../domain/time';
+import type { Undecodable } from '../../domain/replies/observation';
 
 /** Rounds older than that are of requests that are no longer made: the rarest comes once a minute. */
 const fresh: DurationMs = 120_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { replyOf } from '../../testing/command-session';
 import type { PipeDeps } from '../deps';
 import { accountStreams, streamConsumers } from './account';

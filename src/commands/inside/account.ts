@@ -1,10 +1,10 @@
-import { streamPlace } from '../../domain/ids';
+import { streamPlace } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
 import type { AccountOps } from '../../domain/inside/account';
 import type { InsideFailure } from '../../domain/inside/ops';
-import type { DurationMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
-import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '../../wire/ops/account';
 import type { Family } from '../../wire/decoded';
+import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '../../wire/ops/account';
 import type { PipeDeps } from '../deps';
 import { askApi, type ApiPlace } from './ask';
 

@@ -9,13 +9,13 @@ import {
   type BackupReport,
 } from '../../domain/backup/backup';
 import { tarBlock, tarHead, tarPadding } from '../../domain/backup/tar';
-import { streamPlace } from '../../domain/ids';
-import type { InsideFailure } from '../../domain/inside/ops';
+import { streamPlace } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
 import { withoutPaths } from '../../domain/command/without-paths';
-import type { DurationMs } from '../../domain/time';
+import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { receiveSnapshot, type SnapshotFault } from '../../transport/account-snapshot';
-import { subject as build, isToken, type Subject } from '../../transport/subject';
+import { isToken, subject as build, type Subject } from '../../transport/subject';
 import type { Transport } from '../../transport/transport';
 import { snapshotReply, type SnapshotBegun } from '../../wire/ops/backup';
 import type { PipeDeps } from '../deps';

@@ -7,7 +7,7 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { JobOrder } from '../../domain/inside/client-ops';
 import { fetchLimits, type Delivery, type Fetched, type Verdict } from '../../domain/inside/consume';
 import type { Publication } from '../../domain/inside/publish';

@@ -1,7 +1,7 @@
-import { add, compare, type Count } from '../../domain/count';
-import type { StreamPlace } from '../../domain/ids';
+import { add, compare, type Count } from '../../domain/base/count';
+import type { StreamPlace } from '../../domain/base/ids';
+import type { LocalMs } from '../../domain/base/time';
 import type { InsideFailure } from '../../domain/inside/ops';
-import type { LocalMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { Reply } from '../../transport/transport';

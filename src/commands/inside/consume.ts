@@ -1,4 +1,5 @@
-import { consumerPlace, streamPlace } from '../../domain/ids';
+import { consumerPlace, streamPlace } from '../../domain/base/ids';
+import { serverMs, type DurationMs } from '../../domain/base/time';
 import {
   ackFacts,
   longestWait,
@@ -6,12 +7,11 @@ import {
   verdictBody,
   type Delivery,
   type FetchArgs,
-  type FetchEnd,
   type Fetched,
+  type FetchEnd,
   type SettleArgs,
 } from '../../domain/inside/consume';
 import type { InsideFailure } from '../../domain/inside/ops';
-import { serverMs, type DurationMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
 import type { PipeDeps } from '../deps';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { commandSession, replyOf } from '../../testing/command-session';
 import { createCommands } from '../create-commands';
 

@@ -1,7 +1,7 @@
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/ids';
+import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
 import type { ConsumerDetail } from '../../domain/inside/consumer';
 import type { InsideFailure } from '../../domain/inside/ops';
-import type { DurationMs } from '../../domain/time';
 import type { Result } from '../../lib/result';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
 import type { PipeDeps } from '../deps';

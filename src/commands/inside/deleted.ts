@@ -1,4 +1,4 @@
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { binsOf, longest, mostListed, rangesOf, rangesShown } from '../../domain/inside/deleted';
 import type { DeletedMap } from '../../domain/inside/messages';
 import type { InsideFailure } from '../../domain/inside/ops';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JobReport } from '../../domain/inside/client-ops';
-import type { LinkState } from '../../domain/observation';
+import type { LinkState } from '../../domain/replies/observation';
 import { FakeClock, settle } from '../../testing/fakes/fake-link';
 import type { Transport } from '../../transport/transport';
 import { Jobs, type JobContext } from './jobs';

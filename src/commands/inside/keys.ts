@@ -1,8 +1,15 @@
-import type { KeyEntry, KeyOperation, KeyRow, KeysReport } from '../../domain/inside/buckets';
-import { isKey, isKeyFilter, mostKeys } from '../../domain/inside/buckets';
+import { serverMs } from '../../domain/base/time';
+import {
+  isKey,
+  isKeyFilter,
+  mostKeys,
+  type KeyEntry,
+  type KeyOperation,
+  type KeyRow,
+  type KeysReport,
+} from '../../domain/inside/buckets';
 import type { BucketArgs, ClientOps, KeyArgs, KeyWriteArgs } from '../../domain/inside/client-ops';
 import type { InsideFailure } from '../../domain/inside/ops';
-import { serverMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import {
   keyHistory as readHistory,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { isSubset } from '../../domain/asset-config/subjects';
-import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
+import { localMs } from '../../domain/base/time';
 import type { MessagePage, PageRequest } from '../../domain/inside/messages';
-import { localMs } from '../../domain/time';
 import { err, ok } from '../../lib/result';
 import { replyOf } from '../../testing/command-session';
 import type { Reply } from '../../transport/transport';

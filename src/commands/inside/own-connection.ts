@@ -1,7 +1,6 @@
-import type { AccountId, StreamKey } from '../../domain/ids';
-import { streamPlace } from '../../domain/ids';
-import type { InsideFailure } from '../../domain/inside/ops';
+import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
 import { withoutPaths } from '../../domain/command/without-paths';
+import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import type { BucketPlace, StoreFault } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';

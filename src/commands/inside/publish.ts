@@ -1,4 +1,5 @@
-import { streamPlace } from '../../domain/ids';
+import { streamPlace } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
 import type { InsideFailure } from '../../domain/inside/ops';
 import {
   fillTemplate,
@@ -11,7 +12,6 @@ import {
   type PublishManyReport,
   type Stored,
 } from '../../domain/inside/publish';
-import type { DurationMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import type { Transport } from '../../transport/transport';

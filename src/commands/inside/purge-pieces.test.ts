@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { commandSession, replyOf } from '../../testing/command-session';
 import { createCommands } from '../create-commands';
 import type { PipeDeps } from '../deps';

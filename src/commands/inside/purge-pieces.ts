@@ -1,7 +1,7 @@
+import type { DurationMs } from '../../domain/base/time';
 import type { Command } from '../../domain/command/command';
 import { mayPass, type RefusalReason } from '../../domain/command/refusal';
 import type { PiecesLeft } from '../../domain/inside/buckets';
-import type { DurationMs } from '../../domain/time';
 import { ok } from '../../lib/result';
 import type { Transport } from '../../transport/transport';
 import { runAudited } from '../audited';

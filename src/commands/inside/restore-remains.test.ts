@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { AuditEntry } from '../../domain/audit/entry';
-import type { SessionOptions } from '../../testing/command-session';
-import { replyOf } from '../../testing/command-session';
+import { serverMs } from '../../domain/base/time';
+import { replyOf, type SessionOptions } from '../../testing/command-session';
 import { lost, newest, refusal, restoreOf, restoreSession } from '../../testing/restore-session';
-import { serverMs } from '../../domain/time';
 import { createCommands } from '../create-commands';
 import { Senders } from '../senders';
 import { clearRemains, restoreRemains } from './restore-remains';

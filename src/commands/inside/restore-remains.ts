@@ -1,15 +1,15 @@
 import type { RestoreReport } from '../../domain/backup/backup';
 import { isRest, remainsIn, restoredStream, type RestoreRemains } from '../../domain/backup/remains';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs, ServerMs } from '../../domain/base/time';
 import type { Command, Outcome } from '../../domain/command/command';
-import { streamPlace, type StreamKey } from '../../domain/ids';
-import type { DurationMs, ServerMs } from '../../domain/time';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { successReply } from '../../wire/ops/change';
+import { streamNamesPage } from '../../wire/stream-names';
 import { runAudited } from '../audited';
 import type { PipeDeps } from '../deps';
 import { lookFor } from '../look';
-import { streamNamesPage } from '../../wire/stream-names';
 import { pause, planNow } from '../run';
 import { askApi } from './ask';
 import { isRestoring } from './restoring';

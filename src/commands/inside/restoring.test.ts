@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { isRestoring, whileRestoring } from './restoring';
 
 const [big, other] = ['BIG', 'OTHER'].map((name) => streamKey(domainName(''), accountId('APP'), streamName(name)));

@@ -1,4 +1,4 @@
-import type { StreamKey } from '../../domain/ids';
+import type { StreamKey } from '../../domain/base/ids';
 import { locked } from '../../lib/locked';
 
 /** Shared by all pages of the browser, and let go with a page that is closed. `null`: an insecure context, or Node. */

@@ -1,7 +1,7 @@
-import { add, compare, max, subtract, type Count } from '../../domain/count';
-import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/ids';
+import { add, compare, max, subtract, type Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
+import type { ServerMs } from '../../domain/base/time';
 import type { InsideFailure } from '../../domain/inside/ops';
-import type { ServerMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipeDeps } from '../deps';
 import { getMessage } from './message';

@@ -1,6 +1,6 @@
-import type { InsideFailure } from '../../domain/inside/ops';
+import type { StreamPlace } from '../../domain/base/ids';
 import type { StreamFacts } from '../../domain/inside/messages';
-import type { StreamPlace } from '../../domain/ids';
+import type { InsideFailure } from '../../domain/inside/ops';
 import { ok, type Result } from '../../lib/result';
 import { streamFactsReply } from '../../wire/ops/stream-inside';
 import type { PipeDeps } from '../deps';

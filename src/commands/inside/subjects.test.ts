@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
-import { localMs } from '../../domain/time';
+import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
+import { localMs } from '../../domain/base/time';
 import { replyOf } from '../../testing/command-session';
 import type { PipeDeps } from '../deps';
 import { subjects } from './subjects';

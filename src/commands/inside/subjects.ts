@@ -1,9 +1,9 @@
 import { isSubject } from '../../domain/asset-config/subjects';
-import { streamPlace, type StreamPlace } from '../../domain/ids';
+import { streamPlace, type StreamPlace } from '../../domain/base/ids';
+import type { LocalMs } from '../../domain/base/time';
+import type { InsideFailure } from '../../domain/inside/ops';
 import { branchOf, searchSubjects, sortBranch, subjectList, type SubjectList } from '../../domain/inside/subject-list';
 import { mostSubjects, type SubjectsPage, type SubjectsRequest } from '../../domain/inside/subjects';
-import type { InsideFailure } from '../../domain/inside/ops';
-import type { LocalMs } from '../../domain/time';
 import { err, ok, type Result } from '../../lib/result';
 import { subjectsReply } from '../../wire/ops/stream-inside';
 import type { PipeDeps } from '../deps';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { Command } from '../command/command';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../ids';
 import { accountOf } from './account-of';
 
 const app = accountId('APP');

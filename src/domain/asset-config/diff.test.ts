@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { anyConfig } from '../../testing/asset-config/any-config';
 import { test } from '../../testing/property';
-import { deepEqual } from '../same';
+import { deepEqual } from '../base/same';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../stream-config/fields';
 import { changesBetween, type Mark } from './diff';
 

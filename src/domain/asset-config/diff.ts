@@ -1,4 +1,4 @@
-import { deepEqual } from '../same';
+import { deepEqual } from '../base/same';
 import type { ConfigOf, Edit, Fields } from './field';
 
 /** What becomes of a change when it is sent. */

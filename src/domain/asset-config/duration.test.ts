@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { count } from '../count';
+import { count } from '../base/count';
 import { day, durationNs, goDuration, hour, millisecond, minute, second, wholeSeconds } from './duration';
 
 /** Reads Go's form back, written down independently. */

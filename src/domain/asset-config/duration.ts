@@ -1,5 +1,5 @@
-import { count, type Count } from '../count';
-import type { DurationNs } from '../time';
+import { count, type Count } from '../base/count';
+import type { DurationNs } from '../base/time';
 
 export const microsecond = 1_000;
 export const millisecond = 1_000 * microsecond;

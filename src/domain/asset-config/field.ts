@@ -1,5 +1,5 @@
-import type { Count, Limit } from '../count';
-import type { DurationNs } from '../time';
+import type { Count, Limit } from '../base/count';
+import type { DurationNs } from '../base/time';
 
 /** The release line of nats-server in which a field, or a word for it, first works. */
 export type Since = '2.9' | '2.10' | '2.11' | '2.12' | '2.12.5' | '2.14' | '2.15';

@@ -1,4 +1,4 @@
-import type { Count } from '../count';
+import type { Count } from '../base/count';
 
 /** What a sentence about a problem is made of. */
 export type Parameter = string | Count | readonly string[];

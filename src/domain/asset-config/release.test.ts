@@ -3,8 +3,8 @@ import { anyConfig } from '../../testing/asset-config/any-config';
 import { source } from '../../testing/asset-config/sources';
 import { test } from '../../testing/property';
 import { defaults } from '../asset-config/config';
+import { parseVersion } from '../base/version';
 import { streamConfig, streamFields } from '../stream-config/fields';
-import { parseVersion } from '../version';
 import type { Since } from './field';
 import { codeOfUnknownField, hasFix, knows, tooNew } from './release';
 

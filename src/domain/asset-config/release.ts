@@ -1,6 +1,6 @@
 import { isRecord } from '../../lib/is-record';
-import { deepEqual } from '../same';
-import { compareVersions, type Version } from '../version';
+import { deepEqual } from '../base/same';
+import { compareVersions, type Version } from '../base/version';
 import type { Shapes, Since } from './field';
 
 const releases: Readonly<Record<Since, Version>> = {

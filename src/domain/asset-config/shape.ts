@@ -1,4 +1,4 @@
-import type { Limit } from '../count';
+import type { Limit } from '../base/count';
 import type { PartName, Shapes, Since } from './field';
 
 /*

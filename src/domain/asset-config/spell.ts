@@ -1,7 +1,7 @@
 import { isRecord } from '../../lib/is-record';
-import type { Count } from '../count';
-import { deepEqual } from '../same';
-import type { DurationNs } from '../time';
+import type { Count } from '../base/count';
+import { deepEqual } from '../base/same';
+import type { DurationNs } from '../base/time';
 import { isInteger } from './config';
 import { goDuration } from './duration';
 import type { Shape, Shapes } from './field';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { anyText } from '../../testing/asset-config/any-config';
 import { fc, test } from '../../testing/property';
-import { parseVersion } from '../version';
+import { parseVersion } from '../base/version';
 import { isSubject } from './subjects';
 import { mappingFault, transformFault } from './transform';
 

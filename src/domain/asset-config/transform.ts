@@ -1,4 +1,4 @@
-import type { Version } from '../version';
+import type { Version } from '../base/version';
 import { knows } from './release';
 
 /*

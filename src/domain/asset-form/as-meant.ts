@@ -1,6 +1,6 @@
 import { isRecord } from '../../lib/is-record';
 import type { Shape, Shapes } from '../asset-config/field';
-import { count } from '../count';
+import { count } from '../base/count';
 import { parseBytes, parseDuration } from './units';
 
 type JsonRecord = Readonly<Record<string, unknown>>;

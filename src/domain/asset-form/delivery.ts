@@ -1,4 +1,4 @@
-import { count, type Count } from '../count';
+import { count, type Count } from '../base/count';
 import type { ConsumerConfig } from '../consumer-config/fields';
 
 /** A message of the made-up stream in which deliveries are shown. */

@@ -2,7 +2,7 @@ import { isRecord } from '../../lib/is-record';
 import type { Result } from '../../lib/result';
 import { assertConfig } from '../asset-config/config';
 import type { ConfigOf, Shape, Shapes } from '../asset-config/field';
-import type { Count } from '../count';
+import type { Count } from '../base/count';
 import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseMoment, type UnitFault } from './units';
 
 /**

@@ -1,6 +1,6 @@
 import { assertConfig } from '../asset-config/config';
 import type { ConfigOf, Fields } from '../asset-config/field';
-import { deepEqual } from '../same';
+import { deepEqual } from '../base/same';
 import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts } from './draft';
 import { isConflict, mergeValue, type Merged } from './merge';
 

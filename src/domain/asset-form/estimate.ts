@@ -1,4 +1,4 @@
-import { approximate, type Count, type Limit } from '../count';
+import { approximate, type Count, type Limit } from '../base/count';
 
 /** What a stream is going to take, at a rate and a size that somebody states. */
 export interface Estimate {

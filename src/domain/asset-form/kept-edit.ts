@@ -3,7 +3,7 @@ import type { ConfigOf, Fields } from '../asset-config/field';
 import { jsonText, parseJsonText } from '../asset-config/json-text';
 import { readConfig } from '../asset-config/read';
 import { writeConfig } from '../asset-config/write';
-import { deepEqual } from '../same';
+import { deepEqual } from '../base/same';
 import { adoptDrafts, draftsOf, readDrafts, type Draft } from './draft';
 import { typedFields, type Edit } from './edit';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { parseVersion } from '../base/version';
 import { consumerConfig, consumerFields } from '../consumer-config/fields';
-import { parseVersion } from '../version';
 import { streamConfig, streamFields } from '../stream-config/fields';
 import { streamTemplates } from '../stream-config/templates';
 import { locksOf } from './lock';

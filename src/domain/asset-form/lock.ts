@@ -1,6 +1,6 @@
 import type { ConfigOf, EditLimit, Field, Fields } from '../asset-config/field';
 import { knows } from '../asset-config/release';
-import type { Version } from '../version';
+import type { Version } from '../base/version';
 
 /**
  * Why a field of what is there cannot be changed to anything else; `null`: it can, at least to something. Drawn before

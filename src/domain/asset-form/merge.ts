@@ -1,6 +1,6 @@
 import { isRecord } from '../../lib/is-record';
 import type { Shape } from '../asset-config/field';
-import { deepEqual } from '../same';
+import { deepEqual } from '../base/same';
 import { identities } from './identity';
 
 /** One value, changed on two sides. */

@@ -1,10 +1,10 @@
+import { err, ok, type Result } from '../../lib/result';
 import type { ConfigOf, Shape } from '../asset-config/field';
 import { maxText, parseJsonText } from '../asset-config/json-text';
 import { readConfig, type Misread, type Reading } from '../asset-config/read';
+import { deepEqual } from '../base/same';
 import { consumerFields } from '../consumer-config/fields';
-import { deepEqual } from '../same';
 import { streamFields } from '../stream-config/fields';
-import { err, ok, type Result } from '../../lib/result';
 import { asMeant, knownIn } from './as-meant';
 import { jsonFault, type JsonFault } from './json-fault';
 import { configIn, otherText, type OtherDocument } from './other-document';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../testing/property';
-import { count } from '../count';
+import { count } from '../base/count';
 import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseMoment } from './units';
 
 const value = <T>(read: { ok: true; value: T } | { ok: false; error: string }): T | string =>

@@ -1,6 +1,6 @@
-import { isTime } from '../asset-config/read';
-import { count, type Count } from '../count';
 import { err, ok, type Result } from '../../lib/result';
+import { isTime } from '../asset-config/read';
+import { count, type Count } from '../base/count';
 
 /*
  * Numbers as people type them, read exactly. What is read is shown back, so that a unit that was meant otherwise is seen.

@@ -1,6 +1,6 @@
 import type { ConfigOf, Fields } from '../asset-config/field';
 import type { Unknown } from '../asset-config/read';
-import { deepEqual } from '../same';
+import { deepEqual } from '../base/same';
 import { identities } from './identity';
 
 /**

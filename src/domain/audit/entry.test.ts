@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { Plan } from '../command/command';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
 import { auditEntry, auditKept, auditLines, auditSurplus } from './entry';
 
 const n = serverName;

@@ -1,7 +1,7 @@
 import { plainJson, printable } from '../../lib/plain-json';
+import type { AccountId } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Basis, Command, Outcome, Plan } from '../command/command';
-import type { AccountId } from '../ids';
-import type { LocalMs } from '../time';
 
 /** One change that was asked for: written down before it is sent, and again when it is known what came of it. */
 export interface AuditEntry {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
-import { domainName, serverName } from '../ids';
+import { domainName, serverName } from '../base/ids';
 import type { AuditEntry } from './entry';
 import { auditRecord } from './record';
 import { auditSubject } from './target';

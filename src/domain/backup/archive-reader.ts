@@ -1,4 +1,4 @@
-import { count, type Count } from '../count';
+import { count, type Count } from '../base/count';
 import type { Reader } from './feed';
 import { readTarHead, tarBlock, tarPadding, type TarHead } from './tar';
 

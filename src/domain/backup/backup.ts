@@ -1,8 +1,8 @@
 import type { Unknown } from '../asset-config/read';
+import type { StreamKey } from '../base/ids';
+import type { ServerMs } from '../base/time';
 import type { Command, Outcome, Plan } from '../command/command';
-import type { StreamKey } from '../ids';
 import type { StreamConfig } from '../stream-config/fields';
-import type { ServerMs } from '../time';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
 import type { StreamHolding } from './holding';
 import type { RestoreRemains } from './remains';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { domainName, streamName } from '../ids';
+import { domainName, streamName } from '../base/ids';
 import { backupCommands, unpackCommand } from './commands';
 
 describe('the commands of a backup', () => {

@@ -1,5 +1,5 @@
-import { inDomain, natsCommand, shellArgument } from '../asset-config/shell';
-import type { DomainName, StreamPlace } from '../ids';
+import type { DomainName, StreamPlace } from '../base/ids';
+import { inDomain, natsCommand, shellArgument } from '../base/shell';
 
 /** Unpacks the one file of this console into a folder, and restores that. */
 export function unpackCommand(file: string, domain: DomainName): string {

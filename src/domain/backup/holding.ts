@@ -1,4 +1,4 @@
-import { compare, type Count } from '../count';
+import { compare, type Count } from '../base/count';
 
 /** What a stream holds: by `state` in `backup.json`, or by its leader's word. */
 export interface StreamHolding {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { AuditEnd, AuditEntry } from '../audit/entry';
+import { accountId, domainName, streamKey, streamName } from '../base/ids';
+import { localMs, serverMs } from '../base/time';
 import type { Command, Outcome } from '../command/command';
 import type { StreamContent } from '../command/looked';
-import { accountId, domainName, streamKey, streamName } from '../ids';
-import { localMs, serverMs } from '../time';
 import { openRestores, remainsIn } from './remains';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;

@@ -1,11 +1,11 @@
 import type { HeldConfig } from '../asset-config/hold';
 import type { AuditEntry } from '../audit/entry';
+import { compare } from '../base/count';
+import { streamKey, streamName, type StreamKey } from '../base/ids';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { Command } from '../command/command';
 import type { StreamContent } from '../command/looked';
 import { nameIn } from '../command/name-in';
-import { compare } from '../count';
-import { streamKey, streamName, type StreamKey } from '../ids';
-import type { DurationMs, ServerMs } from '../time';
 import { holdsAll, isPartOf, type StreamHolding } from './holding';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;

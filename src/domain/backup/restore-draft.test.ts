@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName } from '../ids';
+import { accountId, domainName } from '../base/ids';
 import { streamConfig } from '../stream-config/fields';
 import type { BackupFacts } from './backup';
 import {

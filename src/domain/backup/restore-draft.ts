@@ -1,8 +1,8 @@
 import { jsonText } from '../asset-config/json-text';
+import type { AccountId, DomainName } from '../base/ids';
+import { compareVersions, type Version } from '../base/version';
 import type { Command } from '../command/command';
-import type { AccountId, DomainName } from '../ids';
 import { readStreamConfig, streamRequest } from '../stream-config/wire';
-import { compareVersions, type Version } from '../version';
 import type { BackupFacts } from './backup';
 
 /** What may be different of a stream that is restored. */

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, aConsumer, peerRow, type TestCluster } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
 import { modelOf } from '../../testing/replay';
+import { clusterName, serverName, streamPlace, type StreamKey } from '../base/ids';
 import type { ClusterModel } from '../cluster/model';
-import { clusterName, serverName, streamPlace, type StreamKey } from '../ids';
 import { leadersAway, leadersBalanced, mostMoves, stepOf, type LeaderInput, type LeaderPlan } from './leaders';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Outcome, Plan } from '../command/command';
-import { domainName, serverName, type ServerName } from '../ids';
-import { localMs } from '../time';
 import { err, ok } from '../../lib/result';
+import { domainName, serverName, type ServerName } from '../base/ids';
+import { localMs } from '../base/time';
+import type { Outcome, Plan } from '../command/command';
 import { runSteps, type SequencePort, type StepState, type StopReason } from './run-steps';
 
 const n1 = serverName('n1');

@@ -1,7 +1,7 @@
+import type { Result } from '../../lib/result';
+import type { ServerName } from '../base/ids';
 import type { Command, NotVerifiedReason, Outcome, Plan } from '../command/command';
 import { mayPass, type RefusalReason } from '../command/refusal';
-import type { ServerName } from '../ids';
-import type { Result } from '../../lib/result';
 
 /** One of several commands that are made one after the other. */
 export interface SequenceStep {

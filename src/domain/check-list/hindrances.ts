@@ -1,8 +1,8 @@
+import type { DomainName, ServerName, StreamKey } from '../base/ids';
 import type { MetaGroup, MetaPeer, StreamModel } from '../cluster/model';
 import { isLeaving, isStaying } from '../cluster/presence';
 import type { EvacuationCluster } from '../evacuate/model';
 import { readinessOf } from '../evacuate/plan';
-import type { DomainName, ServerName, StreamKey } from '../ids';
 import { isChanging } from '../permit/group';
 import type { Hindrance } from './model';
 

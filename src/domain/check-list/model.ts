@@ -1,8 +1,8 @@
+import type { DomainName, ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Presence, StreamModel } from '../cluster/model';
 import type { Verdict } from '../evacuate/model';
-import type { DomainName, ServerName } from '../ids';
 import type { Quorum } from '../raft/quorum';
-import type { LocalMs } from '../time';
 
 /**
  * How far a step of a check-list is. Read from the cluster each time and never remembered, so that a page that comes later

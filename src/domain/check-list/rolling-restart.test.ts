@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { modelOf, Replay } from '../../testing/replay';
+import { accountId, domainName, streamName } from '../base/ids';
 import { clusterOf, type EvacuationCluster } from '../evacuate/model';
-import { accountId, domainName, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import type { CheckStep, RollingRestart } from './model';
 import { newestStart, rollingRestart } from './rolling-restart';
 

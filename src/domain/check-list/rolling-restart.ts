@@ -1,9 +1,9 @@
+import type { DomainName, ServerName } from '../base/ids';
+import type { ServerMs } from '../base/time';
 import type { ServerModel } from '../cluster/model';
-import type { EvacuationCluster } from '../evacuate/model';
 import { isOnItsWayOut, isSilent, isStaying } from '../cluster/presence';
-import type { DomainName, ServerName } from '../ids';
+import type { EvacuationCluster } from '../evacuate/model';
 import { naturalKey } from '../placement/natural-key';
-import type { ServerMs } from '../time';
 import { hindrancesOf } from './hindrances';
 import {
   inOrder,

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { aRun, changed } from '../../testing/evacuate';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import { clusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuate/model';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import type { CheckStep } from './model';
 import { takeOut } from './take-out';
 

@@ -1,8 +1,8 @@
+import { domainName, type ServerName } from '../base/ids';
 import type { MetaGroup, ServerModel } from '../cluster/model';
-import type { EvacuationCluster, EvacuationRow, EvacuationRun, Verdict } from '../evacuate/model';
 import { isSilent, isStaying } from '../cluster/presence';
+import type { EvacuationCluster, EvacuationRow, EvacuationRun, Verdict } from '../evacuate/model';
 import { evacuation } from '../evacuate/plan';
-import { domainName, type ServerName } from '../ids';
 import { isUnplaced } from '../permit/server-loss';
 import { mayHoldUnloaded } from '../permit/unloaded';
 import { peerIdOf } from '../raft/peer-id';

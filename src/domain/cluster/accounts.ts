@@ -1,7 +1,7 @@
+import type { AccountId } from '../base/ids';
+import { keepMapIdentity } from '../base/same';
+import type { LocalMs } from '../base/time';
 import type { AccountFacts } from '../facts/facts';
-import type { AccountId } from '../ids';
-import type { LocalMs } from '../time';
-import { keepMapIdentity } from '../same';
 import type { Context } from './context';
 import type { AccountModel } from './model';
 import { isGone } from './presence';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live } from '../../testing/builders';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import { emptyFacts, type Facts } from '../facts/facts';
 import { observe } from '../facts/observe';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
 import { emptyInventory } from '../inventory/inventory';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { assemble } from './assemble';
 import type { ClusterModel } from './model';
 

@@ -1,10 +1,10 @@
+import type { DomainName, ServerName } from '../base/ids';
+import { keepIdentity, keepMapIdentity } from '../base/same';
+import type { LocalMs } from '../base/time';
 import { lastHeard, type Facts } from '../facts/facts';
-import type { DomainName, ServerName } from '../ids';
 import type { MembershipView } from '../inventory/forget';
 import { holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
-import { keepIdentity, keepMapIdentity } from '../same';
 import { summarise } from '../summary/summarise';
-import type { LocalMs } from '../time';
 import { assembleAccounts } from './accounts';
 import { assembleConsumers } from './consumers';
 import { heardStations, withMembers, type Context } from './context';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, aConsumer, at, streamState } from '../../testing/builders';
 import { modelOf, Replay, streamIn } from '../../testing/replay';
-import type { Observation } from '../observation';
 import type { JszReply } from '../replies/jsz';
+import type { Observation } from '../replies/observation';
 
 const members = ['n1', 'n2', 'n3'];
 const three = aCluster()

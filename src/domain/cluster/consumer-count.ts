@@ -1,4 +1,4 @@
-import type { ConsumerName } from '../ids';
+import type { ConsumerName } from '../base/ids';
 import type { ConsumerCount, ReplicaModel } from './model';
 import type { StreamRecord } from './record';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, aConsumer, at, noiseRow, peerRow } from '../../testing/builders';
 import { modelOf, Replay } from '../../testing/replay';
-import { serverName } from '../ids';
-import type { Observation } from '../observation';
+import { serverName } from '../base/ids';
 import type { ConsumerDetail } from '../replies/jsz';
+import type { Observation } from '../replies/observation';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const members = ['n1', 'n2', 'n3'];

@@ -1,13 +1,13 @@
+import { consumerKey, type ConsumerKey, type ConsumerName, type ServerName, type StreamName } from '../base/ids';
+import { deepEqual } from '../base/same';
+import type { LocalMs, ServerMs } from '../base/time';
 import { isNewer } from '../facts/stamp';
-import { consumerKey, type ConsumerKey, type ConsumerName, type ServerName, type StreamName } from '../ids';
 import type { BlockKey } from '../inventory/inventory';
 import { lastingLogLamp, logLamp, type LogLamp } from '../raft/lamps';
 import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
 import type { ConsumerDetail } from '../replies/jsz';
 import type { PeerFacts } from '../replies/raft';
-import { deepEqual } from '../same';
-import type { LocalMs, ServerMs } from '../time';
 import { isLost, isPartlyUnseen, lastWordOf, presenceIn, withUnseen, type Context, type Station } from './context';
 import { deliveryOf, type Delivery } from './delivery';
 import { contactOf, logFollowerMark } from './marks';

@@ -1,9 +1,9 @@
+import type { DomainName, ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import { domainOf, lastHeard, type Facts, type ServerFacts } from '../facts/facts';
-import type { DomainName, ServerName } from '../ids';
-import type { Round } from '../observation';
 import { peerIdOf } from '../raft/peer-id';
 import type { Quorum } from '../raft/quorum';
-import type { LocalMs } from '../time';
+import type { Round } from '../replies/observation';
 import { peerWords } from './leaving';
 import type { Presence } from './model';
 import type { PeerNames } from './peer-names';

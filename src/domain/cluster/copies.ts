@@ -1,5 +1,5 @@
+import type { AccountId, PeerId, ServerName } from '../base/ids';
 import { currentListing } from '../facts/listing';
-import type { AccountId, PeerId, ServerName } from '../ids';
 import { contactLamp, logLamp, type ContactLamp, type LogLamp } from '../raft/lamps';
 import { isLate } from '../raft/same-round';
 import { silentStoreLamp, storeLamp, type StoreLamp } from '../raft/store-lamp';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aConsumer } from '../../testing/builders';
+import { serverMs } from '../base/time';
 import type { ConsumerConfig, ConsumerDetail } from '../replies/jsz';
-import { serverMs } from '../time';
 import { deliveryOf, type Delivery } from './delivery';
 
 const config: ConsumerConfig = {

@@ -1,6 +1,6 @@
-import { compare, type Count } from '../count';
+import { compare, type Count } from '../base/count';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { ConsumerConfig, ConsumerDetail } from '../replies/jsz';
-import type { DurationMs, ServerMs } from '../time';
 
 /** Whether messages reach the clients of a consumer. */
 export type Delivery =

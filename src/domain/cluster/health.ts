@@ -1,8 +1,8 @@
-import { add, approximate, compare, type Count, type Limit } from '../count';
+import { add, approximate, compare, type Count, type Limit } from '../base/count';
+import type { DurationMs, LocalMs } from '../base/time';
 import { isStuck, type Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
 import type { SourceFacts, StreamConfig, StreamState } from '../replies/jsz';
-import type { DurationMs, LocalMs } from '../time';
 import type { Mark, ReplicaModel, ServerHealth, StreamModel } from './model';
 
 /** How the copies of a stream are. */

@@ -1,5 +1,5 @@
+import type { DurationMs, LocalMs } from '../base/time';
 import type { ContactLamp } from '../raft/lamps';
-import type { DurationMs, LocalMs } from '../time';
 import type { Presence } from './model';
 
 /** Two rounds of liveness: what has died was heard by its leader until then, and by us up to a round before (ms). */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { Replay } from '../../testing/replay';
+import { domainName, serverName } from '../base/ids';
+import { serverMs } from '../base/time';
 import { rollingRestart } from '../check-list/rolling-restart';
 import { clusterOf } from '../evacuate/model';
-import { domainName, serverName } from '../ids';
 import { successors } from '../permit/group';
 import { fitContext, obstacles, wishesOf } from '../placement/fit';
-import { serverMs } from '../time';
 
 const hub = domainName('');
 const three = aCluster()

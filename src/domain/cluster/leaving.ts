@@ -1,8 +1,8 @@
+import type { ServerName } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { Facts, ServerFacts } from '../facts/facts';
-import type { ServerName } from '../ids';
 import { contactLamp } from '../raft/lamps';
 import { uptime } from '../replies/statsz';
-import type { DurationMs, LocalMs } from '../time';
 
 /** After its start a server is counted as offline until its first broadcast has come around (ms). */
 const settled: DurationMs = 5000;

@@ -1,6 +1,6 @@
+import type { LocalMs } from '../base/time';
 import { contactLamp, type ContactLamp, type LogLamp } from '../raft/lamps';
 import type { PeerFacts } from '../replies/raft';
-import type { LocalMs } from '../time';
 import type { Mark, Presence } from './model';
 
 /** Mark of a follower by what the leader says of it. Silent and unheard is `unknown`: not proven bad, never good. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at, peerOf, peerRow } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
-import { accountId, domainName, serverName, streamName } from '../ids';
+import { accountId, domainName, serverName, streamName } from '../base/ids';
 import type { RememberedStream } from '../inventory/inventory';
 import type { PeerFacts } from '../replies/raft';
 import { membersOf, rowOf, type GroupRecord } from './members';

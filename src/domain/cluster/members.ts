@@ -1,4 +1,4 @@
-import type { PeerId, ServerName } from '../ids';
+import type { PeerId, ServerName } from '../base/ids';
 import type { RememberedStream } from '../inventory/inventory';
 import type { GroupFacts, PeerFacts } from '../replies/raft';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, peerOf, peerRow, type TestCluster } from '../../testing/builders';
 import { modelOf, Replay } from '../../testing/replay';
-import { domainName, peerId } from '../ids';
-import type { Observation } from '../observation';
+import { domainName, peerId } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import type { MetaFacts, PeerFacts } from '../replies/raft';
 import type { ClusterModel } from './model';
 

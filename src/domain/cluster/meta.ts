@@ -1,10 +1,10 @@
-import type { DomainName, PeerId, ServerName } from '../ids';
+import type { DomainName, PeerId, ServerName } from '../base/ids';
+import { keepIdentity } from '../base/same';
+import type { LocalMs } from '../base/time';
 import { lastingLogLamp, logLamp } from '../raft/lamps';
 import { leadershipOf, strongestClaim, type Claim } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
 import type { MetaFacts, PeerFacts } from '../replies/raft';
-import { keepIdentity } from '../same';
-import type { LocalMs } from '../time';
 import { lastWordOf, presenceIn, type Context, type Station } from './context';
 import { contactOf, logFollowerMark } from './marks';
 import type { Mark, MetaGroup, MetaPeer } from './model';

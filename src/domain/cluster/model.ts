@@ -1,5 +1,4 @@
-import type { Count } from '../count';
-import type { Finding } from '../diagnosis/finding';
+import type { Count } from '../base/count';
 import type {
   AccountId,
   ClusterName,
@@ -11,8 +10,9 @@ import type {
   ServerName,
   StreamKey,
   StreamName,
-} from '../ids';
-import type { AccountAccess, Departure, LinkState, RequestKind, Undecodable } from '../observation';
+} from '../base/ids';
+import type { LocalMs, ServerMs } from '../base/time';
+import type { Finding } from '../diagnosis/finding';
 import type { ContactLamp, LogLamp } from '../raft/lamps';
 import type { Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
@@ -25,11 +25,11 @@ import type {
   StreamConfig,
   StreamState,
 } from '../replies/jsz';
+import type { AccountAccess, Departure, LinkState, RequestKind, Undecodable } from '../replies/observation';
 import type { DesiredFacts, MetaSnapshot } from '../replies/raft';
 import type { HealthError } from '../replies/servers';
 import type { ServerLoad } from '../replies/statsz';
 import type { Summary } from '../summary/summary';
-import type { LocalMs, ServerMs } from '../time';
 import type { Delivery } from './delivery';
 import type { Intake, StreamHealth } from './health';
 

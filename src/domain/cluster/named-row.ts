@@ -1,6 +1,6 @@
+import type { AccountId, DomainName, StreamKey, StreamName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import { currentListing } from '../facts/listing';
-import type { AccountId, DomainName, StreamKey, StreamName } from '../ids';
-import type { LocalMs } from '../time';
 import { isLost, type Context, type Station } from './context';
 import type { StreamModel } from './model';
 

@@ -1,5 +1,5 @@
+import type { DurationMs, LocalMs } from '../base/time';
 import type { HealthError } from '../replies/servers';
-import type { DurationMs, LocalMs } from '../time';
 import type { Station } from './context';
 import type { ServerHealth } from './model';
 

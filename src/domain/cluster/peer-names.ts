@@ -1,4 +1,4 @@
-import type { PeerId, ServerName } from '../ids';
+import type { PeerId, ServerName } from '../base/ids';
 import { peerIdOf } from '../raft/peer-id';
 import type { GroupFacts, MetaFacts, PeerFacts } from '../replies/raft';
 

@@ -1,7 +1,7 @@
+import type { DurationMs, LocalMs } from '../base/time';
 import { lastHeard, type Facts, type ServerFacts } from '../facts/facts';
-import type { Round } from '../observation';
 import type { Quorum } from '../raft/quorum';
-import type { DurationMs, LocalMs } from '../time';
+import type { Round } from '../replies/observation';
 import { isCountedOffline, type PeerWords } from './leaving';
 import type { Presence } from './model';
 

@@ -1,8 +1,8 @@
+import { deepEqual } from '../base/same';
+import type { DurationMs } from '../base/time';
 import { contactLamp } from '../raft/lamps';
 import type { StreamConfig, StreamDetail } from '../replies/jsz';
 import type { GroupFacts, PeerFacts } from '../replies/raft';
-import { deepEqual } from '../same';
-import type { DurationMs } from '../time';
 import type { StreamModel } from './model';
 import { namesItself, type StreamRecord } from './record';
 import { sameAsOf, sameState } from './same-row';

@@ -1,5 +1,5 @@
+import type { AccountId } from '../base/ids';
 import { currentListing } from '../facts/listing';
-import type { AccountId } from '../ids';
 import type { Reading } from '../summary/summary';
 import type { Context } from './context';
 

@@ -1,8 +1,8 @@
+import type { ServerName } from '../base/ids';
+import type { AccountListing } from '../facts/listing';
 import type { Stamp } from '../facts/stamp';
-import type { ServerName } from '../ids';
 import type { StreamDetail } from '../replies/jsz';
 import type { GroupFacts } from '../replies/raft';
-import type { AccountListing } from '../facts/listing';
 import type { Station } from './context';
 
 /** A stream as one server with a copy last reported it. */

@@ -1,5 +1,5 @@
-import type { RequestKind } from '../observation';
-import { keepMapIdentity } from '../same';
+import { keepMapIdentity } from '../base/same';
+import type { RequestKind } from '../replies/observation';
 import type { Context } from './context';
 import type { RoundModel } from './model';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, peerRow, streamState, type TestCluster } from '../../testing/builders';
 import { modelOf, Replay, streamIn } from '../../testing/replay';
-import { peerId, serverName } from '../ids';
-import { serverMs } from '../time';
+import { peerId, serverName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { StreamModel } from './model';
 import { asOfSlack, sameAsOf, sameCopies, sameState, sameStream, slackFor } from './same-row';
 

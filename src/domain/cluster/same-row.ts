@@ -1,8 +1,8 @@
+import { deepEqual } from '../base/same';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { ContactLamp, LogLamp } from '../raft/lamps';
 import type { StoreLamp } from '../raft/store-lamp';
 import type { StreamState } from '../replies/jsz';
-import { deepEqual } from '../same';
-import type { DurationMs, LocalMs } from '../time';
 import type { Presence, RaftGroup, ReplicaModel, StreamModel } from './model';
 import { presenceClass } from './presence';
 

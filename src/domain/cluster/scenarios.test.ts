@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, clockSkew, live, streamConfig } from '../../testing/builders';
 import { modelOf, Replay, streamIn } from '../../testing/replay';
-import { accountId, domainName, peerId, serverName, streamName } from '../ids';
-import type { Observation } from '../observation';
-import { serverMs } from '../time';
+import { accountId, domainName, peerId, serverName, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
+import type { Observation } from '../replies/observation';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
 const hub = domainName('');

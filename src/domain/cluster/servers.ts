@@ -1,9 +1,9 @@
-import { approximate, compare, subtract, type Count } from '../count';
+import { approximate, compare, subtract, type Count } from '../base/count';
+import type { DomainName, ServerName } from '../base/ids';
+import { keepIdentity } from '../base/same';
+import { localMs } from '../base/time';
 import type { Alarms, ServerFacts } from '../facts/facts';
-import type { DomainName, ServerName } from '../ids';
 import { uptime } from '../replies/statsz';
-import { keepIdentity } from '../same';
-import { localMs } from '../time';
 import type { Context, Station } from './context';
 import { isUnhealthy } from './health';
 import type { Mark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from './model';

@@ -1,4 +1,4 @@
-import type { ServerName } from '../ids';
+import type { ServerName } from '../base/ids';
 import type { StreamModel } from './model';
 import { isReplicated, streamVote } from './votes';
 

@@ -1,4 +1,4 @@
-import { approximate, type Count, type Limit } from '../count';
+import { approximate, type Count, type Limit } from '../base/count';
 
 /** A server takes no more writes somewhat below its limit: each message brings its own overhead. */
 const nearly = 0.95;

@@ -10,12 +10,12 @@ import {
   type TestCluster,
 } from '../../testing/builders';
 import { modelOf, Replay, streamIn } from '../../testing/replay';
-import { serverName } from '../ids';
-import type { Observation } from '../observation';
+import { serverName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { StreamDetail } from '../replies/jsz';
-import { serverMs } from '../time';
-import type { StreamModel } from './model';
+import type { Observation } from '../replies/observation';
 import { conditionMark } from './health';
+import type { StreamModel } from './model';
 
 const members = ['n1', 'n2', 'n3'];
 const three = aCluster()

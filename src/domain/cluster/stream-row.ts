@@ -1,11 +1,11 @@
-import { compare } from '../count';
+import { compare } from '../base/count';
+import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../base/ids';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import { currentListing } from '../facts/listing';
-import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../ids';
 import type { RememberedStream } from '../inventory/inventory';
 import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
 import type { StreamConfig } from '../replies/jsz';
-import type { DurationMs, LocalMs, ServerMs } from '../time';
 import { consumerCount } from './consumer-count';
 import { isLost, isPartlyUnseen, lastWordOf, withUnseen, type Context } from './context';
 import { copiesOf, takesPart } from './copies';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '../../testing/builders';
 import { fold, modelOf, Replay, streamIn } from '../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
 import { emptyInventory } from '../inventory/inventory';
-import type { AccountAccess, Observation } from '../observation';
-import { serverMs } from '../time';
+import type { AccountAccess, Observation } from '../replies/observation';
 import { assemble, blocksIn } from './assemble';
 
 const app = accountId('APP');

@@ -1,18 +1,18 @@
-import { domainName, streamKey, type AccountId, type DomainName, type StreamKey, type StreamName } from '../ids';
+import { domainName, streamKey, type AccountId, type DomainName, type StreamKey, type StreamName } from '../base/ids';
+import { localMs, type DurationMs } from '../base/time';
 import { currentListing, type AccountListing, type Listing } from '../facts/listing';
 import { alignedTimes } from '../facts/stamp';
 import { isDeleted, isForgotten, type MembershipView } from '../inventory/forget';
 import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '../inventory/inventory';
 import { isWrittenFrom } from '../inventory/remember';
-import type { Context, Station } from './context';
 import { isAnyLate } from '../raft/same-round';
-import type { StreamModel } from './model';
+import type { Context, Station } from './context';
 import { isMereName } from './mere-name';
+import type { StreamModel } from './model';
 import { namedRow } from './named-row';
-import type { StreamRecord } from './record';
-import { localMs, type DurationMs } from '../time';
-import { sameStream, slackFor } from './same-row';
 import { isQuiet } from './quiet';
+import type { StreamRecord } from './record';
+import { sameStream, slackFor } from './same-row';
 import { configOf, streamRow } from './stream-row';
 
 /** The streams of one account in one domain, with all that their rows were made of. */

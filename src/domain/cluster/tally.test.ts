@@ -3,8 +3,8 @@ import { history } from '../../testing/arbitrary';
 import { aCluster, peerRow } from '../../testing/builders';
 import { test } from '../../testing/property';
 import { modelOf, Replay } from '../../testing/replay';
-import { serverName } from '../ids';
-import type { Observation } from '../observation';
+import { serverName } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import { blocksIn } from './assemble';
 import { tallyOf } from './tally';
 

@@ -1,4 +1,4 @@
-import type { ServerName } from '../ids';
+import type { ServerName } from '../base/ids';
 import type { Mark, StreamModel } from './model';
 import { stopGroups, type StopGroup } from './stop-groups';
 import { isReplicated } from './votes';

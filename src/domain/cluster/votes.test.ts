@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, peerRow, type TestCluster } from '../../testing/builders';
 import { modelOf, streamIn } from '../../testing/replay';
-import { domainName, serverName } from '../ids';
+import { domainName, serverName } from '../base/ids';
 import type { ReplicaModel, StreamModel } from './model';
 import { consumerVote, isReplicated, metaVote, streamVote } from './votes';
 

@@ -1,4 +1,4 @@
-import type { ServerName } from '../ids';
+import type { ServerName } from '../base/ids';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from './model';
 import { isStaying } from './presence';
 

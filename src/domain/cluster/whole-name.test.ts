@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterName, domainName } from '../ids';
+import { clusterName, domainName } from '../base/ids';
 import { wholeName } from './whole-name';
 
 const servers = (cluster: string | null, count: number, domain = '', jetstream: boolean | null = true) =>

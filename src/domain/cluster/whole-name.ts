@@ -1,4 +1,4 @@
-import type { ClusterName } from '../ids';
+import type { ClusterName } from '../base/ids';
 import type { ServerModel } from './model';
 
 type Named = Pick<ServerModel, 'cluster' | 'domain' | 'jetstream'>;

@@ -1,4 +1,5 @@
-import type { Count } from '../count';
+import type { Result } from '../../lib/result';
+import type { Count } from '../base/count';
 import type {
   AccountId,
   ClusterName,
@@ -8,11 +9,10 @@ import type {
   ServerName,
   StreamKey,
   StreamName,
-} from '../ids';
+} from '../base/ids';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import type { ConnectionFacts } from '../replies/servers';
 import type { AssetCommand, AssetEffect } from './asset-commands';
-import type { DurationMs, LocalMs, ServerMs } from '../time';
-import type { Result } from '../../lib/result';
 import type { RefusalReason } from './refusal';
 
 /** A wish of the operator. Every kind goes through the same pipe: permit, plan, confirm, re-read, send once, verify. */

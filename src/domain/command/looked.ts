@@ -1,9 +1,9 @@
 import type { ConfigText, HeldConfig } from '../asset-config/hold';
+import type { Count } from '../base/count';
+import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../base/ids';
+import type { ServerMs } from '../base/time';
 import type { ConsumerFacts } from '../consumer-config/info';
-import type { Count } from '../count';
-import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../ids';
 import type { ConnectionFacts } from '../replies/servers';
-import type { ServerMs } from '../time';
 import type { MessageHead, StreamPosition } from './asset-commands';
 
 /** What has to be asked for one command alone, because no poll brings it. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../ids';
+import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { Command } from './command';
 import { subjectOf } from './subject';
 

@@ -1,4 +1,4 @@
-import { consumerPlace, streamPlace, type AccountId } from '../ids';
+import { consumerPlace, streamPlace, type AccountId } from '../base/ids';
 import type { Command } from './command';
 import { nameIn } from './name-in';
 

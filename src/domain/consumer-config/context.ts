@@ -1,8 +1,8 @@
-import type { StreamConfig } from '../stream-config/fields';
-import type { Limits } from '../stream-config/context';
-import type { ConsumerName } from '../ids';
+import type { ConsumerName } from '../base/ids';
+import type { Version } from '../base/version';
 import type { ServerLimits } from '../replies/jsz';
-import type { Version } from '../version';
+import type { Limits } from '../stream-config/context';
+import type { StreamConfig } from '../stream-config/fields';
 import type { ConsumerConfig } from './fields';
 
 /** What is known when a consumer is made or changed. Each part that is not known (`null`) leaves its rules out. */

@@ -1,7 +1,7 @@
 import { minute, second } from '../asset-config/duration';
-import type { Count, Limit } from '../count';
+import type { Count, Limit } from '../base/count';
+import type { DurationNs } from '../base/time';
 import { limitsFor, lowered } from '../stream-config/context';
-import type { DurationNs } from '../time';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 

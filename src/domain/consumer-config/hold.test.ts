@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { limitsOf } from '../../testing/server-limits';
-import { streamName } from '../ids';
-import { streamConfig } from '../stream-config/fields';
+import { streamName } from '../base/ids';
+import { parseVersion } from '../base/version';
 import type { ServerLimits } from '../replies/jsz';
-import { parseVersion } from '../version';
+import { streamConfig } from '../stream-config/fields';
 import { consumerConfig } from './fields';
 import { holdConsumer, type PresentConsumer } from './hold';
 import { readConsumerConfig } from './wire';

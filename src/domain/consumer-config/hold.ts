@@ -10,7 +10,7 @@ import {
 } from '../asset-config/hold';
 import { jsonText } from '../asset-config/json-text';
 import type { Reading } from '../asset-config/read';
-import type { StreamName } from '../ids';
+import type { StreamName } from '../base/ids';
 import type { ConsumerContext } from './context';
 import { consumerChanges } from './diff';
 import { effectiveConsumer } from './effective';

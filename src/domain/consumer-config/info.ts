@@ -1,6 +1,6 @@
-import type { Count } from '../count';
-import type { ServerName } from '../ids';
-import type { DurationMs, ServerMs } from '../time';
+import type { Count } from '../base/count';
+import type { ServerName } from '../base/ids';
+import type { DurationMs, ServerMs } from '../base/time';
 
 /** A consumer's state, as its leader tells it now. */
 export interface ConsumerFacts extends ConsumerSpot {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../testing/server-limits';
 import { anyConfig } from '../../testing/asset-config/any-config';
 import { fc, test } from '../../testing/property';
+import { limitsOf } from '../../testing/server-limits';
 import { minute, second } from '../asset-config/duration';
 import { jsonText } from '../asset-config/json-text';
-import { streamName } from '../ids';
-import { streamConfig } from '../stream-config/fields';
+import { streamName } from '../base/ids';
+import { parseVersion } from '../base/version';
 import type { Limits } from '../stream-config/context';
-import { parseVersion } from '../version';
+import { streamConfig } from '../stream-config/fields';
 import { consumerChanges } from './diff';
 import { effectiveConsumer } from './effective';
 import { consumerConfig, consumerFields, type ConsumerConfig } from './fields';

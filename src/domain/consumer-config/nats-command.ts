@@ -1,10 +1,10 @@
-import { deepEqual } from '../same';
-import type { Count } from '../count';
 import { defaults } from '../asset-config/config';
 import { goDuration } from '../asset-config/duration';
 import type { NatsCommand } from '../asset-config/export';
 import { jsonText } from '../asset-config/json-text';
-import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '../asset-config/shell';
+import type { Count } from '../base/count';
+import { deepEqual } from '../base/same';
+import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '../base/shell';
 import { metadataOptions } from '../stream-config/nats-command';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
 import { consumerSettings } from './wire';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { consumerSamples, moreConsumerSamples } from '../../testing/asset-config/consumer-samples';
 import type { Since } from '../asset-config/field';
+import { parseVersion } from '../base/version';
 import { streamConfig } from '../stream-config/fields';
-import { parseVersion } from '../version';
 import { consumerConfig, consumerFields, type ConsumerConfig } from './fields';
 import { natsConsumerAdd } from './nats-command';
 import { consumerTemplates } from './templates';

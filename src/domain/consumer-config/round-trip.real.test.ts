@@ -5,10 +5,10 @@ import { consumerSamples, moreConsumerSamples } from '../../testing/asset-config
 import { worldLimits } from '../../testing/asset-config/stream-world';
 import { knows } from '../asset-config/release';
 import { draftsOf, readDrafts } from '../asset-form/draft';
+import { parseVersion } from '../base/version';
 import { effectiveStream } from '../stream-config/effective';
 import { streamConfig } from '../stream-config/fields';
 import { streamRequest } from '../stream-config/wire';
-import { parseVersion } from '../version';
 import { effectiveConsumer } from './effective';
 import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } from './fields';
 import { consumerTemplates } from './templates';

@@ -1,7 +1,7 @@
-import { compare } from '../count';
-import { deepEqual } from '../same';
 import { second } from '../asset-config/duration';
 import { overlapBetween } from '../asset-config/subjects';
+import { compare } from '../base/count';
+import { deepEqual } from '../base/same';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 import type { ConsumerFindings } from './rules';

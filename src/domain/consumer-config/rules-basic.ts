@@ -1,7 +1,5 @@
-import { compare } from '../count';
-import { deepEqual } from '../same';
-import { isServerMetadata } from '../asset-config/server-metadata';
 import { codeOfUnknownField, knows, tooNew } from '../asset-config/release';
+import { isServerMetadata } from '../asset-config/server-metadata';
 import {
   isAssetName,
   isSendable,
@@ -10,6 +8,8 @@ import {
   maxNameBytes,
   utf8Bytes,
 } from '../asset-config/subjects';
+import { compare } from '../base/count';
+import { deepEqual } from '../base/same';
 import { exceeds, isLimit, limitsFor } from '../stream-config/context';
 import type { ConsumerContext } from './context';
 import { effectiveConsumer } from './effective';

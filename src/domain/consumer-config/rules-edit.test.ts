@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { consumerName } from '../ids';
 import { hour, second } from '../asset-config/duration';
+import { consumerName } from '../base/ids';
+import { parseVersion } from '../base/version';
 import { streamConfig } from '../stream-config/fields';
-import { parseVersion } from '../version';
 import type { ConsumerContext } from './context';
 import { consumerChanges } from './diff';
 import { effectiveConsumer } from './effective';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../testing/server-limits';
 import { bareContext as context, consumerOf as of } from '../../testing/asset-config/one-consumer';
-import { consumerName } from '../ids';
+import { limitsOf } from '../../testing/server-limits';
 import { second } from '../asset-config/duration';
-import type { StreamConfig } from '../stream-config/fields';
+import { consumerName } from '../base/ids';
 import type { AccountLimits, Limits } from '../stream-config/context';
+import type { StreamConfig } from '../stream-config/fields';
 import type { ConsumerContext } from './context';
 import type { ConsumerConfig } from './fields';
 import { validateConsumer } from './validate';

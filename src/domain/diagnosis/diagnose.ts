@@ -1,6 +1,6 @@
+import { keepIdentity } from '../base/same';
+import type { LocalMs } from '../base/time';
 import type { ClusterModel } from '../cluster/model';
-import { keepIdentity } from '../same';
-import type { LocalMs } from '../time';
 import type { Finding } from './finding';
 import { findingOf, step, type Tracks } from './hysteresis';
 import type { Rule } from './rule';

@@ -1,5 +1,5 @@
-import type { ConsumerKey, DomainName, ServerName, StreamKey } from '../ids';
-import type { LocalMs } from '../time';
+import type { ConsumerKey, DomainName, ServerName, StreamKey } from '../base/ids';
+import type { LocalMs } from '../base/time';
 
 /** A thing that is wrong, with where it shows. Codes and values only; words live in the message catalogues. */
 export interface Finding {

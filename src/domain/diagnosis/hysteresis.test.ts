@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
-import { domainName } from '../ids';
+import { domainName } from '../base/ids';
 import { bad, clearAfter, findingOf, raiseAfter, step, unknown, type Candidate, type Tracks } from './hysteresis';
 
 const candidate: Candidate = {

@@ -1,4 +1,4 @@
-import type { LocalMs } from '../time';
+import type { LocalMs } from '../base/time';
 import type { Finding } from './finding';
 
 /** What a rule found at one moment. `raiseAfter`: consecutive bad rounds until it is shown. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { Replay } from '../../testing/replay';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 
 const five = aCluster()
   .withServers('n1', 'n2', 'n3', 'n4', 'n5')

@@ -1,6 +1,6 @@
+import { add, compare, type Count } from '../base/count';
+import type { ServerName } from '../base/ids';
 import type { ServerModel, StreamModel } from '../cluster/model';
-import { add, compare, type Count } from '../count';
-import type { ServerName } from '../ids';
 import { candidatesFor } from '../placement/explain';
 import { fitContext, freeBytes, obstacles, wishesOf, type FitContext, type Obstacle } from '../placement/fit';
 import { placementRow } from '../placement/row';

@@ -1,8 +1,8 @@
-import type { DesiredFacts } from '../replies/raft';
+import type { DomainName, ServerName, StreamKey } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { AccountModel, ClusterModel, MetaGroup, ServerModel, StreamModel } from '../cluster/model';
 import type { Outcome } from '../command/command';
-import type { DomainName, ServerName, StreamKey } from '../ids';
-import type { DurationMs, LocalMs } from '../time';
+import type { DesiredFacts } from '../replies/raft';
 
 /** The rows that an evacuation is planned from; a page has them as well as the engine. */
 export interface EvacuationCluster {

@@ -3,7 +3,7 @@ import { aCluster, type TestCluster } from '../../testing/builders';
 import { aRun, changed, evacuationIn, evacuationOf, type Known } from '../../testing/evacuate';
 import { fc, test, tries } from '../../testing/property';
 import { modelOf } from '../../testing/replay';
-import { accountId, domainName, streamKey, streamName, type StreamKey } from '../ids';
+import { accountId, domainName, streamKey, streamName, type StreamKey } from '../base/ids';
 import type { EvacuationCluster, EvacuationRun } from './model';
 import { mostAtOnce, nextStep } from './next';
 

@@ -3,7 +3,7 @@ import { aCluster, streamConfig } from '../../testing/builders';
 import { aRun, changed, evacuationIn, evacuationOf } from '../../testing/evacuate';
 import { atAssetLimit } from '../../testing/placement';
 import { modelOf } from '../../testing/replay';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
 import type { EvacuationCluster } from './model';
 import { evacuation } from './plan';

@@ -1,9 +1,9 @@
+import { approximate } from '../base/count';
+import type { DomainName, ServerName } from '../base/ids';
+import { allKnow } from '../base/version';
 import type { ReplicaModel, StreamModel } from '../cluster/model';
-import { approximate } from '../count';
-import type { DomainName, ServerName } from '../ids';
 import { isChanging, isOnlyCopyAtRisk, isWhole, leaderOf } from '../permit/group';
 import { movedKeptSince } from '../permit/since';
-import { allKnow } from '../version';
 import { Fit } from './fit';
 import type { Evacuation, EvacuationCluster, EvacuationRow, EvacuationRun, Filling, Phase, Wait } from './model';
 import { verdictOf } from './verdict';

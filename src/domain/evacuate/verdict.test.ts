@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster } from '../../testing/builders';
 import { changed, evacuationOf } from '../../testing/evacuate';
-import { domainName, serverName } from '../ids';
+import { domainName, serverName } from '../base/ids';
 import type { EvacuationCluster } from './model';
 import { evacuation } from './plan';
 

@@ -1,4 +1,4 @@
-import type { ServerName } from '../ids';
+import type { ServerName } from '../base/ids';
 import type { EvacuationCluster, EvacuationRow, Verdict } from './model';
 
 /**

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
 import { fold } from '../../testing/replay';
-import { accountId, consumerName, peerId, serverName, streamName } from '../ids';
-import type { Advisory, Observation } from '../observation';
+import { accountId, consumerName, peerId, serverName, streamName } from '../base/ids';
+import type { Advisory, Observation } from '../replies/observation';
 import { advisoriesKept, deletionsKept } from './advisories';
 
 const app = accountId('APP');

@@ -1,6 +1,6 @@
-import { domainName, streamKey, type ServerName } from '../ids';
-import type { Advisory } from '../observation';
-import type { LocalMs } from '../time';
+import { domainName, streamKey, type ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
+import type { Advisory } from '../replies/observation';
 import type { AdvisoryFact, Alarms, Facts } from './facts';
 
 /** Advisories kept for the time line. */

@@ -1,11 +1,18 @@
-import { domainName, type AccountId, type DomainName, type ServerName, type StreamKey, type StreamName } from '../ids';
-import type { AccountAccess, Advisory, Departure, LinkState, RequestKind, Round } from '../observation';
+import {
+  domainName,
+  type AccountId,
+  type DomainName,
+  type ServerName,
+  type StreamKey,
+  type StreamName,
+} from '../base/ids';
+import { localMs, type LocalMs, type ServerMs } from '../base/time';
 import type { JszTotals } from '../replies/jsz';
+import type { AccountAccess, Advisory, Departure, LinkState, RequestKind, Round } from '../replies/observation';
 import type { MetaFacts } from '../replies/raft';
 import type { ServerInfo } from '../replies/server';
 import type { HealthzReply } from '../replies/servers';
 import type { StatszReply } from '../replies/statsz';
-import { localMs, type LocalMs, type ServerMs } from '../time';
 import { noLinks, type LinkWords } from './links';
 import type { AccountListing } from './listing';
 import { noRaftWords, type RaftWords } from './raft';

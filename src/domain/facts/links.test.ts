@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
 import { TestTopology } from '../../testing/topology';
-import { accountId, serverId, serverName } from '../ids';
-import type { Observation } from '../observation';
+import { accountId, serverId, serverName } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import type { RouteFacts } from '../replies/servers';
 import { emptyFacts, type Facts } from './facts';
 import { sightingsOf } from './links';

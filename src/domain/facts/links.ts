@@ -1,7 +1,7 @@
-import { add, type Count } from '../count';
-import type { AccountId, ClusterName, ServerId, ServerName } from '../ids';
+import { add, type Count } from '../base/count';
+import type { AccountId, ClusterName, ServerId, ServerName } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { GatewayFacts, GatewayzReply, LeafFacts, LeafzReply, RouteFacts, RoutezReply } from '../replies/servers';
-import type { DurationMs, LocalMs } from '../time';
 import { isNewer, stampOf, type Stamp } from './stamp';
 
 /** What servers say of their connections with each other: the newest word of each, by its own clock. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aConsumer, at, streamConfig, streamState } from '../../testing/builders';
-import { accountId, consumerName, serverId, serverName, streamName } from '../ids';
+import { accountId, consumerName, serverId, serverName, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { AccountDetail, ConsumerConfig, StreamDetail } from '../replies/jsz';
-import { serverMs } from '../time';
 import { emptyServer, type ServerFacts } from './facts';
 import { currentListing, insertListing, latestAnswers, type AccountListing } from './listing';
 import type { Stamp } from './stamp';

@@ -1,8 +1,8 @@
-import type { Count } from '../count';
-import type { AccountId, ConsumerName, StreamName } from '../ids';
+import type { Count } from '../base/count';
+import type { AccountId, ConsumerName, StreamName } from '../base/ids';
+import { deepEqual } from '../base/same';
+import type { ServerMs } from '../base/time';
 import type { AccountDetail, ConsumerConfig, ConsumerDetail, StreamConfig, StreamDetail } from '../replies/jsz';
-import { deepEqual } from '../same';
-import type { ServerMs } from '../time';
 import type { ServerFacts } from './facts';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 

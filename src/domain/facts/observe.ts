@@ -1,7 +1,7 @@
 import { assertNever } from '../../lib/invariant';
-import type { AccountId, ServerName, StreamName } from '../ids';
-import type { LinkState, Observation, Round } from '../observation';
-import type { LocalMs } from '../time';
+import type { AccountId, ServerName, StreamName } from '../base/ids';
+import type { LocalMs } from '../base/time';
+import type { LinkState, Observation, Round } from '../replies/observation';
 import { foldAdvisory } from './advisories';
 import { emptyServer, type AccountFacts, type Facts, type ServerFacts } from './facts';
 import { foldGateways, foldLeafs, foldRoutes, type LinkWords } from './links';

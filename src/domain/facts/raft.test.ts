@@ -3,8 +3,8 @@ import { aCluster, at } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
 import { raftNode, raftWordOf } from '../../testing/raft-log';
 import { fold } from '../../testing/replay';
-import { accountId, serverName } from '../ids';
-import type { Observation } from '../observation';
+import { accountId, serverName } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import { raftKey, raftWordsKept } from './raft';
 
 const cluster = aCluster().withServers('n1', 'n2');

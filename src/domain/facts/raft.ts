@@ -1,6 +1,6 @@
-import type { AccountId, ServerName } from '../ids';
+import type { AccountId, ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { RaftNode, RaftzReply } from '../replies/raftz';
-import type { LocalMs } from '../time';
 import { compareStamps, isNewer, stampOf, type Stamp } from './stamp';
 
 /** The newest word of each server on the Raft groups that were asked about, by {@link raftKey}. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { fold } from '../../testing/replay';
-import { accountId, serverName, streamName } from '../ids';
-import type { Observation } from '../observation';
+import { accountId, serverName, streamName } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import { domainOf, lastHeard } from './facts';
 
 const n1 = serverName('n1');

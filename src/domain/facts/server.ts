@@ -1,10 +1,10 @@
-import type { AccountId } from '../ids';
-import type { Departure, Round } from '../observation';
+import type { AccountId } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { AccountDetail, JszReply } from '../replies/jsz';
+import type { Departure, Round } from '../replies/observation';
 import type { ServerInfo } from '../replies/server';
 import type { HealthzReply } from '../replies/servers';
 import type { StatszReply } from '../replies/statsz';
-import type { LocalMs } from '../time';
 import type { ServerFacts } from './facts';
 import { insertListing, type AccountListing, type ConfigPool } from './listing';
 import { isNewer, newestTwo, stampOf } from './stamp';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
-import { serverId } from '../ids';
-import { serverMs } from '../time';
+import { serverId } from '../base/ids';
+import { serverMs } from '../base/time';
 import { compareStamps, isNewer, newestTwo, stampOf, type Stamp } from './stamp';
 
 const stamp = (time: number, seq = 0, received = 0, id = 'run1'): Stamp => ({

@@ -1,6 +1,6 @@
-import type { ServerId } from '../ids';
+import type { ServerId } from '../base/ids';
+import { serverMs, type LocalMs, type ServerMs } from '../base/time';
 import type { ServerInfo } from '../replies/server';
-import { serverMs, type LocalMs, type ServerMs } from '../time';
 
 /** When a server said something: by its own clock and counter, and when it was received here. */
 export interface Stamp {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { accountId, domainName, streamKey, streamName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import { accountId, domainName, streamKey, streamName } from '../ids';
 import type { SourceFacts } from '../replies/jsz';
 import { feedsOf } from './feeds';
 

@@ -1,9 +1,9 @@
+import type { Count } from '../base/count';
+import type { StreamKey } from '../base/ids';
+import type { DurationMs } from '../base/time';
 import { originSilentAfter } from '../cluster/health';
 import type { StreamModel } from '../cluster/model';
-import type { Count } from '../count';
-import type { StreamKey } from '../ids';
 import type { SourceFacts } from '../replies/jsz';
-import type { DurationMs } from '../time';
 
 /** Messages that go from one stream into another, as the leader of the one that takes them says. */
 export interface Feed {

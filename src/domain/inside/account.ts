@@ -1,5 +1,5 @@
+import type { AccountId, ConsumerName, DomainName, StreamKey } from '../base/ids';
 import type { ConsumerConfig } from '../consumer-config/fields';
-import type { AccountId, ConsumerName, DomainName, StreamKey } from '../ids';
 import type { ExistingStream, Limits } from '../stream-config/context';
 
 /** What an account has, so that what is to be made can be held against it. */

@@ -1,5 +1,5 @@
-import type { Count } from '../count';
-import type { ServerMs } from '../time';
+import type { Count } from '../base/count';
+import type { ServerMs } from '../base/time';
 
 /** What was last done to a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';

@@ -1,6 +1,6 @@
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backup/backup';
-import type { Count } from '../count';
-import type { StreamKey } from '../ids';
+import type { Count } from '../base/count';
+import type { StreamKey } from '../base/ids';
 import type { KeyEntry, KeysReport, ObjectList, TransferReport } from './buckets';
 import type { FetchArgs, Fetched, SettleArgs } from './consume';
 import type { InsideFailure } from './ops';

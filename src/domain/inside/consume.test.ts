@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { count } from '../count';
+import { count } from '../base/count';
 import { ackFacts, fetchLimits, verdictBody } from './consume';
 
 describe('the subject to which a delivery is acknowledged', () => {

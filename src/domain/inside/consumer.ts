@@ -1,7 +1,7 @@
 import type { Reading } from '../asset-config/read';
+import type { ConsumerKey } from '../base/ids';
 import type { ConsumerConfig } from '../consumer-config/fields';
 import type { ConsumerFacts } from '../consumer-config/info';
-import type { ConsumerKey } from '../ids';
 
 /** Questions about one consumer. */
 export interface ConsumerOps {

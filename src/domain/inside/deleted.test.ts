@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { add, count } from '../count';
+import { add, count } from '../base/count';
 import { binCount, binsOf, lengthOf, longest, rangesOf } from './deleted';
 
 describe('deleted sequences', () => {

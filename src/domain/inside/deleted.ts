@@ -1,4 +1,4 @@
-import { add, approximate, compare, subtract, type Count } from '../count';
+import { add, approximate, compare, subtract, type Count } from '../base/count';
 import type { SequenceRange } from './messages';
 
 /** Ranges that are told one by one. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { serverMs } from '../time';
+import { serverMs } from '../base/time';
 import type { KeyRow } from './buckets';
 import { mergeKeys } from './key-list';
 

@@ -1,9 +1,9 @@
+import type { Count } from '../base/count';
+import type { StreamKey } from '../base/ids';
+import type { LocalMs, ServerMs } from '../base/time';
 import type { Packing } from '../body/packing';
 import type { Preview } from '../body/preview';
-import type { Count } from '../count';
-import type { StreamKey } from '../ids';
 import type { StreamState } from '../replies/jsz';
-import type { LocalMs, ServerMs } from '../time';
 
 /** Questions about what is in a stream. */
 export interface MessageOps {

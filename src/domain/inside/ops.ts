@@ -1,11 +1,11 @@
-import type { StreamConfig } from '../stream-config/fields';
-import type { Stored } from '../stream-config/stored';
 import type { Unknown } from '../asset-config/read';
 import type { BackupOps, RemainsOps } from '../backup/backup';
-import type { StreamKey } from '../ids';
+import type { StreamKey } from '../base/ids';
+import type { StreamConfig } from '../stream-config/fields';
+import type { Stored } from '../stream-config/stored';
 import type { AccountOps } from './account';
-import type { ConsumerOps } from './consumer';
 import type { ClientOps } from './client-ops';
+import type { ConsumerOps } from './consumer';
 import type { MessageOps } from './messages';
 import type { PieceOps } from './pieces';
 import type { SubjectOps } from './subjects';

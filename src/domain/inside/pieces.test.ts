@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { serverMs } from '../time';
+import { serverMs } from '../base/time';
 import { hasRested, restsFor } from './pieces';
 
 it('pieces have rested when neither an upload nor a restore can still add to them', () => {

@@ -1,5 +1,5 @@
+import type { DurationMs, ServerMs } from '../base/time';
 import type { BucketArgs } from './client-ops';
-import type { DurationMs, ServerMs } from '../time';
 
 /** What uploads that broke off have left in a store. Servers keep it for good. */
 export interface PieceOps {

@@ -1,6 +1,6 @@
-import type { Count } from '../count';
-import type { StreamKey } from '../ids';
-import type { DurationMs } from '../time';
+import type { Count } from '../base/count';
+import type { StreamKey } from '../base/ids';
+import type { DurationMs } from '../base/time';
 
 /** Name and value, in order; a name may come more than once. */
 export type HeaderLines = readonly (readonly [name: string, value: string])[];

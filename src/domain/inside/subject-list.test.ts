@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { add, type Count } from '../count';
+import { add, type Count } from '../base/count';
 import { branchOf, searchSubjects, sortBranch, subjectList, type Branch } from './subject-list';
 
 const list = subjectList([

@@ -1,4 +1,4 @@
-import { add, compare, type Count } from '../count';
+import { add, compare, type Count } from '../base/count';
 import type { SubjectRow } from './subjects';
 
 /** Subjects in the order of their characters, and how many messages each has: what lies under a token stands together. */

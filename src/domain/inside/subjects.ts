@@ -1,6 +1,6 @@
-import type { Count } from '../count';
-import type { StreamKey } from '../ids';
-import type { LocalMs } from '../time';
+import type { Count } from '../base/count';
+import type { StreamKey } from '../base/ids';
+import type { LocalMs } from '../base/time';
 
 /** Questions about the subjects of a stream. */
 export interface SubjectOps {

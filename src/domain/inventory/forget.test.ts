@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live } from '../../testing/builders';
 import { fold } from '../../testing/replay';
+import { accountId, domainName, serverName, streamName } from '../base/ids';
 import { heardStations } from '../cluster/context';
-import { accountId, domainName, serverName, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { isDeleted, isForgotten, startingTime, type Candidate, type MembershipView } from './forget';
 
 const app = accountId('APP');

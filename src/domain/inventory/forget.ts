@@ -1,8 +1,8 @@
+import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../base/ids';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import type { Context } from '../cluster/context';
 import { latestAnswers } from '../facts/listing';
 import { uptime } from '../replies/statsz';
-import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../ids';
-import type { DurationMs, LocalMs, ServerMs } from '../time';
 
 /** A server that starts lists its streams late (measured: 3.8 s for 3,300): before this its silence on one says nothing. */
 export const startingTime: DurationMs = 60_000;

@@ -1,6 +1,6 @@
-import type { AccountId, DomainName, ServerName, StreamName } from '../ids';
+import type { AccountId, DomainName, ServerName, StreamName } from '../base/ids';
+import type { LocalMs, ServerMs } from '../base/time';
 import type { StreamState } from '../replies/jsz';
-import type { LocalMs, ServerMs } from '../time';
 
 /**
  * Every stream that was ever reported and has not provably gone. An R1 stream on a dead server vanishes from every reply:

@@ -3,9 +3,9 @@ import { history } from '../../testing/arbitrary';
 import { aCluster, at, peerRow } from '../../testing/builders';
 import { test } from '../../testing/property';
 import { modelOf, Replay } from '../../testing/replay';
+import { accountId, streamName } from '../base/ids';
 import { blocksIn } from '../cluster/assemble';
-import { accountId, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { emptyInventory, type Inventory, type RememberedStream } from './inventory';
 import { isWrittenFrom, remember } from './remember';
 

@@ -1,5 +1,5 @@
+import type { ServerName, StreamName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import type { ServerName, StreamName } from '../ids';
 import type { BlockKey, Inventory, RememberedStream } from './inventory';
 
 type Block = ReadonlyMap<StreamName, RememberedStream>;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { count, type Count } from '../count';
-import { accountId, domainName, serverName, streamName, type StreamName } from '../ids';
-import { localMs, serverMs } from '../time';
+import { count, type Count } from '../base/count';
+import { accountId, domainName, serverName, streamName, type StreamName } from '../base/ids';
+import { localMs, serverMs } from '../base/time';
 import { blockKey, emptyInventory, type BlockKey, type Inventory, type RememberedStream } from './inventory';
 
 /** Raised with every incompatible change; an inventory of another version is not read. */

@@ -1,7 +1,7 @@
+import type { ServerName } from '../base/ids';
+import type { DurationMs } from '../base/time';
 import type { ServerModel } from '../cluster/model';
-import type { ServerName } from '../ids';
 import type { Inventory, RememberedStream } from '../inventory/inventory';
-import type { DurationMs } from '../time';
 import type { Sight } from './sight';
 import { isHere } from './which-cluster';
 

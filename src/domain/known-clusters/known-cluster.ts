@@ -1,5 +1,5 @@
-import type { ClusterName, ServerId } from '../ids';
-import type { LocalMs } from '../time';
+import type { ClusterName, ServerId } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Sight } from './sight';
 
 /** What is written down of a cluster to know it again. Names, addresses and peer ids tell nothing: two may share them. */

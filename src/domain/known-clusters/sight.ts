@@ -1,7 +1,7 @@
-import { wholeClusters, wholeMembers } from '../cluster/whole-name';
+import type { ClusterName, DomainName, ServerId } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { ClusterModel, ServerModel } from '../cluster/model';
-import type { ClusterName, DomainName, ServerId } from '../ids';
-import type { DurationMs, LocalMs } from '../time';
+import { wholeClusters, wholeMembers } from '../cluster/whole-name';
 
 /** What a cluster can be known by, as one picture shows it. */
 export interface Sight {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { modelOf, Replay } from '../../testing/replay';
+import { localMs } from '../base/time';
 import type { Inventory } from '../inventory/inventory';
-import { localMs } from '../time';
 import { clusterSurplus, seenAgain, seenFirst, type KnownCluster } from './known-cluster';
 import { sightOf, type Connection } from './sight';
 import { whichCluster } from './which-cluster';

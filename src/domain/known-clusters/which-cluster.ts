@@ -1,6 +1,6 @@
-import { streamKey } from '../ids';
+import { streamKey } from '../base/ids';
+import type { DurationMs } from '../base/time';
 import type { Inventory, RememberedStream } from '../inventory/inventory';
-import type { DurationMs } from '../time';
 import type { KnownCluster } from './known-cluster';
 import type { Sight } from './sight';
 

@@ -1,10 +1,10 @@
+import { approximate } from '../base/count';
+import type { ServerName } from '../base/ids';
+import { localMs } from '../base/time';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../cluster/model';
-import { approximate } from '../count';
-import type { ServerName } from '../ids';
-import { localMs } from '../time';
-import { lagSpans } from './reduce';
 import type { LagHistory } from './history';
 import type { LagBoard, LagRow } from './model';
+import { lagSpans } from './reduce';
 
 /** Rows of the board. */
 export const mostRows = 200;

@@ -4,12 +4,12 @@ import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders'
 import { historyOf, pairsOf, valueAt } from '../../testing/lag';
 import { fc, test, tries } from '../../testing/property';
 import { Replay } from '../../testing/replay';
+import { serverName } from '../base/ids';
 import type { ClusterModel, StreamModel } from '../cluster/model';
-import { serverName } from '../ids';
-import type { LinkState, Observation } from '../observation';
+import type { LinkState, Observation } from '../replies/observation';
 import { LagHistory, valueOf } from './history';
-import { gap } from './reduce';
 import { readSeries } from './read';
+import { gap } from './reduce';
 
 const late = { n3: peerRow('n3', { lag: 5, current: false }) };
 

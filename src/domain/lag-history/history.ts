@@ -1,11 +1,11 @@
+import { approximate } from '../base/count';
+import type { ServerName, StreamKey } from '../base/ids';
+import { localMs, type DurationMs, type LocalMs } from '../base/time';
 import { blocksIn } from '../cluster/assemble';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../cluster/model';
-import { approximate } from '../count';
-import type { ServerName, StreamKey } from '../ids';
 import { blockKey, type BlockKey } from '../inventory/inventory';
 import { oneReply } from '../raft/lamps';
 import type { StoreLamp } from '../raft/store-lamp';
-import { localMs, type DurationMs, type LocalMs } from '../time';
 import { BlindTimes } from './blind';
 import { gap } from './reduce';
 import type { Series } from './series';

@@ -1,8 +1,8 @@
+import type { AccountId, DomainName, ServerName, StreamKey, StreamName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Mark, Presence, ReplicaModel } from '../cluster/model';
-import type { AccountId, DomainName, ServerName, StreamKey, StreamName } from '../ids';
 import type { LogLamp } from '../raft/lamps';
 import type { StoreLamp } from '../raft/store-lamp';
-import type { LocalMs } from '../time';
 import type { LagUse } from './store';
 
 /** The copies of the whole cluster that are behind, or were within the last hour; the worst first. */

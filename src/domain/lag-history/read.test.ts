@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { aCluster, at, peerRow } from '../../testing/builders';
 import { Replay } from '../../testing/replay';
-import { serverName } from '../ids';
+import { serverName } from '../base/ids';
 import { LagHistory } from './history';
 import { readSeries, seriesVersion } from './read';
 

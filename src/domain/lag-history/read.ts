@@ -1,9 +1,8 @@
+import type { ServerName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import type { ServerName } from '../ids';
 import { withBlind } from './blind';
-import type { LagHistory } from './history';
+import { valueOf, type LagHistory } from './history';
 import type { LagSeries } from './model';
-import { valueOf } from './history';
 
 const nothing = new Float64Array(0);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { accountId, domainName, serverName, streamKey, streamName, type StreamKey } from '../ids';
+import { accountId, domainName, serverName, streamKey, streamName, type StreamKey } from '../base/ids';
 import { gap, lagSpans } from './reduce';
 import { lagBudget, SeriesStore } from './store';
 

@@ -1,4 +1,4 @@
-import type { ServerName, StreamKey } from '../ids';
+import type { ServerName, StreamKey } from '../base/ids';
 import { lagSpans } from './reduce';
 import { Series } from './series';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Observation } from '../observation';
 import { aCluster, type TestCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
-import { domainName } from '../ids';
+import { domainName } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import { answeringIn, arrange, peerKey } from './arrange';
 
 /** What the servers of a cluster say, with a tag for each that has one. */

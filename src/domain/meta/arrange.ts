@@ -1,7 +1,7 @@
 import { compareNames } from '../../lib/compare-names';
+import type { ClusterName, ServerName } from '../base/ids';
 import type { MetaGroup, MetaPeer, ServerModel } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
-import type { ClusterName, ServerName } from '../ids';
 import { isZoneTag } from '../what-if/zones';
 
 /** The members of a meta group by where they stand; the leader apart. */

@@ -1,6 +1,6 @@
+import type { PeerId, ServerName } from '../base/ids';
+import { localMs, type DurationMs, type LocalMs } from '../base/time';
 import type { MetaGroup } from '../cluster/model';
-import type { PeerId, ServerName } from '../ids';
-import { localMs, type DurationMs, type LocalMs } from '../time';
 
 /** What tells who led a meta group at one moment, by this browser's clock. */
 export type Evidence =

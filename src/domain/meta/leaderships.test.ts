@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at, peerOf } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
-import { serverName, type PeerId, type ServerName } from '../ids';
+import { serverName, type PeerId, type ServerName } from '../base/ids';
 import { evidenceKept, note, roundLasts, settledAfter, type Evidence } from './evidence';
 import { spansOf, type Span } from './leaderships';
 

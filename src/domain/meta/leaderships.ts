@@ -1,5 +1,5 @@
-import type { DomainName, PeerId, ServerName } from '../ids';
-import { localMs, type LocalMs } from '../time';
+import type { DomainName, PeerId, ServerName } from '../base/ids';
+import { localMs, type LocalMs } from '../base/time';
 import { roundLasts, type Evidence } from './evidence';
 
 /** Who led one meta group while this page looked: spans without a hole between them, the oldest first. */

@@ -1,9 +1,9 @@
 import { placeOf } from '../access/account-of';
-import { commandIn } from '../asset-config/shell';
+import { commandIn } from '../base/shell';
+import type { DurationMs } from '../base/time';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, CommandKind, Effect, Plan } from '../command/command';
 import { noLook, nothingLooked, type Look, type Looked } from '../command/looked';
-import type { DurationMs } from '../time';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
 import type { Action, PermitContext, ReplyKind, Verdict } from './context';

@@ -1,7 +1,7 @@
+import type { DomainName } from '../base/ids';
 import type { ClusterModel } from '../cluster/model';
 import { singleServers } from '../cluster/single';
 import type { RefusalReason } from '../command/refusal';
-import type { DomainName } from '../ids';
 
 /** What keeps configurations in a domain from being changed; `null`: nothing does. Its meta leader changes them, or a single server its own. */
 export function administrationRefusal(model: ClusterModel, domain: DomainName): RefusalReason | null {

@@ -1,7 +1,7 @@
+import { streamPlace, type StreamKey } from '../base/ids';
 import type { ClusterModel } from '../cluster/model';
 import type { Basis, Command, Effect, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import { streamPlace, type StreamKey } from '../ids';
 import { administrationRefusal } from './administration';
 import { commonRefusal, type PermitContext } from './context';
 import { groupRefusal } from './group';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '../../testing/builders';
 import { modelOf, Replay } from '../../testing/replay';
+import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { ClusterModel } from '../cluster/model';
 import { rescueChecks, type Command, type Permit } from '../command/command';
 import { nothingLooked, type Looked } from '../command/looked';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../ids';
-import { serverMs } from '../time';
 import { planCommand } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 import { rescueAfter } from './meta-rescue';

@@ -1,8 +1,3 @@
-import type { ClusterModel } from '../cluster/model';
-import type { Basis } from '../command/command';
-import type { Looked } from '../command/looked';
-import type { RefusalReason } from '../command/refusal';
-import type { ConsumerFacts } from '../consumer-config/info';
 import {
   consumerPlace,
   streamPlace,
@@ -10,7 +5,12 @@ import {
   type ConsumerName,
   type StreamKey,
   type StreamName,
-} from '../ids';
+} from '../base/ids';
+import type { ClusterModel } from '../cluster/model';
+import type { Basis } from '../command/command';
+import type { Looked } from '../command/looked';
+import type { RefusalReason } from '../command/refusal';
+import type { ConsumerFacts } from '../consumer-config/info';
 import { configRefusal } from './asset';
 import type { PermitContext } from './context';
 

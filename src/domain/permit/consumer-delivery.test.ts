@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { AssetCommand } from '../command/asset-commands';
 import type { Looked } from '../command/looked';
 import type { ConsumerFacts } from '../consumer-config/info';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../ids';
-import { serverMs } from '../time';
 import { planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

@@ -1,12 +1,12 @@
-import { natsCommand } from '../asset-config/shell';
+import { add, compare, subtract, type Count } from '../base/count';
+import { natsCommand } from '../base/shell';
+import type { ServerMs } from '../base/time';
+import type { Version } from '../base/version';
 import type { ClusterModel } from '../cluster/model';
 import type { Command } from '../command/command';
 import type { Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';
 import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../consumer-config/info';
-import { add, compare, subtract, type Count } from '../count';
-import type { ServerMs } from '../time';
-import type { Version } from '../version';
 import { assetPlan, isSystemMade, jsonBody } from './asset';
 import { consumerAt, consumerBasis, consumerRefusal, factsIn, isSameConsumer, type ConsumerAt } from './consumer-asset';
 import { knows, type Action, type PermitContext, type Verdict } from './context';

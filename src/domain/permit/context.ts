@@ -1,10 +1,10 @@
+import type { AccountId, DomainName } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
+import { allKnow, type Version } from '../base/version';
 import type { ClusterModel } from '../cluster/model';
-import type { Command, Effect, Plan, VerifiedResult, NotVerifiedReason } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
+import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from '../command/command';
 import type { Look, Looked } from '../command/looked';
-import type { AccountId, DomainName } from '../ids';
-import type { DurationMs, LocalMs } from '../time';
-import { allKnow, type Version } from '../version';
+import type { RefusalReason } from '../command/refusal';
 
 /** What of the session a permit depends on, beside the model. */
 export interface PermitContext {

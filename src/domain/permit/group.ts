@@ -1,8 +1,8 @@
+import type { ServerName } from '../base/ids';
 import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
 import type { Basis, VerifiedResult } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import type { ServerName } from '../ids';
 import { isTooOld, type PermitContext, type Verdict } from './context';
 
 /** The Raft group of a stream or a consumer. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '../../testing/builders';
 import { modelOf, Replay } from '../../testing/replay';
+import { domainName } from '../base/ids';
 import { rescueChecks, type Command } from '../command/command';
-import { domainName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { changesMembers, planCommand, verdictOf } from './actions';
 import { defaultMaxAge } from './context';
 import { rescueAfter } from './meta-rescue';

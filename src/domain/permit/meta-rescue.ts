@@ -1,11 +1,11 @@
-import { inDomain, natsCommand, natsRequest } from '../asset-config/shell';
+import type { DomainName, ServerName } from '../base/ids';
+import { inDomain, natsCommand, natsRequest } from '../base/shell';
+import type { DurationMs } from '../base/time';
 import type { ClusterModel, MetaGroup } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
 import { wholeName } from '../cluster/whole-name';
 import { rescueChecks, type Command } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import type { DomainName, ServerName } from '../ids';
-import type { DurationMs } from '../time';
 import { commonRefusal, inToolWords, knows, type Action, type PermitContext } from './context';
 import { rescueSince } from './since';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, peerRow, type TestCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
-import { clusterName, domainName, serverName } from '../ids';
-import type { Observation } from '../observation';
+import { clusterName, domainName, serverName } from '../base/ids';
+import type { Observation } from '../replies/observation';
 import { verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 import { metaStepDown, permitMetaStepDown } from './meta-step-down';

@@ -1,10 +1,10 @@
-import { inDomain, natsCommand } from '../asset-config/shell';
+import type { DomainName, ServerName } from '../base/ids';
+import { inDomain, natsCommand } from '../base/shell';
+import type { Version } from '../base/version';
 import type { ClusterModel, MetaGroup } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
 import type { Command, Permit, Plan, Within } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import type { DomainName, ServerName } from '../ids';
-import type { Version } from '../version';
 import { commonRefusal, isTooOld, knows, stepDownBody, type Action, type PermitContext } from './context';
 import { preferredSince } from './since';
 

@@ -4,9 +4,9 @@ import { at, live, type StreamSpec, type TestCluster } from '../../testing/build
 import { test } from '../../testing/property';
 import { modelOf } from '../../testing/replay';
 import { histories, isUp, isWhole, leaderOf, serverNames as names } from '../../testing/truth';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { Command } from '../command/command';
 import { nothingLooked, type Looked } from '../command/looked';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
 import { planCommand } from './actions';
 import { defaultMaxAge } from './context';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { serverName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { Command } from '../command/command';
 import type { Looked } from '../command/looked';
-import { serverName } from '../ids';
 import type { ConnectionFacts } from '../replies/servers';
-import { serverMs } from '../time';
 import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

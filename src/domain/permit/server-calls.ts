@@ -1,9 +1,9 @@
-import { natsRequest } from '../asset-config/shell';
+import type { ServerName } from '../base/ids';
+import { natsRequest } from '../base/shell';
 import type { ClusterModel, ServerModel } from '../cluster/model';
 import type { Command, Plan } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
 import { noLook, nothingLooked, type Looked } from '../command/looked';
-import type { ServerName } from '../ids';
+import type { RefusalReason } from '../command/refusal';
 import { commonRefusal, knows, type Action, type PermitContext, type Verdict } from './context';
 import { serverCallsSince } from './since';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { domainName, serverName } from '../base/ids';
 import type { Command } from '../command/command';
-import { domainName, serverName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { changesMembers, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

@@ -1,13 +1,13 @@
-import { inDomain, natsCommand, natsRequest } from '../asset-config/shell';
+import { inDomain, natsCommand, natsRequest } from '../base/shell';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { clusterOf } from '../evacuate/model';
 import { alarmIn } from '../evacuate/next';
 import { evacuation } from '../evacuate/plan';
-import { evacuateSince } from './since';
 import { commonRefusal, inToolWords, isTooOld, knows, type Action, type PermitContext } from './context';
 import { isChanging } from './group';
+import { evacuateSince } from './since';
 
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
 

@@ -1,7 +1,7 @@
+import { compare } from '../base/count';
+import type { DomainName } from '../base/ids';
 import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../cluster/model';
 import type { LostStream } from '../command/command';
-import { compare } from '../count';
-import type { DomainName } from '../ids';
 import { peerIdOf } from '../raft/peer-id';
 import { sparesOf } from './stream-copies';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, peerOf, type TestCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, peerId, serverName, streamName } from '../base/ids';
 import type { Command, GivenUp } from '../command/command';
-import { accountId, domainName, peerId, serverName, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { changesMembers, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

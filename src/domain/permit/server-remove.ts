@@ -1,10 +1,10 @@
-import { natsCommand } from '../asset-config/shell';
+import type { DomainName, ServerName } from '../base/ids';
+import { natsCommand } from '../base/shell';
 import { isHeardElsewhere } from '../cluster/heard-elsewhere';
 import type { ClusterModel, MetaGroup, MetaPeer } from '../cluster/model';
 import { isGone, isSilent } from '../cluster/presence';
 import { notLoaded, type Command, type Effect, type GroupSize, type PeerTarget, type Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import type { DomainName, ServerName } from '../ids';
 import { commonRefusal, isTooOld, type Action, type PermitContext } from './context';
 import { isChanging } from './group';
 import { involves, serverLoss, type Member } from './server-loss';

@@ -1,10 +1,10 @@
 import type { HeldConfig } from '../asset-config/hold';
+import { streamKey, streamName, type StreamKey } from '../base/ids';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, Effect } from '../command/command';
 import { nothingLooked, type Looked } from '../command/looked';
 import { nameIn } from '../command/name-in';
 import type { RefusalReason } from '../command/refusal';
-import { streamKey, streamName, type StreamKey } from '../ids';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, isSystemMade, type AssetParts } from './asset';
 import { commonRefusal, knows, type Action, type PermitContext, type Verdict } from './context';

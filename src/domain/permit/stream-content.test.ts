@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, streamKey, streamName } from '../base/ids';
 import type { AssetCommand } from '../command/asset-commands';
 import type { Looked, StreamContent } from '../command/looked';
-import { accountId, domainName, streamKey, streamName } from '../ids';
 import { lookOf, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

@@ -1,13 +1,13 @@
-import { natsCommand, natsRequest } from '../asset-config/shell';
+import { isSubject } from '../asset-config/subjects';
+import { add, compare, max, subtract, type Count } from '../base/count';
+import { streamPlace } from '../base/ids';
+import { natsCommand, natsRequest } from '../base/shell';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, Effect } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
 import { nothingLooked, type Looked, type StreamContent } from '../command/looked';
-import { add, compare, max, subtract, type Count } from '../count';
-import { isSubject } from '../asset-config/subjects';
-import { streamPlace } from '../ids';
+import type { RefusalReason } from '../command/refusal';
 import { assetPlan, isSystemMade, jsonBody, streamRefusal } from './asset';
-import { type Action, type PermitContext, type Verdict } from './context';
+import type { Action, PermitContext, Verdict } from './context';
 import { basisOf } from './group';
 
 type Purge = Extract<Command, { kind: 'streamPurge' }>;

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { atAssetLimit } from '../../testing/placement';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { Command } from '../command/command';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { changesMembers, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

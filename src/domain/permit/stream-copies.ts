@@ -1,18 +1,18 @@
-import { natsCommand, natsRequest } from '../asset-config/shell';
+import { compare, type Count } from '../base/count';
+import type { ServerName } from '../base/ids';
+import { natsCommand, natsRequest } from '../base/shell';
 import { isHeardElsewhere } from '../cluster/heard-elsewhere';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../cluster/model';
 import { isGone, isSilent, isStaying } from '../cluster/presence';
 import type { Command, Effect, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import { compare, type Count } from '../count';
-import type { ServerName } from '../ids';
 import { candidatesFor } from '../placement/explain';
 import { fitContext, wishesOf } from '../placement/fit';
 import { placementRow } from '../placement/row';
 import { quorumOf } from '../raft/quorum';
 import { commonRefusal, inToolWords, knows, type Action, type PermitContext } from './context';
-import { evacuateSince } from './since';
 import { basisOf, copiesVerdict, groupRefusal, isChanging, isWhole, leaderOf, membersOf } from './group';
+import { evacuateSince } from './since';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
 type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;

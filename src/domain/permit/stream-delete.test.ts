@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, streamKey, streamName } from '../base/ids';
 import type { Looked } from '../command/looked';
-import { accountId, domainName, streamKey, streamName } from '../ids';
 import { changesMembers, lookOf, planCommand, stillHolds, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

@@ -1,9 +1,9 @@
-import { natsCommand } from '../asset-config/shell';
+import { streamPlace } from '../base/ids';
+import { natsCommand } from '../base/shell';
 import type { ClusterModel, StreamModel } from '../cluster/model';
 import type { Command, Effect } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
 import { nothingLooked } from '../command/looked';
-import { streamPlace } from '../ids';
+import type { RefusalReason } from '../command/refusal';
 import { administrationRefusal } from './administration';
 import { commonRefusal, type Action, type PermitContext } from './context';
 import { basisOf } from './group';

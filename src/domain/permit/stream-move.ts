@@ -1,8 +1,8 @@
-import { natsCommand, natsRequest } from '../asset-config/shell';
+import type { ServerName } from '../base/ids';
+import { natsCommand, natsRequest } from '../base/shell';
 import type { ClusterModel, StreamModel } from '../cluster/model';
 import type { Command, Effect, TagChoice } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import type { ServerName } from '../ids';
 import { inToolWords, knows, type Action, type PermitContext, type Verdict } from './context';
 import { copiesVerdict, isChanging, isOnlyCopyAtRisk } from './group';
 import { evacuateSince, movedKeptSince, ownTagsSince } from './since';

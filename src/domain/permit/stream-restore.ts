@@ -1,11 +1,11 @@
 import type { HeldConfig } from '../asset-config/hold';
-import { natsCommand } from '../asset-config/shell';
 import { holdsAll } from '../backup/holding';
+import { natsCommand } from '../base/shell';
+import type { DurationMs } from '../base/time';
+import { isAtLeast } from '../base/version';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, Plan } from '../command/command';
 import { nameIn } from '../command/name-in';
-import type { DurationMs } from '../time';
-import { isAtLeast } from '../version';
 import { assetPlan } from './asset';
 import { inToolWords, type Action, type PermitContext, type Verdict } from './context';
 import { consumersFirstSince } from './since';

@@ -1,12 +1,12 @@
-import { natsCommand } from '../asset-config/shell';
+import { natsCommand } from '../base/shell';
 import type { ClusterModel, StreamModel } from '../cluster/model';
 import { mostReplicas, type Command, type Effect, type GroupSize } from '../command/command';
-import type { RefusalReason } from '../command/refusal';
 import { noLook, nothingLooked } from '../command/looked';
-import { type Action, type PermitContext, type Verdict } from './context';
+import type { RefusalReason } from '../command/refusal';
+import { fitContext, tagOf, wishesOf } from '../placement/fit';
+import type { Action, PermitContext, Verdict } from './context';
 import { basisOf, isChanging, isWhole, membersOf } from './group';
 import { changeRefusal, sparesOf } from './stream-copies';
-import { fitContext, tagOf, wishesOf } from '../placement/fit';
 
 type Scale = Extract<Command, { kind: 'streamScale' }>;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
 import type { Command } from '../command/command';
-import { accountId, domainName, serverName, streamKey, streamName } from '../ids';
-import type { Observation } from '../observation';
+import type { Observation } from '../replies/observation';
 import { planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

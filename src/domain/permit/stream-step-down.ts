@@ -1,11 +1,11 @@
-import { natsCommand } from '../asset-config/shell';
+import type { ServerName } from '../base/ids';
+import { natsCommand } from '../base/shell';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../cluster/model';
 import type { Command, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
-import type { ServerName } from '../ids';
 import { commonRefusal, knows, stepDownBody, type Action, type PermitContext } from './context';
-import { preferredSince } from './since';
 import { basisOf, groupRefusal, isChanging, stepDownRefusal, stepDownVerdict, successors, type Group } from './group';
+import { preferredSince } from './since';
 
 type StreamStepDown = Extract<Command, { kind: 'streamStepDown' }>;
 type ConsumerStepDown = Extract<Command, { kind: 'consumerStepDown' }>;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { hostileNames } from '../../testing/asset-config/hostile-texts';
 import { readByTool, toolCommand, toolWords } from '../../testing/tool-words';
+import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
 import type { Command } from '../command/command';
-import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../ids';
-import { serverMs } from '../time';
 
 const domain = domainName('');
 

@@ -1,8 +1,8 @@
-import { approximate, max, type Count } from '../count';
+import { approximate, max, type Count } from '../base/count';
 import { conditionOf } from '../cluster/health';
 import type { Mark } from '../cluster/model';
-import type { PlacementRow } from './row';
 import { naturalKey } from './natural-key';
+import type { PlacementRow } from './row';
 
 export const groupings = ['account', '', 'cluster', 'tag', 'leader', 'size', 'health', 'replicas'] as const;
 export type Grouping = (typeof groupings)[number];

@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest';
 import { oneStream, serversWith, theStream } from '../../testing/placement';
 import { fc, test, tries } from '../../testing/property';
+import { serverName } from '../base/ids';
 import type { ServerModel } from '../cluster/model';
-import { serverName } from '../ids';
 import type { StreamConfig } from '../replies/jsz';
 import { candidatesFor } from './explain';
 import { fitContext, wishesOf } from './fit';

@@ -5,8 +5,8 @@ import { modelFixture } from '../../testing/model-fixtures';
 import { oneStream, placed, theStream, withCopy } from '../../testing/placement';
 import { test } from '../../testing/property';
 import { modelOf, Replay, streamIn } from '../../testing/replay';
+import { serverName } from '../base/ids';
 import { consumerCells, streamCells } from './cell';
-import { serverName } from '../ids';
 
 const none: ReadonlySet<never> = new Set();
 const read = (cells: ReturnType<typeof streamCells>) => cells.map(({ server, state }) => `${server} ${state}`);

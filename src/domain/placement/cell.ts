@@ -1,6 +1,6 @@
+import type { ServerName } from '../base/ids';
 import type { ConsumerModel, ReplicaModel, StreamModel } from '../cluster/model';
 import { isGone } from '../cluster/presence';
-import type { ServerName } from '../ids';
 
 /**
  * How one copy stands, in the order in which one is worth more attention than another: where many share a pixel, the last

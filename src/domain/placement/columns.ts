@@ -1,9 +1,9 @@
+import type { ServerName } from '../base/ids';
 import type { ServerModel } from '../cluster/model';
-import type { ServerName } from '../ids';
 import { isZoneTag } from '../what-if/zones';
+import type { Unread } from './cell';
 import { naturalKey } from './natural-key';
 import type { PlacementRow } from './row';
-import type { Unread } from './cell';
 
 /** A server as a column of the matrix. */
 export interface PlacementColumn {

@@ -1,6 +1,6 @@
+import { compare, type Count } from '../base/count';
+import type { ServerName } from '../base/ids';
 import type { ServerModel } from '../cluster/model';
-import { compare, type Count } from '../count';
-import type { ServerName } from '../ids';
 import type { Cell } from './cell';
 import { freeBytes, obstacles, wishesOf, type FitContext, type Obstacle, type Wishes } from './fit';
 import type { PlacementRow } from './row';

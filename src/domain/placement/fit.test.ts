@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
 import { fc, test } from '../../testing/property';
-import { serverName } from '../ids';
+import { serverName } from '../base/ids';
 import type { StreamConfig } from '../replies/jsz';
-import { fitContext, freeBytes, obstacles, wishesOf } from './fit';
 import { explain } from './explain';
+import { fitContext, freeBytes, obstacles, wishesOf } from './fit';
 import { placementRow } from './row';
 
 const none: ReadonlySet<never> = new Set();

@@ -1,9 +1,9 @@
+import { compare, max, subtract, type Count } from '../base/count';
+import { clusterName, type ClusterName, type DomainName, type ServerName } from '../base/ids';
+import { isAtLeast, type Version } from '../base/version';
 import type { ServerModel, StreamModel } from '../cluster/model';
 import { isLeaving } from '../cluster/presence';
-import { compare, max, subtract, type Count } from '../count';
-import { clusterName, type ClusterName, type DomainName, type ServerName } from '../ids';
 import type { ServerLimits, StreamConfig } from '../replies/jsz';
-import { isAtLeast, type Version } from '../version';
 
 /*
  * Where a copy may go, as nats-server's meta leader decides it (2.15.1, `selectPeerGroup`; older ones alike): one cluster,

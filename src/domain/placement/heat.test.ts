@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { localMs } from '../time';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
 import { fc, test } from '../../testing/property';
+import { localMs } from '../base/time';
 import { heatLevel, heatLevels, heatOf, heats, hottest } from './heat';
 import { rateAt, readRates } from './rates';
 

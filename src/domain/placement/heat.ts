@@ -1,5 +1,5 @@
-import { approximate } from '../count';
-import type { StreamKey } from '../ids';
+import { approximate } from '../base/count';
+import type { StreamKey } from '../base/ids';
 import type { Cell } from './cell';
 import type { PlacementRow } from './row';
 

@@ -1,7 +1,7 @@
+import { approximate, compare, subtract, type Count } from '../base/count';
+import type { StreamKey } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { StreamModel } from '../cluster/model';
-import { approximate, compare, subtract, type Count } from '../count';
-import type { StreamKey } from '../ids';
-import type { DurationMs, LocalMs } from '../time';
 
 interface Reading {
   readonly lastSeq: Count;

@@ -1,6 +1,6 @@
+import { add, type Count } from '../base/count';
+import type { ServerName, StreamKey } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import { add, type Count } from '../count';
-import type { ServerName, StreamKey } from '../ids';
 import { streamCells, type Cell, type NameOf, type Unread } from './cell';
 import { naturalKey } from './natural-key';
 

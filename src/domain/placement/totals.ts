@@ -1,5 +1,5 @@
-import { add, approximate, type Count, type Limit } from '../count';
-import type { ServerName } from '../ids';
+import { add, approximate, type Count, type Limit } from '../base/count';
+import type { ServerName } from '../base/ids';
 import type { PlacementColumn } from './columns';
 import type { PlacementRow } from './row';
 

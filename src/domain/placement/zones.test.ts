@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { oneStream, serversWith, theStream } from '../../testing/placement';
 import { fc, test } from '../../testing/property';
-import { serverName } from '../ids';
+import { serverName } from '../base/ids';
 import { placementRow } from './row';
 import { copiesByZone, spreadOf, zoneChoices, zonesOf } from './zones';
 

@@ -1,5 +1,5 @@
+import type { ServerName } from '../base/ids';
 import type { ServerModel } from '../cluster/model';
-import type { ServerName } from '../ids';
 import { zoneKinds } from '../what-if/zones';
 import type { PlacementRow } from './row';
 

@@ -1,8 +1,8 @@
 import { compareNames } from '../../lib/compare-names';
+import type { StreamKey } from '../base/ids';
+import { localMs } from '../base/time';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../cluster/model';
 import type { Facts } from '../facts/facts';
-import type { StreamKey } from '../ids';
-import { localMs } from '../time';
 import { entriesBehind, messagesBehind, writeRate, type Follower, type Leader } from './behind';
 import { knowsRaftz } from './known';
 import type { RaftLog, RaftLogLane, RaftLogSource } from './model';

@@ -1,11 +1,11 @@
-import { compare, max, subtract, type Count } from '../count';
+import { compare, max, subtract, type Count } from '../base/count';
+import type { ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { RaftWord } from '../facts/raft';
-import type { ServerName } from '../ids';
 import type { LogLamp } from '../raft/lamps';
 import { isLate, ofOneRound } from '../raft/same-round';
 import { storeLamp, type CatchUp } from '../raft/store-lamp';
 import { storeRate, uncertainty, type StorePosition } from '../raft/store-position';
-import type { LocalMs } from '../time';
 import type { EntriesBehind, MessagesBehind, Trend } from './model';
 import type { Word } from './word';
 

@@ -1,5 +1,5 @@
+import { isAtLeast } from '../base/version';
 import type { ClusterModel } from '../cluster/model';
-import { isAtLeast } from '../version';
 
 /** The first version that answers RAFTZ. */
 const raftzSince = { major: 2, minor: 10, patch: 26, pre: '' } as const;

@@ -1,10 +1,10 @@
+import type { Count } from '../base/count';
+import type { PeerId, ServerName, StreamKey } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Mark, Presence, ReplicaModel } from '../cluster/model';
-import type { Count } from '../count';
-import type { PeerId, ServerName, StreamKey } from '../ids';
 import type { CatchUp } from '../raft/store-lamp';
 import type { StreamState } from '../replies/jsz';
 import type { RaftNode } from '../replies/raftz';
-import type { LocalMs } from '../time';
 
 /** The Raft log of one stream's group: where each copy is in it, and in the stream. */
 export interface RaftLog {

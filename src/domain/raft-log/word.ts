@@ -1,13 +1,13 @@
-import { currentListing } from '../facts/listing';
+import type { ServerName } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
+import type { StreamModel } from '../cluster/model';
 import type { Facts } from '../facts/facts';
+import { currentListing } from '../facts/listing';
 import { raftKey, type RaftWord } from '../facts/raft';
 import type { Stamp } from '../facts/stamp';
-import type { StreamModel } from '../cluster/model';
 import { storePosition, type StorePosition } from '../raft/store-position';
-import type { ServerName } from '../ids';
-import type { RaftNode } from '../replies/raftz';
 import type { StreamDetail } from '../replies/jsz';
-import type { DurationMs, LocalMs } from '../time';
+import type { RaftNode } from '../replies/raftz';
 import type { RaftPosition } from './model';
 
 /** All that one server last said of its copy of a stream. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at, peerRow } from '../../testing/builders';
+import type { LocalMs } from '../base/time';
 import type { PeerFacts } from '../replies/raft';
-import type { LocalMs } from '../time';
 import { contactLamp, lastingLogLamp, logLamp, type LogLamp } from './lamps';
 
 describe('the contact lamp', () => {

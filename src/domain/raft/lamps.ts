@@ -1,6 +1,6 @@
-import { compare, type Count } from '../count';
+import { compare, type Count } from '../base/count';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { PeerFacts } from '../replies/raft';
-import type { DurationMs, LocalMs } from '../time';
 
 /** Lamp 1: did the leader hear from this copy within 2.5 s (fresh), 10 s (late), or longer ago (lost)? */
 export type ContactLamp =

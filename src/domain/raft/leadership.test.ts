@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
-import { serverName } from '../ids';
-import { serverMs } from '../time';
+import { serverName } from '../base/ids';
+import { serverMs } from '../base/time';
 import { leadershipOf, strongestClaim, type Claim, type LeadershipInput } from './leadership';
 import { quorumOf } from './quorum';
 

@@ -1,5 +1,5 @@
-import type { ServerName } from '../ids';
-import type { DurationMs, LocalMs, ServerMs } from '../time';
+import type { ServerName } from '../base/ids';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import type { Quorum } from './quorum';
 
 /** A server whose own record names itself leader. Nobody else's word counts: survivors name a dead leader for seconds. */

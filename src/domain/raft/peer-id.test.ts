@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { serverName } from '../ids';
+import { serverName } from '../base/ids';
 import { peerIdOf } from './peer-id';
 
 it('a peer id is the one that servers made of the name', () => {

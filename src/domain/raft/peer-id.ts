@@ -1,5 +1,5 @@
 import { sha256 } from '../../lib/sha256';
-import { peerId, type PeerId, type ServerName } from '../ids';
+import { peerId, type PeerId, type ServerName } from '../base/ids';
 
 const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const length = 8;

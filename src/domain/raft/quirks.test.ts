@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { groupFacts, metaFacts, peerFacts } from '../../wire/raft';
 import { aCluster, at, noiseRow, type TestCluster } from '../../testing/builders';
 import { modelOf, streamIn } from '../../testing/replay';
-import { domainName } from '../ids';
+import { groupFacts, metaFacts, peerFacts } from '../../wire/raft';
+import { domainName } from '../base/ids';
 import { contactLamp, logLamp } from './lamps';
 
 /** One row of `replicas` as a leader writes it: what real servers were seen to write, and what they may write. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { serverMs } from '../time';
+import { serverMs } from '../base/time';
 import { isAnyLate, isLate, ofOneRound } from './same-round';
 import { storeRate, type StorePosition } from './store-position';
 

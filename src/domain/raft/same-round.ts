@@ -1,5 +1,5 @@
-import { subtract } from '../count';
-import { serverMs, type DurationMs, type ServerMs } from '../time';
+import { subtract } from '../base/count';
+import { serverMs, type DurationMs, type ServerMs } from '../base/time';
 import type { StorePosition } from './store-position';
 
 /** Words of one round are less apart than that (ms), also while it is under way. */

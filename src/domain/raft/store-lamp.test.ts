@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
-import type { Count } from '../count';
-import { serverMs } from '../time';
+import type { Count } from '../base/count';
+import { serverMs } from '../base/time';
 import { silentStoreLamp, storeLamp } from './store-lamp';
 import { storeRate, type StorePosition } from './store-position';
 

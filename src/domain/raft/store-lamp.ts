@@ -1,5 +1,5 @@
-import { add, approximate, compare, subtract, type Count } from '../count';
-import type { DurationMs, LocalMs, ServerMs } from '../time';
+import { add, approximate, compare, subtract, type Count } from '../base/count';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import { ofOneRound } from './same-round';
 import { storeRate, uncertainty, type StorePosition } from './store-position';
 

@@ -1,8 +1,8 @@
-import { approximate, compare, subtract, type Count } from '../count';
+import { approximate, compare, subtract, type Count } from '../base/count';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { Positions } from '../facts/listing';
 import { alignedTimes, type Stamp } from '../facts/stamp';
 import type { StreamDetail } from '../replies/jsz';
-import type { DurationMs, ServerMs } from '../time';
 
 /** A copy's own position and the one before, at moments of clocks that can be compared: see `alignedTime`. */
 export interface StorePosition {

@@ -1,4 +1,4 @@
-import type { StreamName } from '../ids';
+import type { StreamName } from '../base/ids';
 
 /** One page of `$JS.API.STREAM.NAMES`. */
 export interface StreamNamesPage {

@@ -1,6 +1,6 @@
-import type { Count, Limit } from '../count';
-import type { AccountId, ConsumerName, StreamName } from '../ids';
-import type { DurationMs, DurationNs, ServerMs } from '../time';
+import type { Count, Limit } from '../base/count';
+import type { AccountId, ConsumerName, StreamName } from '../base/ids';
+import type { DurationMs, DurationNs, ServerMs } from '../base/time';
 import type { GroupFacts, MetaFacts } from './raft';
 import type { ServerInfo } from './server';
 

@@ -1,6 +1,6 @@
-import type { Count } from '../count';
-import type { ClusterName, PeerId, ServerName } from '../ids';
-import type { DurationMs, ServerMs } from '../time';
+import type { Count } from '../base/count';
+import type { ClusterName, PeerId, ServerName } from '../base/ids';
+import type { DurationMs, ServerMs } from '../base/time';
 
 /** One row of a `replicas` list, as the responder sees that peer. Only the leader's rows mean anything. */
 export interface PeerFacts {

@@ -1,6 +1,6 @@
-import type { Count } from '../count';
-import type { AccountId, PeerId, ServerName } from '../ids';
-import type { DurationMs, ServerMs } from '../time';
+import type { Count } from '../base/count';
+import type { AccountId, PeerId, ServerName } from '../base/ids';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { ServerInfo } from './server';
 
 /** RAFTZ (2.10.26+): the Raft groups that one server is a member of. Without an account in the request: the meta group only. */

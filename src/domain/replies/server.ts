@@ -1,5 +1,5 @@
-import type { ClusterName, DomainName, ServerId, ServerName } from '../ids';
-import type { ServerMs } from '../time';
+import type { ClusterName, DomainName, ServerId, ServerName } from '../base/ids';
+import type { ServerMs } from '../base/time';
 
 /** Who answered: the `server` part of every `$SYS.REQ` reply. Hosts are left out on purpose. */
 export interface ServerInfo {

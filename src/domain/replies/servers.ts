@@ -1,6 +1,6 @@
-import type { Count, Limit } from '../count';
-import type { AccountId, ClusterName, ConsumerName, ServerId, ServerName, StreamName } from '../ids';
-import type { DurationMs, ServerMs } from '../time';
+import type { Count, Limit } from '../base/count';
+import type { AccountId, ClusterName, ConsumerName, ServerId, ServerName, StreamName } from '../base/ids';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { MetaFacts } from './raft';
 import type { ServerInfo } from './server';
 

@@ -1,5 +1,5 @@
-import type { Count } from '../count';
-import type { DurationMs, ServerMs } from '../time';
+import type { Count } from '../base/count';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { JszTotals } from './jsz';
 import type { MetaFacts } from './raft';
 import type { ServerInfo } from './server';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import { startWorld, type World } from '../../testing/asset-config/cluster';
+import { startWorld, type Answer, type World } from '../../testing/asset-config/cluster';
 import { Random } from '../../testing/asset-config/random';
 import { anyStream, brokenStream } from '../../testing/asset-config/random-stream';
 import { blamedStreamFields } from '../../testing/asset-config/stream-blame';
@@ -14,10 +14,9 @@ import {
   type AccountName,
   type StreamTry,
 } from '../../testing/asset-config/stream-world';
-import type { Answer } from '../../testing/asset-config/cluster';
 import { jsonText } from '../asset-config/json-text';
 import { tooNew } from '../asset-config/release';
-import { parseVersion } from '../version';
+import { parseVersion } from '../base/version';
 import type { Limits, Room } from './context';
 import { streamFields, type StreamConfig } from './fields';
 import type { StreamProblem } from './rules';

@@ -1,4 +1,4 @@
-import { streamName, type StreamName } from '../ids';
+import { streamName, type StreamName } from '../base/ids';
 
 /** A stream that clients use as something else, known by its name. */
 export type BucketKind = 'keyValue' | 'objects';

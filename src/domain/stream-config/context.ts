@@ -1,9 +1,9 @@
-import { compare, type Count, type Limit } from '../count';
-import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '../ids';
+import { compare, type Count, type Limit } from '../base/count';
+import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '../base/ids';
+import type { DurationNs } from '../base/time';
+import type { Version } from '../base/version';
 import type { FitContext } from '../placement/fit';
 import type { ServerLimits } from '../replies/jsz';
-import type { DurationNs } from '../time';
-import type { Version } from '../version';
 import type { StreamConfig } from './fields';
 import type { Stored } from './stored';
 

@@ -3,7 +3,7 @@ import { anyConfig } from '../../testing/asset-config/any-config';
 import { source } from '../../testing/asset-config/sources';
 import { test } from '../../testing/property';
 import { hour, minute } from '../asset-config/duration';
-import { parseVersion } from '../version';
+import { parseVersion } from '../base/version';
 import { streamChanges } from './diff';
 import { streamConfig, streamFields, type StreamConfig } from './fields';
 

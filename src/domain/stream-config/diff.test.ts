@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { source } from '../../testing/asset-config/sources';
 import { hour, minute } from '../asset-config/duration';
+import { parseVersion } from '../base/version';
 import { consumerChanges } from '../consumer-config/diff';
 import { consumerConfig } from '../consumer-config/fields';
-import { parseVersion } from '../version';
 import { streamChanges } from './diff';
 import { streamConfig, type StreamConfig } from './fields';
 

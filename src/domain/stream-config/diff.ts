@@ -1,7 +1,7 @@
-import { compare, type Limit } from '../count';
 import { changesBetween, type FieldChange, type Mark } from '../asset-config/diff';
 import { knows } from '../asset-config/release';
-import type { Version } from '../version';
+import { compare, type Limit } from '../base/count';
+import type { Version } from '../base/version';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
 import { lostBy, type Stored } from './stored';
 

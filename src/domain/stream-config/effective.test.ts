@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../testing/server-limits';
 import { anyConfig } from '../../testing/asset-config/any-config';
 import { source } from '../../testing/asset-config/sources';
 import { test } from '../../testing/property';
+import { limitsOf } from '../../testing/server-limits';
 import { hour, minute, second } from '../asset-config/duration';
+import { parseVersion } from '../base/version';
 import type { ServerLimits } from '../replies/jsz';
-import { parseVersion } from '../version';
 import { asToolsTakeIt, effectiveStream } from './effective';
 import { streamConfig, streamFields, type StreamConfig } from './fields';
 

@@ -1,9 +1,9 @@
 import { minute } from '../asset-config/duration';
 import { knows } from '../asset-config/release';
-import { compare, type Limit } from '../count';
+import { compare, type Limit } from '../base/count';
+import type { DurationNs } from '../base/time';
+import type { Version } from '../base/version';
 import type { ServerLimits } from '../replies/jsz';
-import type { DurationNs } from '../time';
-import type { Version } from '../version';
 import { finderOf, lowered, serverLimits, type StreamContext } from './context';
 import type { StreamConfig } from './fields';
 

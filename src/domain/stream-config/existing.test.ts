@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { aCluster, live } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
+import { accountId, domainName, streamName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import { accountId, domainName, streamName } from '../ids';
 import { existingStreams } from './existing';
 
 const hub = domainName('');

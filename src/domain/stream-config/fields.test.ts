@@ -1,9 +1,9 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { isConfig } from '../asset-config/config';
 import type { Fields } from '../asset-config/field';
+import type { Count, Limit } from '../base/count';
+import type { DurationNs } from '../base/time';
 import { consumerFields, type ConsumerConfig } from '../consumer-config/fields';
-import type { Count, Limit } from '../count';
-import type { DurationNs } from '../time';
 import { streamConfig, streamFields, type StreamConfig, type StreamPath } from './fields';
 import type { Source } from './source-fields';
 

@@ -1,5 +1,5 @@
+import { clusterName, type ClusterName, type ServerName } from '../base/ids';
 import type { ServerModel } from '../cluster/model';
-import { clusterName, type ClusterName, type ServerName } from '../ids';
 import { obstacles, tagOf, type Obstacle, type Wishes } from '../placement/fit';
 import type { Room } from './context';
 import type { StreamConfig } from './fields';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../testing/server-limits';
 import { aServer } from '../../testing/asset-config/cluster';
+import { limitsOf } from '../../testing/server-limits';
+import { jsonText } from '../asset-config/json-text';
+import { domainName, streamName } from '../base/ids';
+import { serverMs } from '../base/time';
+import { parseVersion } from '../base/version';
 import { fitContext } from '../placement/fit';
 import type { ServerLimits } from '../replies/jsz';
-import { domainName, streamName } from '../ids';
-import { serverMs } from '../time';
-import { parseVersion } from '../version';
-import { jsonText } from '../asset-config/json-text';
 import { streamConfig } from './fields';
 import { holdStream, type PresentStream, type StreamWorld } from './hold';
 import type { Stored } from './stored';

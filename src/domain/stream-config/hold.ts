@@ -10,10 +10,10 @@ import {
 } from '../asset-config/hold';
 import { jsonText } from '../asset-config/json-text';
 import type { Reading } from '../asset-config/read';
-import { max, type Count } from '../count';
-import type { ServerName } from '../ids';
-import { deepEqual } from '../same';
-import type { Version } from '../version';
+import { max, type Count } from '../base/count';
+import type { ServerName } from '../base/ids';
+import { deepEqual } from '../base/same';
+import type { Version } from '../base/version';
 import { exceeds, serverLimits, type ExistingStream, type Room, type StreamContext } from './context';
 import { streamChanges, type StreamChange } from './diff';
 import { effectiveIn } from './effective';

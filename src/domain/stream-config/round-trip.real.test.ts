@@ -6,7 +6,7 @@ import { worldStreams } from '../../testing/asset-config/stream-world';
 import type { Field } from '../asset-config/field';
 import { codeOfUnknownField, knows } from '../asset-config/release';
 import { draftsOf, readDrafts } from '../asset-form/draft';
-import { parseVersion } from '../version';
+import { parseVersion } from '../base/version';
 import { effectiveStream } from './effective';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields';
 import { streamTemplates } from './templates';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { source } from '../../testing/asset-config/sources';
 import { alone, beside, errorsOf } from '../../testing/asset-config/stream-errors';
 import { hour, millisecond, minute, second } from '../asset-config/duration';
-import { parseVersion } from '../version';
+import { parseVersion } from '../base/version';
 import { streamConfig, type StreamConfig } from './fields';
 import { validateStream } from './validate';
 

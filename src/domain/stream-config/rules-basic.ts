@@ -1,8 +1,6 @@
-import { compare, type Count } from '../count';
-import { deepEqual } from '../same';
 import { durationNs, goDuration, millisecond, second } from '../asset-config/duration';
-import { isServerMetadata } from '../asset-config/server-metadata';
 import { codeOfUnknownField, tooNew } from '../asset-config/release';
+import { isServerMetadata } from '../asset-config/server-metadata';
 import {
   isAssetName,
   isSendable,
@@ -11,6 +9,8 @@ import {
   maxNameBytes,
   utf8Bytes,
 } from '../asset-config/subjects';
+import { compare, type Count } from '../base/count';
+import { deepEqual } from '../base/same';
 import { exceeds, serverLimits, type StreamContext } from './context';
 import { effectiveIn } from './effective';
 import { streamFields, type StreamConfig, type StreamPath } from './fields';

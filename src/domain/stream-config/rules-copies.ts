@@ -1,4 +1,3 @@
-import { compare } from '../count';
 import {
   isAssetName,
   isLiteral,
@@ -8,11 +7,12 @@ import {
   subjectsOverlap,
 } from '../asset-config/subjects';
 import { mappingFault } from '../asset-config/transform';
+import { compare } from '../base/count';
 import { finderOf, type StreamContext } from './context';
 import type { StreamConfig } from './fields';
 import type { StreamFindings } from './findings';
-import { faultParameters } from './rules-subjects';
 import { checkRange, uint64 } from './rules-basic';
+import { faultParameters } from './rules-subjects';
 import type { Source } from './source-fields';
 
 type SourcePath = 'mirror' | `sources.${number}`;

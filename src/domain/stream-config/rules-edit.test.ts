@@ -3,8 +3,8 @@ import { source } from '../../testing/asset-config/sources';
 import { errorsOf } from '../../testing/asset-config/stream-errors';
 import { streamSamples } from '../../testing/asset-config/stream-samples';
 import { hour, minute, second } from '../asset-config/duration';
-import { consumerName } from '../ids';
-import { parseVersion } from '../version';
+import { consumerName } from '../base/ids';
+import { parseVersion } from '../base/version';
 import type { Edited } from './context';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields';
 

@@ -1,7 +1,7 @@
 import { knows } from '../asset-config/release';
-import { compare, type Limit } from '../count';
-import { deepEqual } from '../same';
-import type { DurationNs } from '../time';
+import { compare, type Limit } from '../base/count';
+import { deepEqual } from '../base/same';
+import type { DurationNs } from '../base/time';
 import type { Edited, StreamContext } from './context';
 import type { StreamConfig, StreamField } from './fields';
 import type { StreamFindings } from './findings';

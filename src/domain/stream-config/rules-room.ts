@@ -1,11 +1,11 @@
-import { add, compare, subtract, type Count, type Limit } from '../count';
-import { deepEqual } from '../same';
+import { add, compare, subtract, type Count, type Limit } from '../base/count';
+import { deepEqual } from '../base/same';
 import type { ServerModel } from '../cluster/model';
 import { limitsFor, type AccountLimits, type Edited, type Limits, type Room, type StreamContext } from './context';
 import type { StreamConfig } from './fields';
 import type { StreamFindings } from './findings';
-import { maxReplicas } from './rules-basic';
 import { fittingServers } from './fitting';
+import { maxReplicas } from './rules-basic';
 
 /** Servers and the account's limits. `config` is as the server will have it. */
 export function checkRoom(config: StreamConfig, context: StreamContext, find: StreamFindings): void {

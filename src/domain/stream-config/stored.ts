@@ -1,6 +1,6 @@
-import { approximate, compare, subtract, type Count, type Limit } from '../count';
 import { millisecond } from '../asset-config/duration';
-import type { ServerMs } from '../time';
+import { approximate, compare, subtract, type Count, type Limit } from '../base/count';
+import type { ServerMs } from '../base/time';
 import type { StreamConfig, StreamField } from './fields';
 
 /** What a stream holds, as far as it tells what a limit would cut off. Times are by the clock of one server. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { parseVersion } from '../base/version';
 import { consumerTemplates } from '../consumer-config/templates';
 import { validateConsumer } from '../consumer-config/validate';
-import { parseVersion } from '../version';
 import type { StreamContext } from './context';
 import { effectiveStream } from './effective';
 import { streamConfig } from './fields';

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { limitsOf } from '../../testing/server-limits';
 import { aServer } from '../../testing/asset-config/cluster';
 import { Random } from '../../testing/asset-config/random';
 import { brokenStream } from '../../testing/asset-config/random-stream';
@@ -7,9 +6,10 @@ import { source } from '../../testing/asset-config/sources';
 import { streamBreakages } from '../../testing/asset-config/stream-breakages';
 import { contextOf, worldLimits, type StreamTry } from '../../testing/asset-config/stream-world';
 import { fc, test } from '../../testing/property';
+import { limitsOf } from '../../testing/server-limits';
 import { isToken } from '../../transport/subject';
 import { minute } from '../asset-config/duration';
-import { clusterName, domainName } from '../ids';
+import { clusterName, domainName } from '../base/ids';
 import { fitContext } from '../placement/fit';
 import type { JszTotals } from '../replies/jsz';
 import type { Room, StreamContext } from './context';

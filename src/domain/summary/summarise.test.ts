@@ -3,10 +3,10 @@ import { watched, type Watched } from '../../testing/arbitrary';
 import { aCluster, at, live, peerOf, type TestCluster } from '../../testing/builders';
 import { fc, test } from '../../testing/property';
 import { fold, modelOf, Replay } from '../../testing/replay';
+import { accountId, domainName, serverName, streamName, type ServerName } from '../base/ids';
 import type { ClusterModel, StreamModel } from '../cluster/model';
-import { accountId, domainName, serverName, streamName, type ServerName } from '../ids';
-import type { Observation } from '../observation';
 import { advance } from '../picture';
+import type { Observation } from '../replies/observation';
 
 const works = ({ group: { quorum } }: Pick<StreamModel, 'group'>) => quorum.have !== null && quorum.have >= quorum.need;
 const isReplicated = ({ group, replicas }: StreamModel) => group.quorum.of > 1 || (replicas ?? 1) > 1;

@@ -1,11 +1,11 @@
+import type { PeerId, ServerName } from '../base/ids';
 import { worstMark } from '../cluster/marks';
 import type { ClusterModel, Mark, StreamModel } from '../cluster/model';
 import { isGone, isLeaving, isMissing } from '../cluster/presence';
 import { singleServers } from '../cluster/single';
+import type { StreamRows } from '../cluster/stop-groups';
 import type { ServerTally, Tally } from '../cluster/tally';
 import { metaVote } from '../cluster/votes';
-import type { StreamRows } from '../cluster/stop-groups';
-import type { PeerId, ServerName } from '../ids';
 import { resilience } from '../what-if/resilience';
 import type { Summary } from './summary';
 

@@ -1,6 +1,6 @@
+import type { AccountId, PeerId, ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Mark } from '../cluster/model';
-import type { AccountId, PeerId, ServerName } from '../ids';
-import type { LocalMs } from '../time';
 import type { Resilience } from '../what-if/resilience';
 
 /** What the first sentence of the overview says: what is wrong, and what the next failure would cost. */

@@ -1,7 +1,7 @@
+import type { ClusterName, ServerName } from '../base/ids';
+import { deepEqual } from '../base/same';
+import type { LocalMs } from '../base/time';
 import type { Mark, Presence } from '../cluster/model';
-import type { ClusterName, ServerName } from '../ids';
-import { deepEqual } from '../same';
-import type { LocalMs } from '../time';
 import { gatewaysOf, gatewayTable, type GatewayTable } from './gateways';
 import { homesOf, membersOf, naturally, type Homes } from './homes';
 import { leafsOf, leafTable, type LeafTable } from './leafs';

@@ -1,5 +1,5 @@
+import { serverName, type ClusterName, type ServerName } from '../base/ids';
 import type { GatewayWord } from '../facts/links';
-import { serverName, type ClusterName, type ServerName } from '../ids';
 import type { GatewayFacts } from '../replies/servers';
 import { linkOf, type Reading } from './links';
 import type { EndWord, TopologyLink } from './model';

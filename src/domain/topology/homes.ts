@@ -1,5 +1,5 @@
 import { compareNames } from '../../lib/compare-names';
-import type { ClusterName, ServerName } from '../ids';
+import type { ClusterName, ServerName } from '../base/ids';
 import { joinedClusters, type GatewayTable } from './gateways';
 import type { TopologyLink } from './model';
 import type { RouteTable } from './routes';

@@ -1,4 +1,4 @@
-import type { ServerName } from '../ids';
+import type { ServerName } from '../base/ids';
 import type { LeafFacts } from '../replies/servers';
 import { linkOf, type Reading } from './links';
 import type { TopologyLink } from './model';

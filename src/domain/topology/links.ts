@@ -1,6 +1,6 @@
-import { add, type Count } from '../count';
-import type { AccountId, ClusterName, ServerName } from '../ids';
-import type { DurationMs } from '../time';
+import { add, type Count } from '../base/count';
+import type { AccountId, ClusterName, ServerName } from '../base/ids';
+import type { DurationMs } from '../base/time';
 import type { EndWord, LinkKind, TopologyLink } from './model';
 import { markOf, stateOf } from './words';
 

@@ -1,7 +1,7 @@
-import type { Count } from '../count';
+import type { Count } from '../base/count';
+import type { AccountId, ClusterName, ServerName } from '../base/ids';
+import type { DurationMs, LocalMs } from '../base/time';
 import type { Mark, Presence } from '../cluster/model';
-import type { AccountId, ClusterName, ServerName } from '../ids';
-import type { DurationMs, LocalMs } from '../time';
 
 /** How servers are joined: routes within a cluster, gateways between clusters, leaf nodes hanging on a hub. */
 export interface TopologyModel {

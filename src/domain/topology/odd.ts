@@ -1,6 +1,6 @@
+import type { ServerName } from '../base/ids';
 import { worstMark } from '../cluster/marks';
 import type { Mark } from '../cluster/model';
-import type { ServerName } from '../ids';
 import type { LinkState, TopologyLink } from './model';
 import { isOdd } from './tally';
 

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../time';
+import type { DurationMs } from '../base/time';
 import type { TopologyLink } from './model';
 
 /** So many times what links like it take. */

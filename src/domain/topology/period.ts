@@ -1,4 +1,4 @@
-import type { DurationMs } from '../time';
+import type { DurationMs } from '../base/time';
 
 /** Servers up to which a poll of all links stays small: 20 servers have some 2,000 connections, 0.7 MB before compression. */
 export const fewServers = 20;

@@ -1,5 +1,5 @@
+import { serverName, type ClusterName, type ServerName } from '../base/ids';
 import type { Sighting } from '../facts/links';
-import { serverName, type ClusterName, type ServerName } from '../ids';
 import { linkOf, type Reading } from './links';
 import type { TopologyLink } from './model';
 import { endWord, freshWord, isPresentRun, remoteOf, type TopologySource } from './words';

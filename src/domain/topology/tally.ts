@@ -1,4 +1,4 @@
-import type { DurationMs } from '../time';
+import type { DurationMs } from '../base/time';
 import type { LinkState, TopologyLink } from './model';
 
 /** Links of one kind, counted. */

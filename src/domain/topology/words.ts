@@ -1,8 +1,8 @@
+import type { ServerId, ServerName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { Mark, ServerModel } from '../cluster/model';
 import { isGone } from '../cluster/presence';
 import type { LinkWords, Word } from '../facts/links';
-import type { ServerId, ServerName } from '../ids';
-import type { LocalMs } from '../time';
 import type { EndWord, LinkKind, LinkState } from './model';
 import { wordHorizon } from './period';
 

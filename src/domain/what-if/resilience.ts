@@ -1,8 +1,8 @@
+import type { DomainName, ServerName } from '../base/ids';
 import type { MetaGroup, ServerModel } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
 import { stopGroups, stopsWithout, type StopGroup, type StreamRows } from '../cluster/stop-groups';
 import { metaVote } from '../cluster/votes';
-import type { DomainName, ServerName } from '../ids';
 import { zoneKinds, type Zone } from './zones';
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
-import { serverName } from '../ids';
+import { serverName } from '../base/ids';
 import { selectionOf, selectionText } from './selection';
 
 // A server's name holds no white space (refused by the server's own configuration check).

@@ -1,4 +1,4 @@
-import { serverName, type ServerName } from '../ids';
+import { serverName, type ServerName } from '../base/ids';
 
 /** Servers as an address holds them: `n1,n4`. A comma in a name is escaped, so that every choice has its own text. */
 export function selectionText(servers: readonly ServerName[]): string {

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { watched } from '../../testing/arbitrary';
-import { aCluster, live, type TestCluster } from '../../testing/builders';
+import { aCluster, at, live, type TestCluster } from '../../testing/builders';
+import { fc, test, tries } from '../../testing/property';
 import { fold, modelOf, Replay } from '../../testing/replay';
 import { rowsOf, smallestStoppingSets, subsetsUpTo, wide } from '../../testing/what-if';
+import type { ServerName } from '../base/ids';
 import { isReplicated } from '../cluster/votes';
-import { advance, newPicture } from '../picture';
 import { emptyInventory } from '../inventory/inventory';
-import { at } from '../../testing/builders';
-import { fc, test, tries } from '../../testing/property';
-import type { ServerName } from '../ids';
+import { advance, newPicture } from '../picture';
 import type { StoppingSet } from './stopping-sets';
 import { withoutServers, type WhatIfCluster } from './what-if';
 

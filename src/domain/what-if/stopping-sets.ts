@@ -1,6 +1,6 @@
-import { stopGroups, stopsWithout, type StopGroup } from '../cluster/stop-groups';
+import type { DomainName, ServerName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import type { DomainName, ServerName } from '../ids';
+import { stopGroups, stopsWithout, type StopGroup } from '../cluster/stop-groups';
 import { metaGroups } from './resilience';
 import type { WhatIfCluster } from './what-if';
 

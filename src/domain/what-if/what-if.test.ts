@@ -4,10 +4,10 @@ import { aCluster, aConsumer, at, live, type TestCluster } from '../../testing/b
 import { fc, test, tries } from '../../testing/property';
 import { fold, modelOf, Replay } from '../../testing/replay';
 import { rowsOf, subsetsUpTo } from '../../testing/what-if';
+import { accountId, serverName, streamName } from '../base/ids';
 import type { StreamModel } from '../cluster/model';
-import { accountId, serverName, streamName } from '../ids';
-import type { Observation } from '../observation';
 import { advance } from '../picture';
+import type { Observation } from '../replies/observation';
 import { stored, withoutServers } from './what-if';
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name).sort();

@@ -1,8 +1,8 @@
+import { add, type Count } from '../base/count';
+import type { DomainName, ServerName, StreamKey } from '../base/ids';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../cluster/model';
 import { isStaying } from '../cluster/presence';
 import { consumerVote, isReplicated, metaVote, streamVote, type Vote } from '../cluster/votes';
-import { add, type Count } from '../count';
-import type { DomainName, ServerName, StreamKey } from '../ids';
 import type { Quorum } from '../raft/quorum';
 
 /** The rows that the question is asked of. */

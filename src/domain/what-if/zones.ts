@@ -1,5 +1,5 @@
+import type { ServerName } from '../base/ids';
 import type { ServerModel } from '../cluster/model';
-import type { ServerName } from '../ids';
 
 /** Servers that are likely to fail together. */
 export interface Zone {

@@ -1,5 +1,5 @@
 import { lazy } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

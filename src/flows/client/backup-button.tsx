@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import type { StreamKey } from '../../domain/ids';
+import type { StreamKey } from '../../domain/base/ids';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';

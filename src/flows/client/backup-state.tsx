@@ -1,7 +1,7 @@
 import type { BackupReport } from '../../domain/backup/backup';
 import { unpackCommand } from '../../domain/backup/commands';
-import { approximate } from '../../domain/count';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import { approximate } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { JobControl } from '../../state/use-job';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';

@@ -1,4 +1,4 @@
-import type { AccountId } from '../../domain/ids';
+import type { AccountId } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import type { OwnState } from '../../state/use-access';
 import { useClusterKey } from '../../state/use-page-search';

@@ -1,7 +1,7 @@
 import { memo, useState } from 'react';
+import type { DurationMs } from '../../domain/base/time';
 import { previewOf } from '../../domain/body/preview';
 import type { Verdict } from '../../domain/inside/consume';
-import type { DurationMs } from '../../domain/time';
 import { Button } from '../../ui/button';
 import { formatExact, formatMoment } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';

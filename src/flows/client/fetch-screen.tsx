@@ -1,4 +1,4 @@
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/ids';
+import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

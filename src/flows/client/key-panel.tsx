@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import type { Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
 import { previewOf } from '../../domain/body/preview';
-import type { Count } from '../../domain/count';
-import type { StreamKey } from '../../domain/ids';
 import type { KeyEntry } from '../../domain/inside/buckets';
 import { forgetInside, useInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';

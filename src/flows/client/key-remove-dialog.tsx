@@ -1,5 +1,5 @@
-import type { Count } from '../../domain/count';
-import type { StreamKey } from '../../domain/ids';
+import type { Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
 import { useAskInside } from '../../state/use-inside';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';

@@ -2,7 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { accountId, domainName, streamKey, streamName } from '../../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
 import { speakEnglish } from '../../testing/words';

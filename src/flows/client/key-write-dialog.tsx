@@ -1,8 +1,8 @@
 import { useId, useState } from 'react';
 import type { OpError } from '../../domain/access/errors';
+import { count, type Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
 import { textOf } from '../../domain/body/utf8';
-import { count, type Count } from '../../domain/count';
-import type { StreamKey } from '../../domain/ids';
 import { bodyOf, lacksContent, type BodyFile } from '../../domain/inside/body-file';
 import { isKey } from '../../domain/inside/buckets';
 import type { InsideFailure } from '../../domain/inside/ops';

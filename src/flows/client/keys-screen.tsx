@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
-import { compare } from '../../domain/count';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import { compare } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isKeyFilter, mostKeys, type KeyRow } from '../../domain/inside/buckets';
 import { bucketOf } from '../../domain/stream-config/bucket-names';
 import { paths } from '../../state/paths';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { StreamKey } from '../../domain/ids';
+import type { StreamKey } from '../../domain/base/ids';
 import type { ObjectRow } from '../../domain/inside/buckets';
 import { useAskInside } from '../../state/use-inside';
 import { useJob } from '../../state/use-job';

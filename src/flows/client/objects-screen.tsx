@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ObjectRow } from '../../domain/inside/buckets';
 import { bucketOf } from '../../domain/stream-config/bucket-names';
 import { paths } from '../../state/paths';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { StreamKey } from '../../domain/ids';
+import type { StreamKey } from '../../domain/base/ids';
 import { forgetInside, useAskInside, useInside } from '../../state/use-inside';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { OpError } from '../../domain/access/errors';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model';
-import { streamPlace, type StreamKey } from '../../domain/ids';
 import type { InsideFailure } from '../../domain/inside/ops';
 import type { Stored } from '../../domain/inside/publish';
 import {

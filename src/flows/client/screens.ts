@@ -1,4 +1,4 @@
-import type { ConsumerKey, StreamKey } from '../../domain/ids';
+import type { ConsumerKey, StreamKey } from '../../domain/base/ids';
 import { later } from '../later';
 
 interface OfStream {

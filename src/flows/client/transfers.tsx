@@ -1,4 +1,4 @@
-import type { StreamKey } from '../../domain/ids';
+import type { StreamKey } from '../../domain/base/ids';
 import type { TransferReport } from '../../domain/inside/buckets';
 import { failureOf, type JobView } from '../../state/follow-job';
 import { useJob, type JobControl } from '../../state/use-job';

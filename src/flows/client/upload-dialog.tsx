@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { StreamKey } from '../../domain/ids';
+import type { StreamKey } from '../../domain/base/ids';
 import { mostDownload } from '../../domain/inside/buckets';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';

@@ -1,8 +1,8 @@
-import { mostAtOnce } from '../../domain/evacuate/next';
+import type { ServerName } from '../../domain/base/ids';
+import { isAtLeast } from '../../domain/base/version';
 import type { Evacuation, EvacuationCluster, EvacuationRun, Pace } from '../../domain/evacuate/model';
-import type { ServerName } from '../../domain/ids';
+import { mostAtOnce } from '../../domain/evacuate/next';
 import { evacuateSince } from '../../domain/permit/since';
-import { isAtLeast } from '../../domain/version';
 import { useAccountNames } from '../../state/use-account-names';
 import { Bar } from '../../ui/bar';
 import { Notice } from '../../ui/notice';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { EvacuationRow } from '../../domain/evacuate/model';
-import type { ServerName } from '../../domain/ids';
 import { compareNames } from '../../lib/compare-names';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';

@@ -1,12 +1,12 @@
 import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
 import { useCallback, useEffect, useRef } from 'react';
-import type { Count } from '../../domain/count';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import type { Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { Message as StoredMessage } from '../../domain/inside/messages';
 import { forgetInside, useInside } from '../../state/use-inside';
 import { Button, IconButton } from '../../ui/button';
-import { isTyping } from '../../ui/keys';
 import { KeyValues } from '../../ui/key-values';
+import { isTyping } from '../../ui/keys';
 import { formatExact, joinFacts } from '../../ui/locale';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import { add, subtract, type Count } from '../../domain/count';
+import { add, subtract, type Count } from '../../domain/base/count';
 import type { StreamFacts } from '../../domain/inside/messages';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
+import { PreviewText } from '../../widgets/body/preview-text';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { PreviewText } from '../../widgets/body/preview-text';
 import type { Row } from './rows';
 import type { MessagesSearch } from './search';
 

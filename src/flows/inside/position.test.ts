@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { serverMs } from '../../domain/base/time';
 import type { MessageHead } from '../../domain/inside/messages';
-import { serverMs } from '../../domain/time';
 import { positionOf } from './position';
 import { rowsOf } from './rows';
 

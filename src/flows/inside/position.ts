@@ -1,4 +1,4 @@
-import type { Count } from '../../domain/count';
+import type { Count } from '../../domain/base/count';
 import { sequenceOf } from './search';
 
 /** Where somebody wants to go. */

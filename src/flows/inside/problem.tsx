@@ -1,5 +1,5 @@
 import type { OpError } from '../../domain/access/errors';
-import type { AccountId } from '../../domain/ids';
+import type { AccountId } from '../../domain/base/ids';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { paths } from '../../state/paths';
 import { noLeader } from '../../state/use-inside';

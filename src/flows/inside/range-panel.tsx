@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { approximate, type Count, add, subtract } from '../../domain/count';
+import { add, approximate, subtract, type Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
 import { lengthOf } from '../../domain/inside/deleted';
 import type { DeletedMap, StreamFacts } from '../../domain/inside/messages';
-import type { StreamKey } from '../../domain/ids';
 import { useInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';

@@ -1,4 +1,4 @@
-import { add, compare, subtract, type Count } from '../../domain/count';
+import { add, compare, subtract, type Count } from '../../domain/base/count';
 import type { MessageHead, Order } from '../../domain/inside/messages';
 
 /** What a list of messages is made of. */

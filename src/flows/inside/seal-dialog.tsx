@@ -1,6 +1,5 @@
 import { jsonText } from '../../domain/asset-config/json-text';
-import type { StreamKey } from '../../domain/ids';
-import { streamPlace } from '../../domain/ids';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamConfig } from '../../domain/stream-config/fields';
 import { streamRequest } from '../../domain/stream-config/wire';
 import { useToldInside } from '../../state/use-inside';

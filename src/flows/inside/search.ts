@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import type { Count } from '../../domain/count';
-import { count } from '../../domain/count';
+import { count, type Count } from '../../domain/base/count';
 import { searchChoice, searchText } from '../../state/use-page-search';
 
 /** A subject may have thousands of characters. */

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { AccountId } from '../../domain/ids';
+import type { AccountId } from '../../domain/base/ids';
 import { mostSubjects, type SubjectsPage } from '../../domain/inside/subjects';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';

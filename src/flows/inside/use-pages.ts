@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
-import type { Count } from '../../domain/count';
-import type { StreamKey } from '../../domain/ids';
+import type { Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
 import type { MessagePage, Order } from '../../domain/inside/messages';
 import { useAskInside } from '../../state/use-inside';
 import { rowsOf, type Row } from './rows';

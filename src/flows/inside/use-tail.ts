@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { OpError } from '../../domain/access/errors';
-import { add, approximate, compare, max, subtract, type Count } from '../../domain/count';
-import type { StreamKey } from '../../domain/ids';
+import { add, approximate, compare, max, subtract, type Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
 import type { MessagePage, Order } from '../../domain/inside/messages';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { useAskInside, type AskInside, type Inside } from '../../state/use-inside';

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import type { BackupFacts, BackupFault, BackupFolder, ChosenFile, RestoreArgs } from '../../domain/backup/backup';
 import { isBackupOf, type RestoreCommand } from '../../domain/backup/restore-draft';
-import type { AccountId, DomainName } from '../../domain/ids';
+import type { AccountId, DomainName } from '../../domain/base/ids';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { Select } from '../../ui/field';

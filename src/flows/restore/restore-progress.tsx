@@ -1,11 +1,11 @@
 import type { RestoreReport } from '../../domain/backup/backup';
 import type { StreamHolding } from '../../domain/backup/holding';
-import { streamPlace } from '../../domain/ids';
+import { streamPlace } from '../../domain/base/ids';
+import { ok } from '../../lib/result';
 import { failureOf } from '../../state/follow-job';
 import { paths } from '../../state/paths';
-import { useClusterKey } from '../../state/use-page-search';
 import type { JobControl } from '../../state/use-job';
-import { ok } from '../../lib/result';
+import { useClusterKey } from '../../state/use-page-search';
 import { Bar } from '../../ui/bar';
 import { Button, ButtonLink } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { openRestores, restoredStream } from '../../domain/backup/remains';
-import { accountId, domainName } from '../../domain/ids';
+import { accountId, domainName } from '../../domain/base/ids';
 import { useOwnConnection } from '../../state/use-access';
 import { useJob } from '../../state/use-job';
 import { usePageSearch } from '../../state/use-page-search';

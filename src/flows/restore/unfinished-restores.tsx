@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { openRestores, restoredStream, type RestoreEntry } from '../../domain/backup/remains';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useDismissed } from '../../state/dismissed';
 import { paths } from '../../state/paths';
 import { useAskInside, useInside } from '../../state/use-inside';

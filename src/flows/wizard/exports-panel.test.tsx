@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { accountId, domainName } from '../../domain/ids';
+import { accountId, domainName } from '../../domain/base/ids';
 import { speakEnglish } from '../../testing/words';
 import { ExportsPanel } from './exports-panel';
 

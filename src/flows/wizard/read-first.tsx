@@ -1,9 +1,9 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { AccountId } from '../../domain/ids';
+import type { AccountId } from '../../domain/base/ids';
 import type { InsideName, InsideOps } from '../../domain/inside/ops';
 import { paths } from '../../state/paths';
-import { useClusterKey } from '../../state/use-page-search';
 import { useInside } from '../../state/use-inside';
+import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';

@@ -1,6 +1,6 @@
 import type { ConnectProblemCode } from '../../domain/access/errors';
 import { systemOfOperator } from '../../domain/access/snippet';
-import { shellArgument } from '../../domain/asset-config/shell';
+import { shellArgument } from '../../domain/base/shell';
 
 /** What the page knows of itself. */
 export interface PageFacts {

@@ -1,9 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
 import * as v from 'valibot';
-import { streamPlace } from '../../domain/ids';
+import { streamPlace } from '../../domain/base/ids';
 import { sizeOf } from '../../domain/lag-history/board';
 import type { LagBoard, LagRow } from '../../domain/lag-history/model';
-import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
@@ -15,12 +14,13 @@ import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
 import { useCalm } from '../../ui/use-calm';
+import { formatCount } from '../../widgets/format';
 import { BoardTable } from '../../widgets/lag/board-table';
 import { boardWords, copyName, historyNote } from '../../widgets/lag/board-words';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
 import { spans } from '../../widgets/lag/spans';
-import { formatCount } from '../../widgets/format';
 import { PartialChip } from '../../widgets/partial-chip';
 
 const search = v.object({

@@ -1,11 +1,11 @@
+import { isAtLeast } from '../../domain/base/version';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
 import type { Leaderships } from '../../domain/meta/leaderships';
-import { isAtLeast } from '../../domain/version';
-import { formatClock, formatMoment, joinFacts } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { KeyValues } from '../../ui/key-values';
+import { formatClock, formatMoment, joinFacts } from '../../ui/locale';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '../../widgets/format';
 import { MetaQuorum } from '../../widgets/meta/quorum';

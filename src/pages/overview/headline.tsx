@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
+import { localMs } from '../../domain/base/time';
 import type { Mark } from '../../domain/cluster/model';
-import { localMs } from '../../domain/time';
 import type { ClusterRow } from '../../engine/protocol';
-import { useTranslation } from '../../ui/translate';
 import { useStaleness } from '../../state/use-engine-state';
+import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { sentence } from '../../widgets/sentence';
 

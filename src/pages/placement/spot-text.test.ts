@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, consumerName, domainName, serverName, streamKey, streamName } from '../../domain/ids';
+import { accountId, consumerName, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
 import { spotOf, spotText, streamOf, streamText } from './spot-text';
 
 const key = (account: string, name: string, domain = '') =>

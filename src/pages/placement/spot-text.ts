@@ -7,7 +7,7 @@ import {
   streamName,
   streamPlace,
   type StreamKey,
-} from '../../domain/ids';
+} from '../../domain/base/ids';
 import type { Spot } from '../../widgets/placement/spot';
 
 /** A cell as an address holds it: `n1/APP/ORDERS`, then a consumer and the domain where there are any. */

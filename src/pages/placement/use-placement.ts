@@ -1,4 +1,5 @@
 import { useDeferredValue, useMemo, useState } from 'react';
+import { localMs, type LocalMs } from '../../domain/base/time';
 import type { ServerModel, StreamModel } from '../../domain/cluster/model';
 import {
   holdersOf,
@@ -11,7 +12,6 @@ import { fitContext, type FitContext } from '../../domain/placement/fit';
 import type { RateOf } from '../../domain/placement/heat';
 import { rateAt, readRates, type Readings } from '../../domain/placement/rates';
 import { RowMaker, type PlacementRow } from '../../domain/placement/row';
-import { localMs, type LocalMs } from '../../domain/time';
 import { useCluster, useServers, useStreams } from '../../state/use-rows';
 import { useCalm } from '../../ui/use-calm';
 

@@ -1,4 +1,4 @@
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { PlacementSearch, SetSearch } from './placement-search';
 import type { Placement } from './use-placement';
 

@@ -1,31 +1,31 @@
 import { useMemo } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { ServerModel, StreamModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
-import { formatMoment } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServer, useStreams } from '../../state/use-rows';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, Readings } from '../../ui/key-values';
+import { formatMoment } from '../../ui/locale';
+import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
 import { formatCount, readBytes, readRate, unknownText } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
 import { serverMarks } from '../../widgets/marks';
 import { countedOf } from '../../widgets/message-rate';
 import { Name } from '../../widgets/name';
 import { PresenceWord } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
-import { HealthReasons, HealthWord } from './own-health';
-import { Usage } from './usage';
 import { StreamTable } from '../../widgets/stream-table';
 import { WhatIfLink } from '../../widgets/what-if/what-if-link';
-import { literal } from '../../widgets/literal';
-import { Mark } from '../../ui/mark';
+import { HealthReasons, HealthWord } from './own-health';
+import { Usage } from './usage';
 
 /** One server: how it is, what it leads and what it holds. */
 export function ServerPage({ server: name }: { readonly server: ServerName }) {

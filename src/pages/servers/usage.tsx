@@ -1,7 +1,7 @@
+import { approximate, type Count, type Limit } from '../../domain/base/count';
 import { isUsedUp } from '../../domain/cluster/storage';
-import { approximate, type Count, type Limit } from '../../domain/count';
-import { useTranslation } from '../../ui/translate';
 import { Bar } from '../../ui/bar';
+import { useTranslation } from '../../ui/translate';
 import { usageWords } from '../../widgets/server-table';
 
 interface UsageProps {

@@ -1,9 +1,9 @@
 import type { OpError } from '../../domain/access/errors';
 import { jsonText } from '../../domain/asset-config/json-text';
+import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model';
 import type { ConsumerConfig } from '../../domain/consumer-config/fields';
 import { consumerSettings } from '../../domain/consumer-config/wire';
-import { consumerPlace, streamPlace } from '../../domain/ids';
 import type { ConsumerDetail } from '../../domain/inside/consumer';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { paths } from '../../state/paths';

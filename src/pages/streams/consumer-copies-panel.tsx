@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import type { ServerMs } from '../../domain/base/time';
 import type { ConsumerModel, ReplicaModel } from '../../domain/cluster/model';
-import type { ServerMs } from '../../domain/time';
 import { useClusterKey } from '../../state/use-page-search';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Contact, Log } from '../../widgets/lamps';

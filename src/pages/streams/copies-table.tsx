@@ -1,11 +1,11 @@
 import { useMemo, useRef } from 'react';
+import type { ServerMs } from '../../domain/base/time';
 import type { ReplicaModel, StreamModel } from '../../domain/cluster/model';
-import type { ServerMs } from '../../domain/time';
-import { type Translate, useTranslation } from '../../ui/translate';
 import { useClusterKey } from '../../state/use-page-search';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { Contact, Log, Store } from '../../widgets/lamps';
 import { copyMarks } from '../../widgets/marks';

@@ -1,8 +1,8 @@
+import type { ServerMs } from '../../domain/base/time';
 import type { ReplicaModel, StreamModel } from '../../domain/cluster/model';
-import type { ServerMs } from '../../domain/time';
+import { paths } from '../../state/paths';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { paths } from '../../state/paths';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
 import { unknownText } from '../../widgets/format';

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
+import { compare } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { Mark, StreamModel } from '../../domain/cluster/model';
-import { compare } from '../../domain/count';
 import { feedsOf, type Feed, type FeedState } from '../../domain/feeds/feeds';
-import { streamPlace, type StreamKey } from '../../domain/ids';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useStreams } from '../../state/use-rows';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { FeedsDrawing } from '../../widgets/feeds-drawing';

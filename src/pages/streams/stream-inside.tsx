@@ -1,5 +1,5 @@
 import { Suspense } from 'react';
-import { streamPlace, type StreamKey } from '../../domain/ids';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { TopologyLink, TopologyModel } from '../../domain/topology/model';
 import { isOdd } from '../../domain/topology/tally';
-import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
@@ -11,9 +10,10 @@ import { EmptyState } from '../../ui/empty-state';
 import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { Panel } from '../../ui/panel';
-import { linkText } from '../../widgets/topology/link-words';
-import { LinkTable } from '../../widgets/topology/link-table';
+import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
+import { LinkTable } from '../../widgets/topology/link-table';
+import { linkText } from '../../widgets/topology/link-words';
 import type { TopologySearch } from './topology-page';
 
 interface LinkListProps {

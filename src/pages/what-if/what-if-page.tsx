@@ -1,18 +1,18 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import { selectionOf, selectionText } from '../../domain/what-if/selection';
 import type { Consequence } from '../../domain/what-if/what-if';
-import { formatList } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLossRows } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
+import { formatList } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
 import { ConsequenceLines } from '../../widgets/what-if/consequence-lines';
@@ -21,7 +21,7 @@ import { ServerPicker } from '../../widgets/what-if/server-picker';
 import { StoppingSetList } from '../../widgets/what-if/stopping-set-list';
 import { useConsequence } from '../../widgets/what-if/use-consequence';
 import { ConsumerFateList } from './consumer-fates';
-import { FateLists, fateLists } from './fate-lists';
+import { fateLists, FateLists } from './fate-lists';
 import { useStoppingSets } from './use-stopping-sets';
 
 const search = v.object({

@@ -1,8 +1,8 @@
 import { assertConfig, defaults } from '../../domain/asset-config/config';
 import type { ConfigOf, Shape, Shapes } from '../../domain/asset-config/field';
 import type { Json } from '../../domain/asset-config/write';
-import { count } from '../../domain/count';
-import { deepEqual } from '../../domain/same';
+import { count } from '../../domain/base/count';
+import { deepEqual } from '../../domain/base/same';
 import { fc } from '../property';
 import { hostileNames, hostileTexts } from './hostile-texts';
 

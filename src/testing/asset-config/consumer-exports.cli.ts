@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { jsonText } from '../../domain/asset-config/json-text';
 import { knows, tooNew } from '../../domain/asset-config/release';
-import { shellCommand } from '../../domain/asset-config/shell';
+import { shellCommand } from '../../domain/base/shell';
+import { parseVersion } from '../../domain/base/version';
 import {
   consumerConfig,
   consumerFields,
@@ -13,8 +15,6 @@ import { consumerTemplates } from '../../domain/consumer-config/templates';
 import { consumerRequest, consumerSettings } from '../../domain/consumer-config/wire';
 import { streamConfig } from '../../domain/stream-config/fields';
 import { streamRequest } from '../../domain/stream-config/wire';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { parseVersion } from '../../domain/version';
 import { startWorld, type World } from './cluster';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { consumerHomes } from './consumer-world';

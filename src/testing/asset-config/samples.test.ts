@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fields, Shape, Shapes } from '../../domain/asset-config/field';
+import { deepEqual } from '../../domain/base/same';
 import { consumerFields } from '../../domain/consumer-config/fields';
-import { deepEqual } from '../../domain/same';
 import { streamFields } from '../../domain/stream-config/fields';
 import { isRecord } from '../../lib/is-record';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';

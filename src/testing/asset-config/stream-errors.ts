@@ -1,8 +1,8 @@
-import { streamName } from '../../domain/ids';
+import { streamName } from '../../domain/base/ids';
+import { parseVersion } from '../../domain/base/version';
 import type { StreamContext } from '../../domain/stream-config/context';
 import { streamConfig, type StreamConfig } from '../../domain/stream-config/fields';
 import { isRefused, validateStream } from '../../domain/stream-config/validate';
-import { parseVersion } from '../../domain/version';
 
 /** Nothing is known but the version, so that a configuration is judged by itself. */
 export const alone: StreamContext = {

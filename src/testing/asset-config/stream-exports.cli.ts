@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { knows, tooNew } from '../../domain/asset-config/release';
 import { jsonText } from '../../domain/asset-config/json-text';
-import { shellCommand } from '../../domain/asset-config/shell';
+import { knows, tooNew } from '../../domain/asset-config/release';
+import { shellCommand } from '../../domain/base/shell';
+import { parseVersion } from '../../domain/base/version';
 import { asToolsTakeIt } from '../../domain/stream-config/effective';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../../domain/stream-config/fields';
 import { natsStreamAdd, natsStreamEdit } from '../../domain/stream-config/nats-command';
 import { streamTemplates } from '../../domain/stream-config/templates';
 import { isRefused, validateStream } from '../../domain/stream-config/validate';
 import { streamRequest } from '../../domain/stream-config/wire';
-import { parseVersion } from '../../domain/version';
 import { startWorld, type World } from './cluster';
 import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts';
 import { cliFor, type NatsCli } from './nats-cli';

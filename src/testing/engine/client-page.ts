@@ -1,5 +1,5 @@
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { accountId } from '../../domain/ids';
+import { accountId } from '../../domain/base/ids';
 import type { JobId, JobNews } from '../../domain/inside/client-ops';
 import type { InsideFailure, InsideName, InsideOps } from '../../domain/inside/ops';
 import type { Result } from '../../lib/result';

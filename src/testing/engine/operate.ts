@@ -1,13 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { request } from '../../../scripts/cluster/request.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { SequencePort } from '../../domain/balance/run-steps';
+import { accountId, serverName, type ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model';
 import type { Command, Outcome, Plan } from '../../domain/command/command';
 import { mayPass, type RefusalReason } from '../../domain/command/refusal';
-import { accountId, serverName, type ServerName } from '../../domain/ids';
 import type { EngineDeps } from '../../engine/deps';
 import type { ClusterRow } from '../../engine/protocol';
 import { connectTransport } from '../../transport/connect';

@@ -1,5 +1,5 @@
-import type { Clock } from '../../domain/clock';
-import { localMs, type LocalMs } from '../../domain/time';
+import type { Clock } from '../../domain/base/clock';
+import { localMs, type LocalMs } from '../../domain/base/time';
 
 /** A clock that stands still until told. */
 export interface FakeClock extends Clock {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../domain/clock';
-import { localMs, type DurationMs } from '../../domain/time';
+import type { Clock } from '../../domain/base/clock';
+import { localMs, type DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from '../../transport/link';
 import type { LinkProblem } from '../../transport/transport';

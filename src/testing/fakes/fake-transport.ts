@@ -1,15 +1,14 @@
-import type { LinkState } from '../../domain/observation';
-import { err, ok } from '../../lib/result';
+import type { LinkState } from '../../domain/replies/observation';
+import { err, ok, type Result } from '../../lib/result';
 import { subject as subjectOf, type Subject } from '../../transport/subject';
 import type {
-  GatherOptions,
   Gathered,
+  GatherOptions,
   Reply,
   SubscriptionHandler,
   Transport,
   TransportError,
 } from '../../transport/transport';
-import type { Result } from '../../lib/result';
 import { answer, type ScriptedEvent } from '../scripted-server/answer';
 import type { ScriptedCluster } from '../scripted-server/cluster';
 import { matches } from '../scripted-server/match';

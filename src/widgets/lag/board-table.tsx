@@ -1,11 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
-import { approximate } from '../../domain/count';
+import { approximate } from '../../domain/base/count';
 import type { LagRow } from '../../domain/lag-history/model';
 import { compareNames } from '../../lib/compare-names';
-import { formatClock, formatExact } from '../../ui/locale';
-import { useTranslation, type Translate } from '../../ui/translate';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { formatClock, formatExact } from '../../ui/locale';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { Crown } from '../crown';
 import { formatCount, unknownText } from '../format';

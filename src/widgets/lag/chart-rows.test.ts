@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { serverName } from '../../domain/ids';
+import { serverName } from '../../domain/base/ids';
 import { fc, test } from '../../testing/property';
 import { chartRows, spread, topOf } from './chart-rows';
 import { looksOf } from './series-look';

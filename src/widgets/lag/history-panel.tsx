@@ -1,13 +1,13 @@
 import { lazy, Suspense, useMemo, useRef, type ReactNode } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import { gapsOf } from '../../domain/lag-history/gaps';
 import type { LagSeries } from '../../domain/lag-history/model';
 import { readingOf, sampleSeries, stepsOf } from '../../domain/lag-history/sample';
-import { useTranslation } from '../../ui/translate';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
 import { useCalm } from '../../ui/use-calm';
 import { useWidth } from '../../ui/use-width';
 import { chartRows, topOf } from './chart-rows';

@@ -1,4 +1,4 @@
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import { compareNames } from '../../lib/compare-names';
 
 /** How a series is drawn: its colour is that of its server on every page, its dash tells series of one server apart. */

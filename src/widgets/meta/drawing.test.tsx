@@ -3,12 +3,12 @@ import { cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { speakEnglish } from '../../testing/words';
+import type { ServerName } from '../../domain/base/ids';
 import type { ClusterModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import { aCluster, type TestCluster } from '../../testing/builders';
 import { fixtureNow, modelFixture } from '../../testing/model-fixtures';
 import { modelOf } from '../../testing/replay';
+import { speakEnglish } from '../../testing/words';
 import { MetaDrawing } from './drawing';
 
 beforeAll(async () => {

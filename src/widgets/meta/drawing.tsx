@@ -1,6 +1,6 @@
 import { useMemo, useRef, type ReactNode } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import { arrange, type MetaCluster } from '../../domain/meta/arrange';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
@@ -8,8 +8,8 @@ import { MetaBays } from './bays';
 import { MetaFan, mostInFan } from './fan';
 import { MetaMarks } from './marks';
 import { MetaOutsiders } from './outsiders';
-import { LeaderSeat } from './seat';
 import { useRoving } from './roving';
+import { LeaderSeat } from './seat';
 import type { MetaUse, Pick } from './use';
 
 export interface MetaDrawingProps {

@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { speakEnglish } from '../../testing/words';
+import { serverName } from '../../domain/base/ids';
 import type { Span } from '../../domain/meta/leaderships';
-import { serverName } from '../../domain/ids';
 import { at, peerOf } from '../../testing/builders';
+import { speakEnglish } from '../../testing/words';
 import { MetaLeaderships } from './leaderships';
 import { MetaTimeline } from './timeline';
 

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { localMs } from '../../domain/time';
+import { localMs } from '../../domain/base/time';
 import type { Leaderships, Span } from '../../domain/meta/leaderships';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { StreamConfig } from '../../domain/replies/jsz';
+import { serverName } from '../../domain/base/ids';
 import { explain } from '../../domain/placement/explain';
 import { fitContext } from '../../domain/placement/fit';
 import { placementRow } from '../../domain/placement/row';
-import { serverName } from '../../domain/ids';
+import type { StreamConfig } from '../../domain/replies/jsz';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
 import { englishWords } from '../../testing/words';
 import type { Translate } from '../../ui/translate';

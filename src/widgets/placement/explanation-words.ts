@@ -1,5 +1,5 @@
+import type { ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import type { Explanation } from '../../domain/placement/explain';
 import { freeBytes, tagOf, type FitContext, type Obstacle } from '../../domain/placement/fit';
 import { formatList, joinFacts, withLabel } from '../../ui/locale';

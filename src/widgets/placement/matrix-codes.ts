@@ -1,4 +1,4 @@
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import { cellStates, type Cell, type CellState } from '../../domain/placement/cell';
 import { heatLevel, heatOf, type Heat, type RateOf } from '../../domain/placement/heat';
 import type { PlacementRow } from '../../domain/placement/row';

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { PlacementColumn } from '../../domain/placement/columns';
 import { joinFacts } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
 import { Name } from '../name';
 import { wordColumn, type Geometry } from './matrix-geometry';

@@ -1,5 +1,5 @@
+import type { StreamKey } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model';
-import type { StreamKey } from '../../domain/ids';
 import type { RowGroup } from '../../domain/placement/arrange';
 import { consumerCells, type Cell } from '../../domain/placement/cell';
 import type { PlacementRow } from '../../domain/placement/row';

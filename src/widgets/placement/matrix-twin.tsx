@@ -1,6 +1,6 @@
 import { memo } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import type { Cell } from '../../domain/placement/cell';
 import type { PlacementRow } from '../../domain/placement/row';
 import { withLabel } from '../../ui/locale';
@@ -8,8 +8,8 @@ import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 import { Name } from '../name';
 import type { Line } from './matrix-lines';
-import { isAt, type Spot } from './spot';
 import type { MatrixWords } from './matrix-text';
+import { isAt, type Spot } from './spot';
 
 export interface MatrixTwinProps {
   readonly lines: readonly Line[];

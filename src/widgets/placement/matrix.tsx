@@ -9,7 +9,7 @@ import {
   type KeyboardEvent,
   type Ref,
 } from 'react';
-import type { ServerName, StreamKey } from '../../domain/ids';
+import type { ServerName, StreamKey } from '../../domain/base/ids';
 import type { Grouping, RowGroup } from '../../domain/placement/arrange';
 import type { PlacementColumn } from '../../domain/placement/columns';
 import type { Heat, RateOf } from '../../domain/placement/heat';
@@ -19,11 +19,11 @@ import { literal } from '../literal';
 import { widthInCharacters } from '../text-width';
 import { Codes } from './matrix-codes';
 import { MatrixDrawing, matrixPicture } from './matrix-drawing';
-import { MatrixFoot, footRow } from './matrix-foot';
+import { footRow, MatrixFoot } from './matrix-foot';
 import { columnAt, geometry as geometryOf } from './matrix-geometry';
 import { MatrixHead } from './matrix-head';
-import { headsOf, layOutLines, lineAt, linesOf, type Expanded, type Zoom } from './matrix-lines';
 import { spotAfterKey, zoomAfterKey } from './matrix-keys';
+import { headsOf, layOutLines, lineAt, linesOf, type Expanded, type Zoom } from './matrix-lines';
 import { MatrixTwin } from './matrix-twin';
 import { isAt, sameSpot, spotOn, type Pointing, type Spot } from './spot';
 import { useMatrixWords } from './use-matrix-words';

@@ -1,14 +1,14 @@
 import { useMemo, type ReactNode } from 'react';
+import { compare, type Count } from '../../domain/base/count';
 import { conditionOf } from '../../domain/cluster/health';
-import { compare, type Count } from '../../domain/count';
 import type { Mark as MarkValue } from '../../domain/cluster/model';
 import { furthestBehind, survivalRank } from '../../domain/placement/arrange';
 import type { Cell } from '../../domain/placement/cell';
 import type { PlacementRow } from '../../domain/placement/row';
-import { type Translate, useTranslation } from '../../ui/translate';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column, Sort } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, readBytes } from '../format';
 import { Name } from '../name';
 import { Quantity } from '../quantity';

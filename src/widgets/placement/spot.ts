@@ -1,4 +1,4 @@
-import type { ConsumerName, ServerName, StreamKey } from '../../domain/ids';
+import type { ConsumerName, ServerName, StreamKey } from '../../domain/base/ids';
 import type { Line } from './matrix-lines';
 
 /** One cell: a stream or one of its consumers, on a server. */

@@ -1,11 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { PlacementRow } from '../../domain/placement/row';
 import { copiesByZone, spreadKinds, type ZoneSpread } from '../../domain/placement/zones';
-import { formatList } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
+import { formatList } from '../../ui/locale';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { Status } from '../status';

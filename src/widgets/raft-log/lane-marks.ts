@@ -1,4 +1,4 @@
-import type { Count } from '../../domain/count';
+import type { Count } from '../../domain/base/count';
 import type { EntriesBehind, MessagesBehind, RaftLogLane } from '../../domain/raft-log/model';
 import type { Marks } from '../marks';
 import { gapMark } from './lane-words';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { aLane, aRaftLog, aPosition } from '../../testing/lanes';
-import { localMs } from '../../domain/time';
+import { localMs } from '../../domain/base/time';
+import { aLane, aPosition, aRaftLog } from '../../testing/lanes';
 import { fc, test } from '../../testing/property';
 import { entriesGap, leaderPlace, logShape, messagesGap, placeOf, scaleOf, storeShape, widestGap } from './lane-scale';
 

@@ -1,4 +1,4 @@
-import { approximate, subtract, type Count } from '../../domain/count';
+import { approximate, subtract, type Count } from '../../domain/base/count';
 import type { RaftLog, RaftLogLane } from '../../domain/raft-log/model';
 
 /** Positions are drawn against the leader's: 0 is where it is, −span the left end. Entries or messages, never both. */

@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
 import type { KeyboardEvent } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { Mark as MarkValue } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import type { TopologyServer } from '../../domain/topology/model';
 import { formatList, withLabel } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../literal';
 import { presenceKey } from '../presence';
 import type { Place } from './place';

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { TopologyModel } from '../../domain/topology/model';
 import { tallyOf } from '../../domain/topology/tally';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../literal';
 import { formatCount } from '../format';
+import { literal } from '../literal';
 import { shortenToWidth } from '../text-width';
 import type { Ring } from './place';
 import { headHeight } from './ring-shape';

@@ -1,13 +1,13 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/topology/model';
 import { isOdd, isUp } from '../../domain/topology/tally';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
+import { GatewayLines } from './graph-gateways';
 import { GraphLegend } from './graph-legend';
 import { LinkLine, type LinkLook } from './graph-links';
 import { ServerNode } from './graph-node';
-import { GatewayLines } from './graph-gateways';
 import { RingBox } from './graph-ring';
 import { layOut, lineBetween, type TopologyLayout } from './layout';
 import { plateHalf } from './ring-shape';

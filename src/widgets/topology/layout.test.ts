@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clusterName, serverName } from '../../domain/ids';
+import { clusterName, serverName } from '../../domain/base/ids';
 import type { TopologyModel } from '../../domain/topology/model';
 import { TestTopology } from '../../testing/topology';
 import { gatewayPairs, layOut, lineBetween, type TopologyLayout } from './layout';

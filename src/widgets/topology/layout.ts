@@ -1,4 +1,4 @@
-import type { ClusterName, ServerName } from '../../domain/ids';
+import type { ClusterName, ServerName } from '../../domain/base/ids';
 import type { TopologyLink, TopologyModel } from '../../domain/topology/model';
 import { hubOf, partsOf, placeLeafs, rowsOf, type LeafPart } from './leaf-rows';
 import type { Place, Ring } from './place';

@@ -1,4 +1,4 @@
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/topology/model';
 import { isOdd } from '../../domain/topology/tally';
 import type { Place } from './place';

@@ -1,11 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
-import { compare } from '../../domain/count';
+import { compare } from '../../domain/base/count';
 import { naturally } from '../../domain/topology/homes';
 import type { TopologyLink } from '../../domain/topology/model';
-import { formatList, joinFacts } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { formatList, joinFacts } from '../../ui/locale';
+import { useTranslation } from '../../ui/translate';
 import { formatCount, readBytes, textOf, unknownText } from '../format';
 import { literal } from '../literal';
 import { Name } from '../name';

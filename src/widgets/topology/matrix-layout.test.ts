@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { serverName } from '../../domain/ids';
+import { serverName } from '../../domain/base/ids';
 import { TestTopology } from '../../testing/topology';
-import { cellsOf, cellSize, nameStep, rampOf } from './matrix-layout';
+import { cellSize, cellsOf, nameStep, rampOf } from './matrix-layout';
 
 const names = ['n1', 'n2', 'n3'].map(serverName);
 const three = new TestTopology().mesh('C1', names);

@@ -1,4 +1,4 @@
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { EndWord, TopologyLink } from '../../domain/topology/model';
 
 /** What the server of a row says of that of a column. */

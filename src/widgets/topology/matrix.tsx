@@ -1,14 +1,14 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type PointerEvent } from 'react';
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/topology/model';
 import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { literal, shorten } from '../literal';
 import { widthInCharacters } from '../text-width';
-import { cellsOf, cellSize, nameStep, rampOf, steps, type Cell, type Step } from './matrix-layout';
 import { formatRtt, useLinkWords } from './link-words';
+import { cellSize, cellsOf, nameStep, rampOf, steps, type Cell, type Step } from './matrix-layout';
 
 export interface TopologyMatrixProps {
   readonly topology: TopologyModel;

@@ -2,11 +2,11 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { speakEnglish } from '../../testing/words';
-import { serverName } from '../../domain/ids';
+import { serverName } from '../../domain/base/ids';
 import { withoutServers } from '../../domain/what-if/what-if';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
+import { speakEnglish } from '../../testing/words';
 import { ConsequenceBar } from './consequence-bar';
 
 beforeAll(speakEnglish);

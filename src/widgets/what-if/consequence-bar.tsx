@@ -1,11 +1,11 @@
+import type { ServerName } from '../../domain/base/ids';
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import { selectionText } from '../../domain/what-if/selection';
-import { joinFacts } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { Button, ButtonLink } from '../../ui/button';
+import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
+import { useTranslation } from '../../ui/translate';
 import { barTone, barWords } from './bar-words';
 import { useConsequence } from './use-consequence';
 

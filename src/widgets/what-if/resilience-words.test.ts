@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { domainName, serverName } from '../../domain/ids';
-import type { Translate } from '../../ui/translate';
+import { domainName, serverName } from '../../domain/base/ids';
 import { englishWords } from '../../testing/words';
+import type { Translate } from '../../ui/translate';
 import { resilienceWords } from './resilience-words';
 
 let t: Translate;

@@ -3,11 +3,11 @@ import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { speakEnglish } from '../../testing/words';
-import { serverName, type ServerName } from '../../domain/ids';
+import { serverName, type ServerName } from '../../domain/base/ids';
 import { withoutServers } from '../../domain/what-if/what-if';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
+import { speakEnglish } from '../../testing/words';
 import { ConsequenceLines } from './consequence-lines';
 import { ServerPicker } from './server-picker';
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import { zoneKinds } from '../../domain/what-if/zones';
 import { compareNames } from '../../lib/compare-names';
-import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
 import { zoneOf } from '../zone';
 import { ZoneButtons } from './zone-picks';

@@ -1,8 +1,8 @@
-import type { ServerName } from '../../domain/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { StoppingSet, StoppingSets } from '../../domain/what-if/stopping-sets';
+import { EmptyState } from '../../ui/empty-state';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { EmptyState } from '../../ui/empty-state';
 import { literal, shorten } from '../literal';
 
 interface StoppingSetListProps {

@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo } from 'react';
+import type { ServerName } from '../../domain/base/ids';
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import { withoutServers, type Consequence } from '../../domain/what-if/what-if';
 
 /** Counted after the page has answered to a press or shown a poll: of 10,000 streams it takes some 10 ms. */

@@ -1,8 +1,8 @@
+import type { ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model';
-import type { ServerName } from '../../domain/ids';
 import { zoneKinds, type Zone } from '../../domain/what-if/zones';
-import { useTranslation } from '../../ui/translate';
 import { Button } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
 
 interface PicksProps {

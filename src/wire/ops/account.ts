@@ -1,6 +1,6 @@
-import type { Limit } from '../../domain/count';
+import type { Limit } from '../../domain/base/count';
+import { consumerName, streamName } from '../../domain/base/ids';
 import { readConsumerConfig } from '../../domain/consumer-config/wire';
-import { consumerName, streamName } from '../../domain/ids';
 import type { StreamConsumers } from '../../domain/inside/account';
 import type { AccountLimits, ExistingStream, Limits } from '../../domain/stream-config/context';
 import { readStreamConfig } from '../../domain/stream-config/wire';

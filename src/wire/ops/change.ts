@@ -1,8 +1,8 @@
+import { serverName, type ServerName } from '../../domain/base/ids';
 import type { ReplyKind } from '../../domain/permit/context';
-import { serverName, type ServerName } from '../../domain/ids';
-import { apiFamily, refusable } from '../family';
 import { field, fields, flag, Mismatch, named } from '../decode';
 import type { Family } from '../decoded';
+import { apiFamily, refusable } from '../family';
 
 /** The server took the request. Not that anything came of it: only reading again tells that. */
 export interface Accepted {

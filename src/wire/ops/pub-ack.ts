@@ -1,4 +1,4 @@
-import type { Count } from '../../domain/count';
+import type { Count } from '../../domain/base/count';
 import { counter, field, flag, optional, text } from '../decode';
 import { apiFamily } from '../family';
 

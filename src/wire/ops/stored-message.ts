@@ -1,6 +1,6 @@
+import { count, type Count } from '../../domain/base/count';
+import { serverMs, type ServerMs } from '../../domain/base/time';
 import type { MessageHeaders } from '../../domain/inside/messages';
-import { count, type Count } from '../../domain/count';
-import { serverMs, type ServerMs } from '../../domain/time';
 import { counter, field, fields, Mismatch, optional, time } from '../decode';
 import { apiFamily } from '../family';
 import { isMarked } from '../json';

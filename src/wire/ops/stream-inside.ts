@@ -1,6 +1,6 @@
-import type { Count } from '../../domain/count';
+import type { Count } from '../../domain/base/count';
+import type { ServerMs } from '../../domain/base/time';
 import type { StreamFacts } from '../../domain/inside/messages';
-import type { ServerMs } from '../../domain/time';
 import {
   counter,
   entries,

@@ -1,9 +1,9 @@
+import { add, type Count } from '../../domain/base/count';
 import type { StreamContent } from '../../domain/command/looked';
-import { add, type Count } from '../../domain/count';
 import type { Stored } from '../../domain/stream-config/stored';
 import { counter, entries, field, fields, flag, optional, size, text, type Fields } from '../decode';
-import { apiFamily } from '../family';
 import { exact } from '../exact';
+import { apiFamily } from '../family';
 import { storedOf } from '../stored';
 
 /** A stream as `STREAM.INFO` tells it. */

@@ -1,4 +1,4 @@
-import type { DurationMs } from '../../time';
+import type { DurationMs } from '../../base/time';
 import { bad, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 

@@ -1,5 +1,5 @@
+import { streamPlace } from '../../base/ids';
 import type { ConsumerModel } from '../../cluster/model';
-import { streamPlace } from '../../ids';
 import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 import { listedAtMost } from './stream-groups';

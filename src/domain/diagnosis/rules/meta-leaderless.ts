@@ -1,5 +1,5 @@
+import type { DurationMs } from '../../base/time';
 import { isStuck } from '../../raft/leadership';
-import type { DurationMs } from '../../time';
 import { bad, unknown, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../testing/builders';
 import { modelOf, Replay } from '../../../testing/replay';
+import { accountId, serverId, serverName, streamName } from '../../base/ids';
 import type { ClusterModel } from '../../cluster/model';
-import { accountId, serverId, serverName, streamName } from '../../ids';
-import type { Observation } from '../../observation';
 import type { JszTotals } from '../../replies/jsz';
+import type { Observation } from '../../replies/observation';
 import type { HealthError } from '../../replies/servers';
 import type { Rule } from '../rule';
 import { apiLimitReached } from './api-limit';
@@ -14,8 +14,8 @@ import { metaOneShort } from './meta-one-short';
 import { metaRescue } from './meta-rescue';
 import { serverSilent } from './server-silent';
 import { serverUnhealthy } from './server-unhealthy';
-import { listedAtMost } from './stream-groups';
 import { storageFull } from './storage-full';
+import { listedAtMost } from './stream-groups';
 import { streamFull, streamLeaderless, streamNoQuorum, streamReduced, streamUnreachable } from './streams';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');

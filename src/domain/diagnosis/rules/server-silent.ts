@@ -1,7 +1,7 @@
+import type { ServerName } from '../../base/ids';
 import { isHeardElsewhere } from '../../cluster/heard-elsewhere';
-import { isLeaving } from '../../cluster/presence';
 import type { ClusterModel } from '../../cluster/model';
-import type { ServerName } from '../../ids';
+import { isLeaving } from '../../cluster/presence';
 import { bad, unknown, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 

@@ -1,7 +1,7 @@
+import { streamKey } from '../../base/ids';
 import { isUnhealthy } from '../../cluster/health';
 import type { ClusterModel, ServerModel } from '../../cluster/model';
 import { isMissing, isStaying } from '../../cluster/presence';
-import { streamKey } from '../../ids';
 import type { HealthError } from '../../replies/servers';
 import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';

@@ -1,6 +1,6 @@
+import { approximate } from '../../base/count';
 import type { ServerModel } from '../../cluster/model';
 import { isUsedUp } from '../../cluster/storage';
-import { approximate } from '../../count';
 import { bad, raiseAfter, unknown, type Candidate, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 

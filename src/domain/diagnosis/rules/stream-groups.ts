@@ -1,8 +1,8 @@
+import type { ServerName } from '../../base/ids';
 import type { StreamModel } from '../../cluster/model';
 import { isMissing } from '../../cluster/presence';
-import type { ServerName } from '../../ids';
-import { raiseAfter, type Verdict } from '../hysteresis';
 import type { FindingCode, FindingSubject, Severity } from '../finding';
+import { raiseAfter, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 
 /** Findings of one rule, at most; the counts of the summary stay complete. */

@@ -1,5 +1,5 @@
+import type { DomainName } from '../../base/ids';
 import type { StreamModel } from '../../cluster/model';
-import type { DomainName } from '../../ids';
 import { bad, raiseAfter, type Verdict } from '../hysteresis';
 import type { Rule } from '../rule';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ConfigOf, Fields } from '../../../domain/asset-config/field';
-import { accountId, domainName, streamName } from '../../../domain/ids';
+import { accountId, domainName, streamName } from '../../../domain/base/ids';
 import type { BucketKind } from '../../../domain/stream-config/bucket-names';
 import {
   bucketPath,

@@ -1,12 +1,12 @@
 import { defaults } from '../../../domain/asset-config/config';
 import { changesBetween } from '../../../domain/asset-config/diff';
 import type { Unknown } from '../../../domain/asset-config/read';
+import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import type { Command } from '../../../domain/command/command';
 import type { ConsumerContext } from '../../../domain/consumer-config/context';
 import { consumerChanges } from '../../../domain/consumer-config/diff';
 import { effectiveConsumer } from '../../../domain/consumer-config/effective';
 import { consumerFields, nameOfConsumer, type ConsumerConfig } from '../../../domain/consumer-config/fields';
-import { streamPlace, type StreamKey } from '../../../domain/ids';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';

@@ -1,12 +1,12 @@
 import { useMemo, type ReactNode } from 'react';
 import { jsonText } from '../../../domain/asset-config/json-text';
 import { locksOf } from '../../../domain/asset-form/lock';
+import type { StreamKey } from '../../../domain/base/ids';
 import type { Command } from '../../../domain/command/command';
 import { effectiveConsumer } from '../../../domain/consumer-config/effective';
 import { consumerConfig, consumerFields, isPush, type ConsumerConfig } from '../../../domain/consumer-config/fields';
 import { validateConsumer } from '../../../domain/consumer-config/validate';
 import { consumerSettings } from '../../../domain/consumer-config/wire';
-import type { StreamKey } from '../../../domain/ids';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { useTranslation } from '../../../ui/translate';
 import { shownProblems } from '../form/problems';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { defaults } from '../../../domain/asset-config/config';
+import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import { consumerFields } from '../../../domain/consumer-config/fields';
-import { streamPlace, type StreamKey } from '../../../domain/ids';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import { approximate } from '../../../domain/count';
 import { deliveries, tries, type Fate } from '../../../domain/asset-form/delivery';
+import { approximate } from '../../../domain/base/count';
 import type { ConsumerConfig } from '../../../domain/consumer-config/fields';
 import { Panel } from '../../../ui/panel';
 import { useTranslation, type Translate } from '../../../ui/translate';

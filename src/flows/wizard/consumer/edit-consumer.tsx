@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { jsonText } from '../../../domain/asset-config/json-text';
+import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/base/ids';
 import { consumerFields } from '../../../domain/consumer-config/fields';
 import { consumerSettings } from '../../../domain/consumer-config/wire';
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/ids';
 import type { ConsumerDetail } from '../../../domain/inside/consumer';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import type { DraftKeys } from '../../../state/kept-drafts';

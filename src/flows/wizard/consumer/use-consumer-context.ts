@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
+import { streamPlace, type StreamKey } from '../../../domain/base/ids';
+import { lowestVersion } from '../../../domain/base/version';
 import type { ConsumerContext } from '../../../domain/consumer-config/context';
 import type { ConsumerConfig } from '../../../domain/consumer-config/fields';
-import { streamPlace, type StreamKey } from '../../../domain/ids';
 import { fitContext } from '../../../domain/placement/fit';
 import { serverLimits } from '../../../domain/stream-config/context';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
-import { lowestVersion } from '../../../domain/version';
 import { useInside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
 import { withLabel } from '../../../ui/locale';

@@ -16,7 +16,7 @@ import {
 import { keptForm, readKept } from '../../../domain/asset-form/kept-edit';
 import type { Merged } from '../../../domain/asset-form/merge';
 import { unknownFor } from '../../../domain/asset-form/unknown';
-import { deepEqual, keepIdentity } from '../../../domain/same';
+import { deepEqual, keepIdentity } from '../../../domain/base/same';
 import { keptDraft, type DraftKeys } from '../../../state/kept-drafts';
 import { useKeeping } from '../use-keeping';
 import type { Beginning, Progress, WizardForm } from '../wizard-form';

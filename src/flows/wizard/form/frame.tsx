@@ -1,7 +1,7 @@
 import { createContext, use, type ReactNode } from 'react';
 import type { EditLimit, Fields } from '../../../domain/asset-config/field';
-import type { Limit } from '../../../domain/count';
-import type { Version } from '../../../domain/version';
+import type { Limit } from '../../../domain/base/count';
+import type { Version } from '../../../domain/base/version';
 import { invariant } from '../../../lib/invariant';
 import type { ShownProblem } from './problems';
 import type { FormWords } from './words';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { streamName } from '../../../domain/ids';
+import { streamName } from '../../../domain/base/ids';
 import { streamConfig, streamFields } from '../../../domain/stream-config/fields';
 import { validateStream } from '../../../domain/stream-config/validate';
 import { source } from '../../../testing/asset-config/sources';

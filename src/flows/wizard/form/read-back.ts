@@ -8,7 +8,7 @@ import {
   parseDuration,
   parseMoment,
 } from '../../../domain/asset-form/units';
-import { approximate, type Count } from '../../../domain/count';
+import { approximate, type Count } from '../../../domain/base/count';
 import { formatList, joinFacts } from '../../../ui/locale';
 import { formatCount, formatDuration, readBytes, textOf } from '../../../widgets/format';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { defaults } from '../../../domain/asset-config/config';
-import { accountId, domainName, streamKey, streamName } from '../../../domain/ids';
+import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import type { StreamDetail } from '../../../domain/inside/ops';
 import { streamFields } from '../../../domain/stream-config/fields';
 import type { DraftKeys } from '../../../state/kept-drafts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { streamName } from '../../../domain/ids';
+import { streamName } from '../../../domain/base/ids';
 import { streamConfig } from '../../../domain/stream-config/fields';
 import { source } from '../../../testing/asset-config/sources';
 import { originsFor } from './origins';

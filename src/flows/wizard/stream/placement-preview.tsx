@@ -1,5 +1,5 @@
+import { deepEqual } from '../../../domain/base/same';
 import { freeBytes } from '../../../domain/placement/fit';
-import { deepEqual } from '../../../domain/same';
 import type { Room, StreamContext } from '../../../domain/stream-config/context';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { fittingServers, type Candidate } from '../../../domain/stream-config/fitting';

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Command } from '../../../domain/command/command';
 import { locksOf } from '../../../domain/asset-form/lock';
-import type { AccountId, DomainName } from '../../../domain/ids';
+import type { AccountId, DomainName } from '../../../domain/base/ids';
+import type { Command } from '../../../domain/command/command';
 import type { Edited } from '../../../domain/stream-config/context';
 import { effectiveIn } from '../../../domain/stream-config/effective';
 import { streamConfig, streamFields, type StreamConfig } from '../../../domain/stream-config/fields';

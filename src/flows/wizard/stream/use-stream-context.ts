@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
-import type { AccountId, DomainName } from '../../../domain/ids';
+import type { AccountId, DomainName } from '../../../domain/base/ids';
+import { lowestVersion } from '../../../domain/base/version';
 import { fitContext } from '../../../domain/placement/fit';
 import type { Edited, Room, StreamContext } from '../../../domain/stream-config/context';
-import { lowestVersion } from '../../../domain/version';
 import { useStatus } from '../../../state/use-engine-state';
 import { useInside, type Inside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';

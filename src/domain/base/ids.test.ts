@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
+import { fc, test } from '../../testing/property';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName, streamPlace } from './ids';
 
 /** As the decoders let names through: no control characters, never empty but for the nameless domain. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
+import { fc, test } from '../../testing/property';
 import { add, approximate, compare, count, max, subtract, type Count } from './count';
 
 const top = Number.MAX_SAFE_INTEGER;

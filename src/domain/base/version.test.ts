@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster } from '../testing/builders';
-import { fc, test } from '../testing/property';
-import { modelOf } from '../testing/replay';
+import { aCluster } from '../../testing/builders';
+import { fc, test } from '../../testing/property';
+import { modelOf } from '../../testing/replay';
 import { compareVersions, isAtLeast, lowestVersion, parseVersion } from './version';
 
 describe('versions', () => {

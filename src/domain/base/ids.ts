@@ -1,4 +1,4 @@
-import type { Brand } from '../lib/brand';
+import type { Brand } from '../../lib/brand';
 
 /** Stable over restarts, unlike {@link ServerId}. The name a server carries in every Raft group. */
 export type ServerName = Brand<string, 'ServerName'>;

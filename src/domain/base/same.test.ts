@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../testing/property';
+import { fc, test } from '../../testing/property';
 import { deepEqual, keepIdentity, keepMapIdentity } from './same';
 
 const json = fc.anything({ withBigInt: true, maxDepth: 3 });

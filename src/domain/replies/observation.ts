@@ -1,10 +1,10 @@
-import type { AccountId, ConsumerName, DomainName, PeerId, ServerId, ServerName, StreamName } from './ids';
-import type { JszReply, AccountDetail } from './replies/jsz';
-import type { RaftzReply } from './replies/raftz';
-import type { ServerInfo } from './replies/server';
-import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './replies/servers';
-import type { StatszReply } from './replies/statsz';
-import type { LocalMs, ServerMs } from './time';
+import type { AccountId, ConsumerName, DomainName, PeerId, ServerId, ServerName, StreamName } from '../base/ids';
+import type { LocalMs, ServerMs } from '../base/time';
+import type { AccountDetail, JszReply } from './jsz';
+import type { RaftzReply } from './raftz';
+import type { ServerInfo } from './server';
+import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './servers';
+import type { StatszReply } from './statsz';
 
 /**
  * Everything the model is made of. `wire/` decodes what came in into observations, `domain/facts` folds them, and

@@ -1,4 +1,4 @@
-import type { Brand } from '../lib/brand';
+import type { Brand } from '../../lib/brand';
 import type { Count } from './count';
 
 /** Milliseconds since 1970 by the clock of this browser. Compare only with its own kind. */

@@ -1,5 +1,5 @@
 import { printable } from '../../lib/plain-json';
-import type { DomainName } from '../ids';
+import type { DomainName } from './ids';
 
 /** Characters on which terminals act while a command is pasted: one of them may end it, and what follows runs. */
 const control = /(?!\n)\p{Cc}/gu;
