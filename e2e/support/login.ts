@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import type { Credentials } from '../../src/domain/access/credentials';
+import type { Credentials } from '../../src/domain/session/access/credentials';
 import type { World } from './world';
 
 /** A user and a password, of what may be any login. */

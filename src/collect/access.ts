@@ -1,7 +1,7 @@
-import { ownPrefix, type Probe } from '../domain/access/route';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, StreamName } from '../domain/base/ids';
 import type { AccountAccess } from '../domain/replies/observation';
+import { ownPrefix, type Probe } from '../domain/session/access/route';
 import { isToken, subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { streamNamesBody } from '../wire/requests';

@@ -1,7 +1,7 @@
-import type { Identity } from '../domain/access/identity';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { LinkState, Observation, Undecodable } from '../domain/replies/observation';
+import type { Identity } from '../domain/session/access/identity';
 import { ok, type Result } from '../lib/result';
 import type { Transport, Unsubscribe } from '../transport/transport';
 import { AccountAccessProbe, type AccountName } from './access';

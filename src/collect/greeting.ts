@@ -1,7 +1,7 @@
-import type { Identity } from '../domain/access/identity';
 import type { AccountId } from '../domain/base/ids';
 import { localMs, type LocalMs } from '../domain/base/time';
 import type { UserInfoReply } from '../domain/replies/servers';
+import type { Identity } from '../domain/session/access/identity';
 import { patiently } from '../transport/patient';
 import { subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';

@@ -6,11 +6,11 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
-import type { Credentials } from '../domain/access/credentials';
-import { routeOf, type AccountReach } from '../domain/access/route';
 import { accountId, type AccountId } from '../domain/base/ids';
 import type { Command, Plan } from '../domain/command/command';
 import { mayPass } from '../domain/command/refusal';
+import type { Credentials } from '../domain/session/access/credentials';
+import { routeOf, type AccountReach } from '../domain/session/access/route';
 import { systemClock } from '../engine/system-clock';
 import {
   configuredAccounts,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AuditEntry } from '../domain/audit/entry';
-import type { AuditPolicy } from '../domain/audit/target';
 import { domainName } from '../domain/base/ids';
+import type { AuditPolicy } from '../domain/session/installation/audit-target';
 import { err } from '../lib/result';
 import { commandSession, replyOf } from '../testing/command-session';
 import { createCommands } from './create-commands';

@@ -1,5 +1,5 @@
-import { accountOf } from '../domain/access/account-of';
 import type { DurationMs } from '../domain/base/time';
+import { accountOf } from '../domain/command/account-of';
 import type { Command, Outcome, Plan } from '../domain/command/command';
 import { nothingLooked, type Looked } from '../domain/command/looked';
 import { mayPass, type RefusalReason } from '../domain/command/refusal';

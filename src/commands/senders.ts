@@ -1,13 +1,13 @@
 import { isInboxRefused } from '../collect/greeting';
 import { askOwnUser } from '../collect/own-user';
-import type { OpError } from '../domain/access/errors';
-import type { AccountLogin } from '../domain/access/identity';
-import { mayPublish } from '../domain/access/rights';
-import { isAccountApi, type OwnConnection } from '../domain/access/route';
 import type { AccountId, ServerId } from '../domain/base/ids';
 import type { ChangeRequest } from '../domain/command/command';
 import type { RefusalReason } from '../domain/command/refusal';
 import type { UserInfoReply, UserPermissions } from '../domain/replies/servers';
+import type { OpError } from '../domain/session/access/errors';
+import type { AccountLogin } from '../domain/session/access/identity';
+import { mayPublish } from '../domain/session/access/rights';
+import { isAccountApi, type OwnConnection } from '../domain/session/access/route';
 import { err, ok, type Result } from '../lib/result';
 import { subject } from '../transport/subject';
 import type { ChangeOptions, GatherOptions, Reply, Transport } from '../transport/transport';

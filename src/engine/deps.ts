@@ -1,13 +1,13 @@
 import type { CommandDeps } from '../commands/deps';
-import type { OpError } from '../domain/access/errors';
-import type { AccountLogin } from '../domain/access/identity';
-import type { OwnConnection } from '../domain/access/route';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ServerId } from '../domain/base/ids';
 import type { ClientList } from '../domain/command/clients';
 import type { CommandPort, Plan } from '../domain/command/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
+import type { OpError } from '../domain/session/access/errors';
+import type { AccountLogin } from '../domain/session/access/identity';
+import type { OwnConnection } from '../domain/session/access/route';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';

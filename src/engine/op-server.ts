@@ -1,5 +1,5 @@
-import type { ConnectProblem, OpError } from '../domain/access/errors';
-import type { Identity } from '../domain/access/identity';
+import type { ConnectProblem, OpError } from '../domain/session/access/errors';
+import type { Identity } from '../domain/session/access/identity';
 import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';

@@ -1,10 +1,5 @@
-import type { Credentials } from '../domain/access/credentials';
-import type { ConnectProblem, OpError } from '../domain/access/errors';
-import type { AccountLogin, Identity } from '../domain/access/identity';
-import type { AccessReport, OwnConnection } from '../domain/access/route';
 import type { ActivityRow } from '../domain/activity';
 import type { AuditEntry } from '../domain/audit/entry';
-import type { AuditTarget } from '../domain/audit/target';
 import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type {
@@ -24,6 +19,11 @@ import type { LagBoard, LagSeries } from '../domain/lag-history/model';
 import type { Leaderships } from '../domain/meta/leaderships';
 import type { RaftLog } from '../domain/raft-log/model';
 import type { LinkState } from '../domain/replies/observation';
+import type { Credentials } from '../domain/session/access/credentials';
+import type { ConnectProblem, OpError } from '../domain/session/access/errors';
+import type { AccountLogin, Identity } from '../domain/session/access/identity';
+import type { AccessReport, OwnConnection } from '../domain/session/access/route';
+import type { AuditTarget } from '../domain/session/installation/audit-target';
 import type { Summary } from '../domain/summary/summary';
 import type { TopologyModel } from '../domain/topology/model';
 import type { Result } from '../lib/result';

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import type { AccountReach } from '../domain/access/route';
+import type { AccountReach } from '../domain/session/access/route';
 import { useAccountCalls } from '../state/use-access';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';

@@ -1,6 +1,6 @@
 import { useId, useState, type SubmitEvent } from 'react';
-import type { OpError } from '../domain/access/errors';
 import type { AccountId } from '../domain/base/ids';
+import type { OpError } from '../domain/session/access/errors';
 import { useAccountCalls } from '../state/use-access';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';

@@ -1,8 +1,8 @@
-import type { OpError } from '../domain/access/errors';
 import { streamPlace, type ServerName } from '../domain/base/ids';
 import { isLeafNode } from '../domain/command/clients';
 import { notLoaded, type Outcome, type Plan } from '../domain/command/command';
 import { subjectOf } from '../domain/command/subject';
+import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { formatList } from '../ui/locale';
 import type { Tone } from '../ui/tone';

@@ -1,4 +1,4 @@
-import { accountOf } from '../domain/access/account-of';
+import { accountOf } from '../domain/command/account-of';
 import type { Command, LostStream, Plan } from '../domain/command/command';
 import type { RefusalReason } from '../domain/command/refusal';
 import { paths } from '../state/paths';

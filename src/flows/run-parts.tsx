@@ -1,6 +1,6 @@
-import type { OpError } from '../domain/access/errors';
 import { deepEqual } from '../domain/base/same';
 import type { Command, Outcome, Plan } from '../domain/command/command';
+import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useStatus } from '../state/use-engine-state';
 import { Button } from '../ui/button';

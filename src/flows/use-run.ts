@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { OpError } from '../domain/access/errors';
 import { deepEqual } from '../domain/base/same';
 import type { Command, Outcome, Plan } from '../domain/command/command';
+import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useCommand, usePlan } from '../state/use-command';
 import { nothingTyped, withGivenUp, type TypedWords } from './typed-words';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Identity } from '../domain/access/identity';
+import type { Identity } from '../domain/session/access/identity';
 import {
   protocolVersion,
   type ConnectRequest,

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { OpError } from '../domain/access/errors';
+import type { OpError } from '../domain/session/access/errors';
 import {
   protocolVersion,
   type EngineStatus,

@@ -1,6 +1,6 @@
-import type { OpError } from '../domain/access/errors';
 import type { JobEnd, JobId, JobNews, JobOrder, JobReport } from '../domain/inside/client-ops';
 import type { InsideFailure } from '../domain/inside/ops';
+import type { OpError } from '../domain/session/access/errors';
 import type { AskInside } from './use-inside';
 
 /** How a job stands, as a screen shows it. */

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
-import { defaults, mayHideAudit, readConfig, type ConfigReading } from '../domain/installation/config';
-import type { ConfigFault } from '../domain/installation/config-fault';
+import { defaults, mayHideAudit, readConfig, type ConfigReading } from '../domain/session/installation/config';
+import type { ConfigFault } from '../domain/session/installation/config-fault';
 import type { InstallationSettings } from '../engine/protocol';
 import type { EngineClient } from './engine-client';
 

@@ -1,4 +1,4 @@
-import type { OpError } from '../domain/access/errors';
+import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
 import { trust } from './trust';
 

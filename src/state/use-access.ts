@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { OpError } from '../domain/access/errors';
-import type { AccountLogin } from '../domain/access/identity';
-import type { AccessReport, OwnConnection } from '../domain/access/route';
 import type { AccountId } from '../domain/base/ids';
+import type { OpError } from '../domain/session/access/errors';
+import type { AccountLogin } from '../domain/session/access/identity';
+import type { AccessReport, OwnConnection } from '../domain/session/access/route';
 import { err, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';

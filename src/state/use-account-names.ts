@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { isPublicKey } from '../domain/access/route';
+import { isPublicKey } from '../domain/session/access/route';
 import { useCluster } from './use-rows';
 
 /**

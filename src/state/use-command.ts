@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { OpError } from '../domain/access/errors';
 import type { Command, Outcome, Plan } from '../domain/command/command';
+import type { OpError } from '../domain/session/access/errors';
 import { ok, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ConnectProblem, OpError } from '../domain/access/errors';
+import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { ConnectRequest } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import { mayEnd } from './under-way';

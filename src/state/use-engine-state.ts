@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
-import { onlyReads } from '../domain/access/rights';
+import { onlyReads } from '../domain/session/access/rights';
 import type { EngineStatus } from '../engine/protocol';
-import { useEngine } from './engine-context';
 import type { EngineState } from './engine-client';
+import { useEngine } from './engine-context';
 
 /** The connection as the engine reports it; `null` before its first word. */
 export function useStatus(): EngineStatus | null {

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import type { OpError } from '../domain/access/errors';
 import type { InsideFailure, InsideName, InsideOps } from '../domain/inside/ops';
+import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';

@@ -1,8 +1,8 @@
 import { encodeAccount, encodeOperator, encodeUser, fmtCreds } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser, type KeyPair } from '@nats-io/nkeys';
 import type { Accounts } from '../../scripts/cluster/accounts.mjs';
-import type { Credentials } from '../domain/access/credentials';
-import { anonymousFix } from '../domain/access/snippet';
+import type { Credentials } from '../domain/session/access/credentials';
+import { anonymousFix } from '../domain/session/access/snippet';
 
 /** Servers of which the system account imports one JetStream account, and not the other. */
 export interface AccountWorld {

@@ -1,7 +1,7 @@
 import type * as Nats from 'nats.ws';
-import type { Credentials } from '../domain/access/credentials';
-import { userClaims, userKeys } from '../domain/access/user-keys';
 import { localMs, type LocalMs } from '../domain/base/time';
+import type { Credentials } from '../domain/session/access/credentials';
+import { userClaims, userKeys } from '../domain/session/access/user-keys';
 import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem } from './transport';
 

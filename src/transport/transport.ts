@@ -1,6 +1,6 @@
-import type { Credentials } from '../domain/access/credentials';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { LinkState } from '../domain/replies/observation';
+import type { Credentials } from '../domain/session/access/credentials';
 import type { Result } from '../lib/result';
 import type { Link } from './link';
 import type { Subject } from './subject';

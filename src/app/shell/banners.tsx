@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
-import { mayHideAudit } from '../../domain/installation/config';
-import { joinSentences } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
+import { mayHideAudit } from '../../domain/session/installation/config';
 import { useEngine } from '../../state/engine-context';
 import { installationSettings, useInstallation } from '../../state/installation';
 import { paths } from '../../state/paths';
 import { useEngineState } from '../../state/use-engine-state';
 import { useHeardAt } from '../../state/use-heard';
 import { Button, ButtonLink } from '../../ui/button';
+import { joinSentences } from '../../ui/locale';
+import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatAge } from '../../widgets/format';
 import { Banner } from './banner';

@@ -1,5 +1,5 @@
-import { hidingFaults } from '../../domain/installation/config';
-import type { ConfigFault } from '../../domain/installation/config-fault';
+import { hidingFaults } from '../../domain/session/installation/config';
+import type { ConfigFault } from '../../domain/session/installation/config-fault';
 import { useInstallation } from '../../state/installation';
 import { joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';

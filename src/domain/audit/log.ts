@@ -1,5 +1,5 @@
+import type { AuditTarget } from '../session/installation/audit-target';
 import type { Actor, AuditEntry } from './entry';
-import type { AuditTarget } from './target';
 
 /** What is needed to write changes down. */
 export interface AuditLog {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../testing/builders';
 import { domainName, serverName } from '../base/ids';
+import { auditSubject } from '../session/installation/audit-target';
 import type { AuditEntry } from './entry';
 import { auditRecord } from './record';
-import { auditSubject } from './target';
 
 const entry: AuditEntry = {
   id: '1-a',

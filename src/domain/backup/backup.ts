@@ -2,9 +2,9 @@ import type { Unknown } from '../asset-config/read';
 import type { StreamKey } from '../base/ids';
 import type { ServerMs } from '../base/time';
 import type { Command, Outcome, Plan } from '../command/command';
+import type { StreamHolding } from '../command/holding';
 import type { StreamConfig } from '../stream-config/fields';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
-import type { StreamHolding } from './holding';
 import type { RestoreRemains } from './remains';
 
 /**

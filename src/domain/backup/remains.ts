@@ -4,9 +4,9 @@ import { compare } from '../base/count';
 import { streamKey, streamName, type StreamKey } from '../base/ids';
 import type { DurationMs, ServerMs } from '../base/time';
 import type { Command } from '../command/command';
+import { holdsAll, isPartOf, type StreamHolding } from '../command/holding';
 import type { StreamContent } from '../command/looked';
 import { nameIn } from '../command/name-in';
-import { holdsAll, isPartOf, type StreamHolding } from './holding';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 

@@ -1,9 +1,9 @@
 import type { ConfigChange, ConfigProblem, ConfigText } from '../asset-config/hold';
-import type { StreamHolding } from '../backup/holding';
 import type { Count } from '../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '../base/ids';
 import type { DurationMs, ServerMs } from '../base/time';
 import type { ConsumerSpot } from '../consumer-config/info';
+import type { StreamHolding } from './holding';
 
 /** Wishes about what is inside an account. */
 export type AssetCommand =

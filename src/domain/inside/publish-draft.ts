@@ -1,5 +1,5 @@
-import { covers } from '../access/rights';
 import { count, type Count } from '../base/count';
+import { covers } from '../session/access/rights';
 import { bodyOf, lacksContent, type BodyFile } from './body-file';
 import { headerFault, mostPublications, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
 

@@ -1,7 +1,7 @@
-import { placeOf } from '../access/account-of';
 import { commandIn } from '../base/shell';
 import type { DurationMs } from '../base/time';
 import type { ClusterModel } from '../cluster/model';
+import { placeOf } from '../command/account-of';
 import type { Command, CommandKind, Effect, Plan } from '../command/command';
 import { noLook, nothingLooked, type Look, type Looked } from '../command/looked';
 import { consumerCreate, consumerUpdate } from './consumer-config';

@@ -1,10 +1,10 @@
 import type { HeldConfig } from '../asset-config/hold';
-import { holdsAll } from '../backup/holding';
 import { natsCommand } from '../base/shell';
 import type { DurationMs } from '../base/time';
 import { isAtLeast } from '../base/version';
 import type { ClusterModel } from '../cluster/model';
 import type { Command, Plan } from '../command/command';
+import { holdsAll } from '../command/holding';
 import { nameIn } from '../command/name-in';
 import { assetPlan } from './asset';
 import { inToolWords, type Action, type PermitContext, type Verdict } from './context';

@@ -1,6 +1,6 @@
-import { isPublicKey } from '../access/route';
 import type { AccountModel, StreamModel } from '../cluster/model';
 import type { JszTotals } from '../replies/jsz';
+import { isPublicKey } from '../session/access/route';
 import { isOn, type Member } from './server-loss';
 
 /**

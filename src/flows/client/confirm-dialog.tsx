@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { OpError } from '../../domain/access/errors';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';

@@ -1,6 +1,6 @@
-import type { OpError } from '../../domain/access/errors';
 import { mostBackup, type BackupFault } from '../../domain/backup/backup';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import { joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';

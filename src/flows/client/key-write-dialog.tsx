@@ -1,11 +1,11 @@
 import { useId, useState } from 'react';
-import type { OpError } from '../../domain/access/errors';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { textOf } from '../../domain/body/utf8';
 import { bodyOf, lacksContent, type BodyFile } from '../../domain/inside/body-file';
 import { isKey } from '../../domain/inside/buckets';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';

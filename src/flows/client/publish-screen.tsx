@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import type { OpError } from '../../domain/access/errors';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model';
 import type { InsideFailure } from '../../domain/inside/ops';
@@ -13,6 +12,7 @@ import {
   type DraftFaults,
   type PublishDraft,
 } from '../../domain/inside/publish-draft';
+import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';

@@ -1,6 +1,6 @@
-import type { OpError } from '../../domain/access/errors';
 import type { AccountId } from '../../domain/base/ids';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import { paths } from '../../state/paths';
 import { noLeader } from '../../state/use-inside';
 import { useClusterKey } from '../../state/use-page-search';

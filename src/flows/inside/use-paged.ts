@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { OpError } from '../../domain/access/errors';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { passes, patience } from '../../state/use-inside';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { placeOf } from '../../domain/access/account-of';
 import { commandIn } from '../../domain/base/shell';
+import { placeOf } from '../../domain/command/account-of';
 import type { Command } from '../../domain/command/command';
 import { CodeBlock } from '../../ui/code-block';
 import { Panel } from '../../ui/panel';

@@ -1,5 +1,5 @@
-import type { OpError } from '../../domain/access/errors';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 

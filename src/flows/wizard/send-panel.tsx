@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
-import type { OpError } from '../../domain/access/errors';
 import type { Command, Outcome } from '../../domain/command/command';
+import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';

@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
-import { routeOf, type AccountReach } from '../../domain/access/route';
+import { routeOf, type AccountReach } from '../../domain/session/access/route';
 import { paths } from '../../state/paths';
 import { useAccountAccess } from '../../state/use-access';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
+import { formatNumber } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
-import { formatNumber } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 import { AccountPanel } from './account-panel';

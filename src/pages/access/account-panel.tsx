@@ -4,8 +4,8 @@ import {
   type AccountReach,
   type OwnConnection,
   type Probe,
-} from '../../domain/access/route';
-import { accessSnippet, anonymousFix } from '../../domain/access/snippet';
+} from '../../domain/session/access/route';
+import { accessSnippet, anonymousFix } from '../../domain/session/access/snippet';
 import { useFlows } from '../../state/flows';
 import { useStatus } from '../../state/use-engine-state';
 import { CodeBlock } from '../../ui/code-block';

@@ -1,5 +1,5 @@
-import { onlyReads } from '../../domain/access/rights';
 import type { SubjectPermissions } from '../../domain/replies/servers';
+import { onlyReads } from '../../domain/session/access/rights';
 import { useStatus } from '../../state/use-engine-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';

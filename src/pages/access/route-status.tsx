@@ -1,4 +1,4 @@
-import { routeOf, type AccountReach } from '../../domain/access/route';
+import { routeOf, type AccountReach } from '../../domain/session/access/route';
 import { useTranslation } from '../../ui/translate';
 import { Status } from '../../widgets/status';
 

@@ -1,12 +1,12 @@
 import { useState, type SubmitEvent } from 'react';
-import type { AuditTarget } from '../../domain/audit/target';
-import { useTranslation } from '../../ui/translate';
+import type { AuditTarget } from '../../domain/session/installation/audit-target';
 import { rememberedUrls, rememberUrls } from '../../state/remembered';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
 import { Button } from '../../ui/button';
 import { Select, TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
 import { credentialsOf, emptyLogin, loginKinds, withoutLogin } from '../../widgets/login/login';
 import { LoginInputs } from '../../widgets/login/login-fields';
 import { checkUrls } from './check-urls';

@@ -3,7 +3,7 @@ import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startI18n } from '../../app/i18n/start';
-import type { ConnectProblem, OpError } from '../../domain/access/errors';
+import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
 import type { ToEngine } from '../../engine/protocol';
 import { idleStatus } from '../../engine/start-engine';
 import { EngineClient } from '../../state/engine-client';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { AuditTarget } from '../../domain/audit/target';
+import type { AuditTarget } from '../../domain/session/installation/audit-target';
 import { useTranslation } from '../../ui/translate';
 import { ConnectForm } from './connect-form';
 import type { KnownServer } from './known-urls';

@@ -1,6 +1,6 @@
-import type { ConnectProblemCode } from '../../domain/access/errors';
-import { systemOfOperator } from '../../domain/access/snippet';
 import { shellArgument } from '../../domain/base/shell';
+import type { ConnectProblemCode } from '../../domain/session/access/errors';
+import { systemOfOperator } from '../../domain/session/access/snippet';
 
 /** What the page knows of itself. */
 export interface PageFacts {

@@ -1,4 +1,4 @@
-import type { ConnectProblem } from '../../domain/access/errors';
+import type { ConnectProblem } from '../../domain/session/access/errors';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';

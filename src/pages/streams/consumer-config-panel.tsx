@@ -1,4 +1,3 @@
-import type { OpError } from '../../domain/access/errors';
 import { jsonText } from '../../domain/asset-config/json-text';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model';
@@ -6,6 +5,7 @@ import type { ConsumerConfig } from '../../domain/consumer-config/fields';
 import { consumerSettings } from '../../domain/consumer-config/wire';
 import type { ConsumerDetail } from '../../domain/inside/consumer';
 import type { InsideFailure } from '../../domain/inside/ops';
+import type { OpError } from '../../domain/session/access/errors';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

@@ -1,5 +1,5 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { OpError } from '../../domain/access/errors';
+import type { OpError } from '../../domain/session/access/errors';
 import { memoryAuditStore } from '../../engine/audit-store';
 import type { EngineDeps, EnginePort } from '../../engine/deps';
 import { memoryInventoryStore } from '../../engine/inventory-store';

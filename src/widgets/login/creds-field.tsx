@@ -1,6 +1,6 @@
 import { useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
-import { mostLogin, readLogin, type HeldLogin, type LoginFault } from '../../domain/access/read-login';
-import { userClaims, userKeys } from '../../domain/access/user-keys';
+import { mostLogin, readLogin, type HeldLogin, type LoginFault } from '../../domain/session/access/read-login';
+import { userClaims, userKeys } from '../../domain/session/access/user-keys';
 import { decodeText } from '../../lib/unicode-text';
 import { TextField } from '../../ui/field';
 import { Message } from '../../ui/message';

@@ -1,5 +1,5 @@
-import type { Credentials } from '../../domain/access/credentials';
-import { readLogin } from '../../domain/access/read-login';
+import type { Credentials } from '../../domain/session/access/credentials';
+import { readLogin } from '../../domain/session/access/read-login';
 
 export type LoginKind = Credentials['kind'];
 

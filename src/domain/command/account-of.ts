@@ -1,5 +1,5 @@
 import { consumerPlace, streamPlace, type AccountId, type DomainName } from '../base/ids';
-import type { Command } from '../command/command';
+import type { Command } from './command';
 
 /** The account whose stream or consumer a command is about; `null`: it is about servers or the meta group. */
 export function accountOf(command: Command): AccountId | null {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../base/ids';
-import type { Command } from '../command/command';
 import { accountOf } from './account-of';
+import type { Command } from './command';
 
 const app = accountId('APP');
 const hub = domainName('');

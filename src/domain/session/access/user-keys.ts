@@ -1,4 +1,4 @@
-import { isRecord } from '../../lib/is-record';
+import { isRecord } from '../../../lib/is-record';
 
 /** What a user of an account with a JWT logs in with. */
 export interface UserKeys {

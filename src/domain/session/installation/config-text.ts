@@ -1,5 +1,5 @@
-import { err, ok, type Result } from '../../lib/result';
-import { decodeText } from '../../lib/unicode-text';
+import { err, ok, type Result } from '../../../lib/result';
+import { decodeText } from '../../../lib/unicode-text';
 import type { FileFault } from './config-fault';
 
 export function parseConfig(bytes: Uint8Array): Result<unknown, FileFault> {

@@ -1,4 +1,4 @@
-import type { UserPermissions } from '../replies/servers';
+import type { UserPermissions } from '../../replies/servers';
 
 /** What is known of a login's rights. Of 2.9 nobody tells any: the role is then unknown. */
 export interface LoginRights {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { UserPermissions } from '../replies/servers';
+import type { UserPermissions } from '../../replies/servers';
 import { covers, mayPublish, onlyReads } from './rights';
 
 const everything = { allow: null, deny: [] };

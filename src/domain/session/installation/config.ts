@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { AuditPolicy, AuditTarget } from '../audit/target';
+import type { AuditPolicy, AuditTarget } from './audit-target';
 import type { ConfigFault, FieldFault } from './config-fault';
 import { parseConfig } from './config-text';
 import { maybeAudit } from './maybe-audit';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId, domainName } from '../base/ids';
+import { accountId, domainName } from '../../base/ids';
 import { isAccountApi, ownPrefix, routeOf, type AccountReach, type OwnConnection, type Probe } from './route';
 
 const own: OwnConnection = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { accountId } from '../base/ids';
+import { accountId } from '../../base/ids';
 import { accessSnippet } from './snippet';
 
 const facts = (account: string, name = account) => ({

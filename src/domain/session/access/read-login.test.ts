@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { newUser } from '../../testing/user-login';
+import { newUser } from '../../../testing/user-login';
 import { mostLogin, readLogin } from './read-login';
 import { userClaims, userKeys } from './user-keys';
 

@@ -1,7 +1,7 @@
-import { defaultAccount, type AccountId, type DomainName } from '../base/ids';
-import { isToken } from '../base/token';
-import type { LinkState } from '../replies/observation';
-import type { UserPermissions } from '../replies/servers';
+import { defaultAccount, type AccountId, type DomainName } from '../../base/ids';
+import { isToken } from '../../base/token';
+import type { LinkState } from '../../replies/observation';
+import type { UserPermissions } from '../../replies/servers';
 
 /** One try to reach the API of an account. */
 export interface Probe {

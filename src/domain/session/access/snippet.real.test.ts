@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, expect, it } from 'vitest';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { accountId } from '../base/ids';
+import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.mjs';
+import { accountId } from '../../base/ids';
 import { accessSnippet } from './snippet';
 
 const folder = mkdtempSync(`${tmpdir()}/conclave-snippet-`);

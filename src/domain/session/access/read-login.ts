@@ -1,5 +1,5 @@
-import { isRecord } from '../../lib/is-record';
-import { err, ok, type Result } from '../../lib/result';
+import { isRecord } from '../../../lib/is-record';
+import { err, ok, type Result } from '../../../lib/result';
 import type { Credentials } from './credentials';
 import { userKeys } from './user-keys';
 

@@ -1,6 +1,6 @@
-import type { AccountId } from '../base/ids';
-import type { LocalMs } from '../base/time';
-import type { UserPermissions } from '../replies/servers';
+import type { AccountId } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import type { UserPermissions } from '../../replies/servers';
 import type { Credentials } from './credentials';
 
 /** Who we are to the cluster, as far as it tells. */

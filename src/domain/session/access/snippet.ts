@@ -1,6 +1,6 @@
-import type { AccountId } from '../base/ids';
-import { shellArgument } from '../base/shell';
-import { isToken } from '../base/token';
+import type { AccountId } from '../../base/ids';
+import { shellArgument } from '../../base/shell';
+import { isToken } from '../../base/token';
 import { isDefaultAccount, isPublicKey } from './route';
 
 /** What gives the system account access to the API of another one. */
