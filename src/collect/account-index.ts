@@ -1,5 +1,5 @@
 import type { AccountId, ServerName, StreamName } from '../domain/base/ids';
-import { isMereName } from '../domain/cluster/mere-name';
+import { isMereName } from '../domain/cluster/assembly/mere-name';
 import type { AccountDetail } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import { localMs, type DurationMs, type LocalMs } from '../domain/base/time';
-import { fewServers, topologyPeriod } from '../domain/topology/period';
+import { fewServers, topologyPeriod } from '../domain/cluster/topology/period';
 import { Cadence, type AfterPoll } from './cadence';
 import type { HeavyLane } from './heavy-lane';
 import { topologyRounds } from './requests';

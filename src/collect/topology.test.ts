@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { emptyFacts } from '../domain/facts/facts';
-import { observe } from '../domain/facts/observe';
+import { emptyFacts } from '../domain/cluster/facts/facts';
+import { observe } from '../domain/cluster/facts/observe';
 import type { Observation } from '../domain/replies/observation';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { fakeTransport } from '../testing/fakes/fake-transport';

@@ -9,13 +9,13 @@ import {
   type StreamPlace,
 } from '../domain/base/ids';
 import { lowestVersion } from '../domain/base/version';
-import type { ClusterModel } from '../domain/cluster/model';
+import type { ClusterModel } from '../domain/cluster/model/model';
+import { fitContext } from '../domain/cluster/placement/fit';
 import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/command/looked';
 import { consumerConfig } from '../domain/consumer-config/fields';
 import { holdConsumer } from '../domain/consumer-config/hold';
 import type { InsideFailure } from '../domain/inside/ops';
 import { membersOf } from '../domain/permit/group';
-import { fitContext } from '../domain/placement/fit';
 import { serverLimits } from '../domain/stream-config/context';
 import { existingStreams } from '../domain/stream-config/existing';
 import { holdStream, type StreamWorld } from '../domain/stream-config/hold';

@@ -12,7 +12,7 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { leadersAway, stepOf } from '../domain/balance/leaders';
 import { runSteps, type StepState } from '../domain/balance/run-steps';
 import { clusterName, serverName, type ServerName } from '../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../domain/cluster/model';
+import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
 import type { Command } from '../domain/command/command';
 import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
 import { createCommands } from './create-commands';

@@ -5,7 +5,7 @@ import { request } from '../../scripts/cluster/request.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { hasLine } from '../../scripts/nats-server/tested-lines.mjs';
 import { createCommands } from '../commands/create-commands';
-import type { Presence, ServerModel } from '../domain/cluster/model';
+import type { Presence, ServerModel } from '../domain/cluster/model/model';
 import { leaderOf, operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, serverName, streamName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
-import { blockKey, emptyInventory, type Inventory, type RememberedStream } from '../domain/inventory/inventory';
+import { blockKey, emptyInventory, type Inventory, type RememberedStream } from '../domain/cluster/inventory/inventory';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { InventoryKeeper } from './inventory-keeper';
 import { memoryInventoryStore } from './inventory-store';

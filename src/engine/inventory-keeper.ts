@@ -1,6 +1,6 @@
 import type { Cancel, Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
-import type { BlockKey, Inventory } from '../domain/inventory/inventory';
+import type { BlockKey, Inventory } from '../domain/cluster/inventory/inventory';
 import type { InventoryStore } from './inventory-store';
 
 /** Changes are gathered that long (ms). */

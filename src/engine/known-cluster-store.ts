@@ -1,4 +1,4 @@
-import { clusterSurplus, type KnownCluster } from '../domain/known-clusters/known-cluster';
+import { clusterSurplus, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
 import { keysFrom, openDatabase } from './indexed-db';
 import { inventoryRange } from './inventory-store';
 

@@ -1,10 +1,10 @@
 import type { ServerName, StreamKey } from '../domain/base/ids';
 import { keepIdentity } from '../domain/base/same';
-import type { ClusterModel, StreamModel } from '../domain/cluster/model';
-import { lagBoard, sizeOf } from '../domain/lag-history/board';
-import { LagHistory } from '../domain/lag-history/history';
-import type { LagBoard, LagRow, LagSeries } from '../domain/lag-history/model';
-import { readSeries, seriesVersion } from '../domain/lag-history/read';
+import { lagBoard, sizeOf } from '../domain/cluster/lag/board';
+import { LagHistory } from '../domain/cluster/lag/history';
+import type { LagBoard, LagRow, LagSeries } from '../domain/cluster/lag/model';
+import { readSeries, seriesVersion } from '../domain/cluster/lag/read';
+import type { ClusterModel, StreamModel } from '../domain/cluster/model/model';
 
 /** Copies whose history is drawn at once. */
 const drawn = 5;

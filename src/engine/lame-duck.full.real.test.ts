@@ -9,7 +9,7 @@ import { domainName } from '../domain/base/ids';
 import type { ServerMs } from '../domain/base/time';
 import type { RollingRestart } from '../domain/check-list/model';
 import { newestStart, rollingRestart } from '../domain/check-list/rolling-restart';
-import { isLeaving } from '../domain/cluster/presence';
+import { isLeaving } from '../domain/cluster/model/presence';
 import { compareNames } from '../lib/compare-names';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 

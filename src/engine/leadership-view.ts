@@ -1,9 +1,9 @@
 import type { DomainName, PeerId, ServerName } from '../domain/base/ids';
 import { keepIdentity } from '../domain/base/same';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model';
-import { evidenceOf, note, type Evidence } from '../domain/meta/evidence';
-import { spansOf, type Leaderships } from '../domain/meta/leaderships';
+import { evidenceOf, note, type Evidence } from '../domain/cluster/meta/evidence';
+import { spansOf, type Leaderships } from '../domain/cluster/meta/leaderships';
+import type { ClusterModel } from '../domain/cluster/model/model';
 import type { Observation } from '../domain/replies/observation';
 
 /** Models come at least once a second: after so long (ms) without one this program did not run. */

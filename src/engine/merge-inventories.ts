@@ -1,5 +1,5 @@
 import type { StreamName } from '../domain/base/ids';
-import type { BlockKey, Inventory, RememberedStream } from '../domain/inventory/inventory';
+import type { BlockKey, Inventory, RememberedStream } from '../domain/cluster/inventory/inventory';
 
 type Block = ReadonlyMap<StreamName, RememberedStream>;
 

@@ -1,7 +1,10 @@
-import type { ActivityRow } from '../domain/activity';
 import type { AuditEntry } from '../domain/audit/entry';
 import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
+import type { Leaderships } from '../domain/cluster/meta/leaderships';
+import type { ActivityRow } from '../domain/cluster/model/activity';
+import type { Finding } from '../domain/cluster/model/finding';
 import type {
   AccountModel,
   ConsumerModel,
@@ -9,23 +12,20 @@ import type {
   RoundModel,
   ServerModel,
   StreamModel,
-} from '../domain/cluster/model';
+} from '../domain/cluster/model/model';
+import type { Summary } from '../domain/cluster/model/summary';
+import type { RaftLog } from '../domain/cluster/raft-log/model';
+import type { TopologyModel } from '../domain/cluster/topology/model';
 import type { ClientList } from '../domain/command/clients';
 import type { Command, Outcome, Plan } from '../domain/command/command';
-import type { Finding } from '../domain/diagnosis/finding';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
-import type { LagBoard, LagSeries } from '../domain/lag-history/model';
-import type { Leaderships } from '../domain/meta/leaderships';
-import type { RaftLog } from '../domain/raft-log/model';
 import type { LinkState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { AccountLogin, Identity } from '../domain/session/access/identity';
 import type { AccessReport, OwnConnection } from '../domain/session/access/route';
 import type { AuditTarget } from '../domain/session/installation/audit-target';
-import type { Summary } from '../domain/summary/summary';
-import type { TopologyModel } from '../domain/topology/model';
 import type { Result } from '../lib/result';
 
 /** Raised with every incompatible change; a page and an engine of different builds must not talk. */

@@ -1,9 +1,9 @@
 import type { StreamKey } from '../domain/base/ids';
 import { keepIdentity } from '../domain/base/same';
-import type { ClusterModel } from '../domain/cluster/model';
-import type { Facts } from '../domain/facts/facts';
-import { assembleRaftLog } from '../domain/raft-log/assemble';
-import type { RaftLog } from '../domain/raft-log/model';
+import type { Facts } from '../domain/cluster/facts/facts';
+import type { ClusterModel } from '../domain/cluster/model/model';
+import { assembleRaftLog } from '../domain/cluster/raft-log/assemble';
+import type { RaftLog } from '../domain/cluster/raft-log/model';
 
 /** Where the copies of a stream are in their Raft log, when somebody looks; the known object while nothing changed. */
 export class RaftLogView {

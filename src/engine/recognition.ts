@@ -1,10 +1,10 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model';
-import type { Inventory } from '../domain/inventory/inventory';
-import { seenAgain, seenFirst, type KnownCluster } from '../domain/known-clusters/known-cluster';
-import { sightOf, type Connection, type Sight } from '../domain/known-clusters/sight';
-import { whichCluster } from '../domain/known-clusters/which-cluster';
+import type { Inventory } from '../domain/cluster/inventory/inventory';
+import { seenAgain, seenFirst, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
+import { sightOf, type Connection, type Sight } from '../domain/cluster/known-clusters/sight';
+import { whichCluster } from '../domain/cluster/known-clusters/which-cluster';
+import type { ClusterModel } from '../domain/cluster/model/model';
 import { inTime } from './in-time';
 import type { InventoryStore } from './inventory-store';
 import type { KnownClusterStore } from './known-cluster-store';

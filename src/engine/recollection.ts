@@ -1,9 +1,9 @@
 import type { LocalMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model';
-import type { Inventory } from '../domain/inventory/inventory';
-import { inherit } from '../domain/known-clusters/inherit';
-import type { KnownCluster } from '../domain/known-clusters/known-cluster';
-import { sightOf } from '../domain/known-clusters/sight';
+import type { Inventory } from '../domain/cluster/inventory/inventory';
+import { inherit } from '../domain/cluster/known-clusters/inherit';
+import type { KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
+import { sightOf } from '../domain/cluster/known-clusters/sight';
+import type { ClusterModel } from '../domain/cluster/model/model';
 import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
 import type { EngineDeps } from './deps';

@@ -1,13 +1,13 @@
-import type { ActivityRow } from '../domain/activity';
 import type { AuditEntry } from '../domain/audit/entry';
 import type { DomainName, StreamKey } from '../domain/base/ids';
-import type { ClusterModel } from '../domain/cluster/model';
-import { wholeMembers } from '../domain/cluster/whole-name';
+import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
+import type { Leaderships } from '../domain/cluster/meta/leaderships';
+import type { ActivityRow } from '../domain/cluster/model/activity';
+import type { ClusterModel } from '../domain/cluster/model/model';
+import { wholeMembers } from '../domain/cluster/model/whole-name';
+import type { RaftLog } from '../domain/cluster/raft-log/model';
+import type { TopologyModel } from '../domain/cluster/topology/model';
 import type { EvacuationRun } from '../domain/evacuate/model';
-import type { LagBoard, LagSeries } from '../domain/lag-history/model';
-import type { Leaderships } from '../domain/meta/leaderships';
-import type { RaftLog } from '../domain/raft-log/model';
-import type { TopologyModel } from '../domain/topology/model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 
 /** Everything that topics show, as of one moment. */

@@ -1,8 +1,8 @@
 import type { DurationMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model';
-import type { Facts } from '../domain/facts/facts';
-import { assembleTopology } from '../domain/topology/assemble';
-import type { TopologyModel } from '../domain/topology/model';
+import type { Facts } from '../domain/cluster/facts/facts';
+import type { ClusterModel } from '../domain/cluster/model/model';
+import { assembleTopology } from '../domain/cluster/topology/assemble';
+import type { TopologyModel } from '../domain/cluster/topology/model';
 
 /** Words age: so long (ms) the last picture stands while nothing was said. */
 const stands: DurationMs = 2000;

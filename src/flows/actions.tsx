@@ -1,8 +1,8 @@
 import { lazy, Suspense } from 'react';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model';
+import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
+import { isStuck } from '../domain/cluster/raft/leadership';
 import type { GivenUp } from '../domain/command/command';
 import { isChanging } from '../domain/permit/group';
-import { isStuck } from '../domain/raft/leadership';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { literal } from '../widgets/literal';

@@ -2,7 +2,7 @@
 import { cleanup, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { accountId, serverId, serverName } from '../domain/base/ids';
-import type { ServerModel } from '../domain/cluster/model';
+import type { ServerModel } from '../domain/cluster/model/model';
 import type { Plan } from '../domain/command/command';
 import type { ConnectionFacts } from '../domain/replies/servers';
 import { EngineClient } from '../state/engine-client';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ServerName } from '../domain/base/ids';
-import type { ServerModel } from '../domain/cluster/model';
+import type { ServerModel } from '../domain/cluster/model/model';
 import { isLeafNode } from '../domain/command/clients';
 import type { ConnectionFacts } from '../domain/replies/servers';
 import { useAccountNames } from '../state/use-account-names';

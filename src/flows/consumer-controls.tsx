@@ -1,7 +1,7 @@
 import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
-import type { ConsumerModel } from '../domain/cluster/model';
+import type { ConsumerModel } from '../domain/cluster/model/model';
 import { pauseSince, resetSince } from '../domain/permit/since';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';

@@ -1,5 +1,5 @@
 import type { ServerName } from '../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../domain/cluster/model';
+import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
 import { isChanging } from '../domain/permit/group';
 import { CommandButton } from './command-button';
 import { useTargets } from './copy-targets';

@@ -1,5 +1,5 @@
 import type { ServerName } from '../domain/base/ids';
-import type { StreamModel } from '../domain/cluster/model';
+import type { StreamModel } from '../domain/cluster/model/model';
 import { joinFacts } from '../ui/locale';
 import { useTranslation, type Translate } from '../ui/translate';
 import { literal } from '../widgets/literal';

@@ -1,12 +1,12 @@
 import type { LeaderMove } from '../domain/balance/leaders';
-import type { Mark } from '../domain/cluster/model';
+import type { SequenceStep, StepState, StopReason } from '../domain/balance/run-steps';
+import type { Mark } from '../domain/cluster/model/model';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
 import { readRate, textOf } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
-import type { SequenceStep, StepState, StopReason } from '../domain/balance/run-steps';
 
 export interface LeaderStepRowProps {
   readonly step: SequenceStep;

@@ -3,7 +3,7 @@ import type { LeaderLoad, LeaderPlan } from '../domain/balance/leaders';
 import { runSteps, type SequenceStep, type StepState, type StopReason } from '../domain/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
-import { isSilent } from '../domain/cluster/presence';
+import { isSilent } from '../domain/cluster/model/presence';
 import type { ClusterRow } from '../engine/protocol';
 import { beginWork } from '../state/under-way';
 import { useCommand } from '../state/use-command';

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import type { StreamModel } from '../domain/cluster/model';
+import type { StreamModel } from '../domain/cluster/model/model';
 import { isShort } from '../domain/permit/group';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';

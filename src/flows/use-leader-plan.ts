@@ -4,9 +4,9 @@ import type { SequenceStep } from '../domain/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { compareVersions, lowestVersion } from '../domain/base/version';
-import type { ServerModel, StreamModel } from '../domain/cluster/model';
+import type { ServerModel, StreamModel } from '../domain/cluster/model/model';
+import { rateAt, readRates, type Readings } from '../domain/cluster/placement/rates';
 import { preferredSince } from '../domain/permit/since';
-import { rateAt, readRates, type Readings } from '../domain/placement/rates';
 import { useReached } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
 

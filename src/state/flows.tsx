@@ -1,6 +1,6 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model';
+import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
 import type { AccountReach } from '../domain/session/access/route';
 import type { BucketKind } from '../domain/stream-config/bucket-names';
 import { useOnlyReads } from './use-engine-state';

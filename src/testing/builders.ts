@@ -10,7 +10,7 @@ import {
   type ServerName,
 } from '../domain/base/ids';
 import { localMs, serverMs, type LocalMs } from '../domain/base/time';
-import { peerIdOf } from '../domain/raft/peer-id';
+import { peerIdOf } from '../domain/cluster/raft/peer-id';
 import type {
   AccountDetail,
   ConsumerDetail,

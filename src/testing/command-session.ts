@@ -1,11 +1,11 @@
 import { Collector } from '../collect/collector';
 import { Recording } from '../collect/recording';
 import type { AuditLog } from '../domain/audit/log';
+import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
+import { emptyFacts } from '../domain/cluster/facts/facts';
+import { observe } from '../domain/cluster/facts/observe';
+import { emptyInventory } from '../domain/cluster/inventory/inventory';
 import type { Command, Plan } from '../domain/command/command';
-import { emptyFacts } from '../domain/facts/facts';
-import { observe } from '../domain/facts/observe';
-import { emptyInventory } from '../domain/inventory/inventory';
-import { advance, newPicture, type Picture } from '../domain/picture';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { CommandFactory } from '../engine/deps';
 import { exclusiveRunner } from '../engine/exclusive';

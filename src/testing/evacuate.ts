@@ -1,5 +1,5 @@
 import { domainName, serverName } from '../domain/base/ids';
-import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model';
+import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model/model';
 import { clusterOf, type Evacuation, type EvacuationCluster, type EvacuationRun } from '../domain/evacuate/model';
 import { evacuation } from '../domain/evacuate/plan';
 import { at, type TestCluster } from './builders';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { AuditEntry } from '../domain/audit/entry';
-import type { Inventory } from '../domain/inventory/inventory';
+import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { isRecord } from '../lib/is-record';
 
 /** A file that the first release wrote: see the README of the folder. */

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { report } from '../../e2e/bench/results';
 import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { lagBudget, SeriesStore } from '../domain/lag-history/store';
+import { lagBudget, SeriesStore } from '../domain/cluster/lag/store';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;

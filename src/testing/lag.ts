@@ -1,8 +1,8 @@
 import { serverName } from '../domain/base/ids';
-import type { StreamModel } from '../domain/cluster/model';
-import type { LagHistory } from '../domain/lag-history/history';
-import type { LagSeries } from '../domain/lag-history/model';
-import { readSeries } from '../domain/lag-history/read';
+import type { LagHistory } from '../domain/cluster/lag/history';
+import type { LagSeries } from '../domain/cluster/lag/model';
+import { readSeries } from '../domain/cluster/lag/read';
+import type { StreamModel } from '../domain/cluster/model/model';
 
 /** Points of a series: the value of each holds until the next. */
 export interface Points {

@@ -1,13 +1,13 @@
 import { clusterName, serverName } from '../domain/base/ids';
-import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '../domain/cluster/model';
+import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '../domain/cluster/model/model';
 import {
   holdersOf,
   placementColumns,
   unreadServers,
   type ColumnOrder,
   type PlacementColumn,
-} from '../domain/placement/columns';
-import { placementRow, type PlacementRow } from '../domain/placement/row';
+} from '../domain/cluster/placement/columns';
+import { placementRow, type PlacementRow } from '../domain/cluster/placement/row';
 import type { JszTotals, StreamConfig } from '../domain/replies/jsz';
 import { aCluster, streamConfig, type StreamSpec } from './builders';
 import { modelOf } from './replay';

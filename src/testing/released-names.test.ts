@@ -5,6 +5,9 @@ import type { Shapes } from '../domain/asset-config/field';
 import type { Actor, AuditEnd, AuditEntry } from '../domain/audit/entry';
 import type { StepState } from '../domain/balance/run-steps';
 import type { RestartState, StepState as CheckState } from '../domain/check-list/model';
+import type { RememberedStream } from '../domain/cluster/inventory/inventory';
+import type { FeedState } from '../domain/cluster/model/feeds';
+import type { CellState } from '../domain/cluster/placement/cell';
 import type {
   Basis,
   Command,
@@ -19,10 +22,7 @@ import type {
 import type { RefusalReason } from '../domain/command/refusal';
 import { consumerFields } from '../domain/consumer-config/fields';
 import type { Phase, RunState, Verdict } from '../domain/evacuate/model';
-import type { FeedState } from '../domain/feeds/feeds';
 import type { JobEnd } from '../domain/inside/client-ops';
-import type { RememberedStream } from '../domain/inventory/inventory';
-import type { CellState } from '../domain/placement/cell';
 import type { StreamState } from '../domain/replies/jsz';
 import { keyValueFields, objectFields } from '../domain/stream-config/buckets';
 import { streamFields } from '../domain/stream-config/fields';

@@ -1,10 +1,10 @@
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { assemble } from '../domain/cluster/assemble';
-import type { ClusterModel, StreamModel } from '../domain/cluster/model';
-import { emptyFacts, type Facts } from '../domain/facts/facts';
-import { observe } from '../domain/facts/observe';
-import { emptyInventory, type Inventory } from '../domain/inventory/inventory';
-import { advance, newPicture, type DrawnPicture } from '../domain/picture';
+import { assemble } from '../domain/cluster/assembly/assemble';
+import { advance, newPicture, type DrawnPicture } from '../domain/cluster/assembly/picture';
+import { emptyFacts, type Facts } from '../domain/cluster/facts/facts';
+import { observe } from '../domain/cluster/facts/observe';
+import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
+import type { ClusterModel, StreamModel } from '../domain/cluster/model/model';
 import type { Observation } from '../domain/replies/observation';
 import { at, live } from './builders';
 

@@ -1,13 +1,13 @@
 import { accountId, clusterName, domainName, serverId, serverName } from '../domain/base/ids';
 import { serverMs, type DurationMs } from '../domain/base/time';
-import type { Presence, ServerModel } from '../domain/cluster/model';
-import { emptyFacts } from '../domain/facts/facts';
-import { observe } from '../domain/facts/observe';
+import { emptyFacts } from '../domain/cluster/facts/facts';
+import { observe } from '../domain/cluster/facts/observe';
+import type { Presence, ServerModel } from '../domain/cluster/model/model';
+import { assembleTopology } from '../domain/cluster/topology/assemble';
+import type { TopologyModel } from '../domain/cluster/topology/model';
 import type { Observation } from '../domain/replies/observation';
 import type { ServerInfo } from '../domain/replies/server';
 import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
-import { assembleTopology } from '../domain/topology/assemble';
-import type { TopologyModel } from '../domain/topology/model';
 import { at } from './builders';
 
 /** A server of a made-up topology. */

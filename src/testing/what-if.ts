@@ -1,6 +1,6 @@
-import type { ClusterModel } from '../domain/cluster/model';
-import { stoppingSetSteps, type StoppingSets } from '../domain/what-if/stopping-sets';
-import type { WhatIfCluster } from '../domain/what-if/what-if';
+import { stoppingSetSteps, type StoppingSets } from '../domain/cluster/failure-impact/stopping-sets';
+import type { WhatIfCluster } from '../domain/cluster/failure-impact/what-if';
+import type { ClusterModel } from '../domain/cluster/model/model';
 import { aCluster, type TestCluster } from './builders';
 import { fc } from './property';
 

@@ -1,4 +1,4 @@
-import type { ActivityRow } from '../domain/activity';
+import type { ActivityRow } from '../domain/cluster/model/activity';
 import { EmptyState } from '../ui/empty-state';
 import { formatClock, formatExact } from '../ui/locale';
 import { useTranslation } from '../ui/translate';

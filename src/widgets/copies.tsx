@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
-import type { ReplicaModel } from '../domain/cluster/model';
-import { useTranslation } from '../ui/translate';
+import type { ReplicaModel } from '../domain/cluster/model/model';
 import { Mark } from '../ui/mark';
+import { useTranslation } from '../ui/translate';
 import { Crown } from './crown';
 import { Name } from './name';
 

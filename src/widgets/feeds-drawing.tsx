@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import type { Mark } from '../domain/cluster/model';
-import type { Feed, Feeds } from '../domain/feeds/feeds';
+import type { Feed, Feeds } from '../domain/cluster/model/feeds';
+import type { Mark } from '../domain/cluster/model/model';
 import { useTranslation } from '../ui/translate';
 import { literal } from './literal';
 import { shortenToWidth } from './text-width';

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { domainName } from '../domain/base/ids';
-import type { Finding } from '../domain/diagnosis/finding';
+import type { Finding } from '../domain/cluster/model/finding';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
 import { englishWords } from '../testing/words';
 import type { Translate } from '../ui/translate';

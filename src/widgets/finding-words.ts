@@ -1,4 +1,4 @@
-import type { Finding } from '../domain/diagnosis/finding';
+import type { Finding } from '../domain/cluster/model/finding';
 import { joinFacts } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatBytes } from './format';

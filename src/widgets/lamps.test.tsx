@@ -6,9 +6,9 @@ import { I18nextProvider, initReactI18next } from 'react-i18next';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { english } from '../app/i18n/catalogues';
 import { localMs } from '../domain/base/time';
-import type { Presence, ReplicaModel } from '../domain/cluster/model';
-import type { ContactLamp, LogLamp } from '../domain/raft/lamps';
-import type { StoreLamp } from '../domain/raft/store-lamp';
+import type { Presence, ReplicaModel } from '../domain/cluster/model/model';
+import type { ContactLamp, LogLamp } from '../domain/cluster/raft/lamps';
+import type { StoreLamp } from '../domain/cluster/raft/store-lamp';
 import { Contact, Log, Store } from './lamps';
 
 const words = i18next.createInstance();

@@ -1,7 +1,7 @@
-import type { Mark, Presence, ReplicaModel } from '../domain/cluster/model';
-import { isLeaving, isStaying } from '../domain/cluster/presence';
-import type { ContactLamp, LogLamp } from '../domain/raft/lamps';
-import type { CatchUp } from '../domain/raft/store-lamp';
+import type { Mark, Presence, ReplicaModel } from '../domain/cluster/model/model';
+import { isLeaving, isStaying } from '../domain/cluster/model/presence';
+import type { ContactLamp, LogLamp } from '../domain/cluster/raft/lamps';
+import type { CatchUp } from '../domain/cluster/raft/store-lamp';
 import { formatClock, joinFacts } from '../ui/locale';
 import { Mark as MarkGlyph } from '../ui/mark';
 import { useTranslation, type Translate } from '../ui/translate';

@@ -6,7 +6,7 @@ import type {
   ReplicaModel,
   ServerModel,
   StreamModel,
-} from '../domain/cluster/model';
+} from '../domain/cluster/model/model';
 
 /**
  * What a screen says, for programs: tests of truth read these attributes from the page, not the model behind it.

@@ -1,6 +1,6 @@
-import type { RoundModel } from '../domain/cluster/model';
+import type { RoundModel } from '../domain/cluster/model/model';
+import type { Reading, Summary } from '../domain/cluster/model/summary';
 import type { LinkState, RequestKind } from '../domain/replies/observation';
-import type { Reading, Summary } from '../domain/summary/summary';
 import { Chip } from '../ui/chip';
 import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { Tooltip } from '../ui/tooltip';

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import type { Quorum } from '../domain/raft/quorum';
+import type { Quorum } from '../domain/cluster/raft/quorum';
 import { Message } from '../ui/message';
 import { formatCount } from './format';
 

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it, test } from 'vitest';
 import { accountId, domainName, peerId, serverName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
-import type { Leadership } from '../domain/raft/leadership';
-import type { Quorum } from '../domain/raft/quorum';
-import type { Summary } from '../domain/summary/summary';
+import type { Summary } from '../domain/cluster/model/summary';
+import type { Leadership } from '../domain/cluster/raft/leadership';
+import type { Quorum } from '../domain/cluster/raft/quorum';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
 import { fc, test as property } from '../testing/property';
 import { englishWords } from '../testing/words';

@@ -1,7 +1,7 @@
 import type { LocalMs } from '../domain/base/time';
-import type { AccountModel, MetaGroup } from '../domain/cluster/model';
-import type { Finding } from '../domain/diagnosis/finding';
-import type { Reading, Summary } from '../domain/summary/summary';
+import type { Finding } from '../domain/cluster/model/finding';
+import type { AccountModel, MetaGroup } from '../domain/cluster/model/model';
+import type { Reading, Summary } from '../domain/cluster/model/summary';
 import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';

@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { useMemo, type ReactNode } from 'react';
 import { approximate, type Count, type Limit } from '../domain/base/count';
-import type { MessageRate, ServerModel } from '../domain/cluster/model';
-import { isStaying } from '../domain/cluster/presence';
-import { isUsedUp } from '../domain/cluster/storage';
+import type { MessageRate, ServerModel } from '../domain/cluster/model/model';
+import { isStaying } from '../domain/cluster/model/presence';
+import { isUsedUp } from '../domain/cluster/model/storage';
 import { compareNames } from '../lib/compare-names';
 import { Bar } from '../ui/bar';
 import type { Column, Sort } from '../ui/data-table/column';

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { compare, type Count } from '../domain/base/count';
-import { conditionOf } from '../domain/cluster/health';
-import type { Mark, StreamModel } from '../domain/cluster/model';
+import { conditionOf } from '../domain/cluster/model/health';
+import type { Mark, StreamModel } from '../domain/cluster/model/model';
 import { compareNames } from '../lib/compare-names';
 import type { Column, Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';

@@ -1,9 +1,9 @@
-import type { MetaPeer } from '../domain/cluster/model';
-import { isLeaving, isStaying } from '../domain/cluster/presence';
-import { type Translate, useTranslation } from '../ui/translate';
+import type { MetaPeer } from '../domain/cluster/model/model';
+import { isLeaving, isStaying } from '../domain/cluster/model/presence';
+import { useTranslation, type Translate } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { presenceKey, presenceSince } from './presence';
 import { formatAge, formatHeard } from './format';
+import { presenceKey, presenceSince } from './presence';
 
 export interface PeerWords {
   /** Whether it answers, and when the leader heard it: `heard 0.3 s ago`, `silent 14 s`. */

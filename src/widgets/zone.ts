@@ -1,5 +1,5 @@
-import type { ServerModel } from '../domain/cluster/model';
-import { isZoneTag } from '../domain/what-if/zones';
+import type { ServerModel } from '../domain/cluster/model/model';
+import { isZoneTag } from '../domain/cluster/model/zones';
 
 /** Gives the availability tag of a server by name; empty where there is none. */
 export function zoneOf(servers: readonly ServerModel[]): (server: string) => string {

@@ -1,10 +1,10 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
-import type { Mark } from '../../domain/cluster/model';
-import { joinFacts } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
+import type { Mark } from '../../domain/cluster/model/model';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
+import { joinFacts } from '../../ui/locale';
+import { useTranslation } from '../../ui/translate';
 import { crumbsOf, usePlace } from './place';
 
 const signs: Readonly<Record<Mark, string>> = { ok: '', busy: '◐ ', warn: '▲ ', crit: '⬣ ', unknown: '◌ ' };

@@ -3,7 +3,7 @@ import { aCluster, aConsumer, peerRow, type TestCluster } from '../../testing/bu
 import { fc, test } from '../../testing/property';
 import { modelOf } from '../../testing/replay';
 import { clusterName, serverName, streamPlace, type StreamKey } from '../base/ids';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import { leadersAway, leadersBalanced, mostMoves, stepOf, type LeaderInput, type LeaderPlan } from './leaders';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');

@@ -1,6 +1,6 @@
 import type { ServerName, StreamKey } from '../base/ids';
-import type { ConsumerModel, ServerModel, StreamModel } from '../cluster/model';
-import { isStaying } from '../cluster/presence';
+import type { ConsumerModel, ServerModel, StreamModel } from '../cluster/model/model';
+import { isStaying } from '../cluster/model/presence';
 import { isChanging, leaderOf, successors, type Group } from '../permit/group';
 import type { SequenceStep } from './run-steps';
 

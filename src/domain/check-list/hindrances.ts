@@ -1,6 +1,6 @@
 import type { DomainName, ServerName, StreamKey } from '../base/ids';
-import type { MetaGroup, MetaPeer, StreamModel } from '../cluster/model';
-import { isLeaving, isStaying } from '../cluster/presence';
+import type { MetaGroup, MetaPeer, StreamModel } from '../cluster/model/model';
+import { isLeaving, isStaying } from '../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuate/model';
 import { readinessOf } from '../evacuate/plan';
 import { isChanging } from '../permit/group';

@@ -1,8 +1,8 @@
 import type { DomainName, ServerName } from '../base/ids';
 import type { LocalMs } from '../base/time';
-import type { Presence, StreamModel } from '../cluster/model';
+import type { Presence, StreamModel } from '../cluster/model/model';
+import type { Quorum } from '../cluster/raft/quorum';
 import type { Verdict } from '../evacuate/model';
-import type { Quorum } from '../raft/quorum';
 
 /**
  * How far a step of a check-list is. Read from the cluster each time and never remembered, so that a page that comes later

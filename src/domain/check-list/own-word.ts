@@ -1,4 +1,4 @@
-import type { ServerModel } from '../cluster/model';
+import type { ServerModel } from '../cluster/model/model';
 import type { Hindrance, OwnWord } from './model';
 
 /** What servers say of their own health, by the oldest of these words. */

@@ -1,9 +1,9 @@
 import type { DomainName, ServerName } from '../base/ids';
 import type { ServerMs } from '../base/time';
-import type { ServerModel } from '../cluster/model';
-import { isOnItsWayOut, isSilent, isStaying } from '../cluster/presence';
+import type { ServerModel } from '../cluster/model/model';
+import { isOnItsWayOut, isSilent, isStaying } from '../cluster/model/presence';
+import { naturalKey } from '../cluster/placement/natural-key';
 import type { EvacuationCluster } from '../evacuate/model';
-import { naturalKey } from '../placement/natural-key';
 import { hindrancesOf } from './hindrances';
 import {
   inOrder,

@@ -1,6 +1,6 @@
 import { leadersAway } from '../balance/leaders';
-import type { ServerModel, StreamModel } from '../cluster/model';
-import { isLeaving, isSilent } from '../cluster/presence';
+import type { ServerModel, StreamModel } from '../cluster/model/model';
+import { isLeaving, isSilent } from '../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuate/model';
 import { leaderOf } from '../permit/group';
 import type { CheckStep, StepState } from './model';

@@ -1,11 +1,11 @@
 import { domainName, type ServerName } from '../base/ids';
-import type { MetaGroup, ServerModel } from '../cluster/model';
-import { isSilent, isStaying } from '../cluster/presence';
+import type { MetaGroup, ServerModel } from '../cluster/model/model';
+import { isSilent, isStaying } from '../cluster/model/presence';
+import { peerIdOf } from '../cluster/raft/peer-id';
 import type { EvacuationCluster, EvacuationRow, EvacuationRun, Verdict } from '../evacuate/model';
 import { evacuation } from '../evacuate/plan';
 import { isUnplaced } from '../permit/server-loss';
 import { mayHoldUnloaded } from '../permit/unloaded';
-import { peerIdOf } from '../raft/peer-id';
 import { hindrancesOf } from './hindrances';
 import { inOrder, type CheckStep, type StepState, type TakeOut } from './model';
 import { leadersStep, stopStep, type IsReached } from './steps';

@@ -1,9 +1,9 @@
 import { add, compare, type Count } from '../base/count';
 import type { ServerName } from '../base/ids';
-import type { ServerModel, StreamModel } from '../cluster/model';
-import { candidatesFor } from '../placement/explain';
-import { fitContext, freeBytes, obstacles, wishesOf, type FitContext, type Obstacle } from '../placement/fit';
-import { placementRow } from '../placement/row';
+import type { ServerModel, StreamModel } from '../cluster/model/model';
+import { candidatesFor } from '../cluster/placement/explain';
+import { fitContext, freeBytes, obstacles, wishesOf, type FitContext, type Obstacle } from '../cluster/placement/fit';
+import { placementRow } from '../cluster/placement/row';
 import type { Stay } from './model';
 
 /** Where the copies of a server could go, asked one after the other: each takes room from those that come after it. */

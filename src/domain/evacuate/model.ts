@@ -1,6 +1,6 @@
 import type { DomainName, ServerName, StreamKey } from '../base/ids';
 import type { DurationMs, LocalMs } from '../base/time';
-import type { AccountModel, ClusterModel, MetaGroup, ServerModel, StreamModel } from '../cluster/model';
+import type { AccountModel, ClusterModel, MetaGroup, ServerModel, StreamModel } from '../cluster/model/model';
 import type { Outcome } from '../command/command';
 import type { DesiredFacts } from '../replies/raft';
 

@@ -1,6 +1,6 @@
 import type { DomainName, StreamKey } from '../base/ids';
-import type { MetaGroup, ServerModel, StreamModel } from '../cluster/model';
-import { isSilent, isStaying } from '../cluster/presence';
+import type { MetaGroup, ServerModel, StreamModel } from '../cluster/model/model';
+import { isSilent, isStaying } from '../cluster/model/presence';
 import { isChanging } from '../permit/group';
 import type { Alarm, Evacuation, EvacuationCluster, EvacuationRun } from './model';
 

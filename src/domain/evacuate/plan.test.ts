@@ -4,7 +4,7 @@ import { aRun, changed, evacuationIn, evacuationOf } from '../../testing/evacuat
 import { atAssetLimit } from '../../testing/placement';
 import { modelOf } from '../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
-import type { StreamModel } from '../cluster/model';
+import type { StreamModel } from '../cluster/model/model';
 import type { EvacuationCluster } from './model';
 import { evacuation } from './plan';
 

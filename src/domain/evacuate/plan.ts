@@ -1,7 +1,7 @@
 import { approximate } from '../base/count';
 import type { DomainName, ServerName } from '../base/ids';
 import { allKnow } from '../base/version';
-import type { ReplicaModel, StreamModel } from '../cluster/model';
+import type { ReplicaModel, StreamModel } from '../cluster/model/model';
 import { isChanging, isOnlyCopyAtRisk, isWhole, leaderOf } from '../permit/group';
 import { movedKeptSince } from '../permit/since';
 import { Fit } from './fit';

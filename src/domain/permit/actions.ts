@@ -1,6 +1,6 @@
 import { commandIn } from '../base/shell';
 import type { DurationMs } from '../base/time';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import { placeOf } from '../command/account-of';
 import type { Command, CommandKind, Effect, Plan } from '../command/command';
 import { noLook, nothingLooked, type Look, type Looked } from '../command/looked';

@@ -1,6 +1,6 @@
 import type { DomainName } from '../base/ids';
-import type { ClusterModel } from '../cluster/model';
-import { singleServers } from '../cluster/single';
+import type { ClusterModel } from '../cluster/model/model';
+import { singleServers } from '../cluster/model/single';
 import type { RefusalReason } from '../command/refusal';
 
 /** What keeps configurations in a domain from being changed; `null`: nothing does. Its meta leader changes them, or a single server its own. */

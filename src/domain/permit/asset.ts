@@ -1,5 +1,5 @@
 import { streamPlace, type StreamKey } from '../base/ids';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Basis, Command, Effect, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { administrationRefusal } from './administration';

@@ -6,7 +6,7 @@ import {
   type StreamKey,
   type StreamName,
 } from '../base/ids';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Basis } from '../command/command';
 import type { Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';

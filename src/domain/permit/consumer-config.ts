@@ -1,6 +1,6 @@
 import type { HeldConfig } from '../asset-config/hold';
 import { consumerKey, consumerName } from '../base/ids';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command } from '../command/command';
 import { nothingLooked } from '../command/looked';
 import { nameIn } from '../command/name-in';

@@ -2,7 +2,7 @@ import { add, compare, subtract, type Count } from '../base/count';
 import { natsCommand } from '../base/shell';
 import type { ServerMs } from '../base/time';
 import type { Version } from '../base/version';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command } from '../command/command';
 import type { Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';

@@ -1,7 +1,7 @@
 import type { AccountId, DomainName } from '../base/ids';
 import type { DurationMs, LocalMs } from '../base/time';
 import { allKnow, type Version } from '../base/version';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from '../command/command';
 import type { Look, Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';

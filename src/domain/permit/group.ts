@@ -1,6 +1,6 @@
 import type { ServerName } from '../base/ids';
-import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../cluster/model';
-import { isStaying } from '../cluster/presence';
+import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../cluster/model/model';
+import { isStaying } from '../cluster/model/presence';
 import type { Basis, VerifiedResult } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { isTooOld, type PermitContext, type Verdict } from './context';

@@ -1,9 +1,9 @@
 import type { DomainName, ServerName } from '../base/ids';
 import { inDomain, natsCommand, natsRequest } from '../base/shell';
 import type { DurationMs } from '../base/time';
-import type { ClusterModel, MetaGroup } from '../cluster/model';
-import { isStaying } from '../cluster/presence';
-import { wholeName } from '../cluster/whole-name';
+import type { ClusterModel, MetaGroup } from '../cluster/model/model';
+import { isStaying } from '../cluster/model/presence';
+import { wholeName } from '../cluster/model/whole-name';
 import { rescueChecks, type Command } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { commonRefusal, inToolWords, knows, type Action, type PermitContext } from './context';

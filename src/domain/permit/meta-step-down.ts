@@ -1,8 +1,8 @@
 import type { DomainName, ServerName } from '../base/ids';
 import { inDomain, natsCommand } from '../base/shell';
 import type { Version } from '../base/version';
-import type { ClusterModel, MetaGroup } from '../cluster/model';
-import { isStaying } from '../cluster/presence';
+import type { ClusterModel, MetaGroup } from '../cluster/model/model';
+import { isStaying } from '../cluster/model/presence';
 import type { Command, Permit, Plan, Within } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { commonRefusal, isTooOld, knows, stepDownBody, type Action, type PermitContext } from './context';

@@ -1,6 +1,6 @@
 import type { ServerName } from '../base/ids';
 import { natsRequest } from '../base/shell';
-import type { ClusterModel, ServerModel } from '../cluster/model';
+import type { ClusterModel, ServerModel } from '../cluster/model/model';
 import type { Command, Plan } from '../command/command';
 import { noLook, nothingLooked, type Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';

@@ -1,5 +1,5 @@
 import { inDomain, natsCommand, natsRequest } from '../base/shell';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { clusterOf } from '../evacuate/model';

@@ -1,8 +1,8 @@
 import { compare } from '../base/count';
 import type { DomainName } from '../base/ids';
-import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../cluster/model';
+import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../cluster/model/model';
+import { peerIdOf } from '../cluster/raft/peer-id';
 import type { LostStream } from '../command/command';
-import { peerIdOf } from '../raft/peer-id';
 import { sparesOf } from './stream-copies';
 
 /** A member by what is known of it: its name, its id, or both. */

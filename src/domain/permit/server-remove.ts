@@ -1,8 +1,8 @@
 import type { DomainName, ServerName } from '../base/ids';
 import { natsCommand } from '../base/shell';
-import { isHeardElsewhere } from '../cluster/heard-elsewhere';
-import type { ClusterModel, MetaGroup, MetaPeer } from '../cluster/model';
-import { isGone, isSilent } from '../cluster/presence';
+import { isHeardElsewhere } from '../cluster/model/heard-elsewhere';
+import type { ClusterModel, MetaGroup, MetaPeer } from '../cluster/model/model';
+import { isGone, isSilent } from '../cluster/model/presence';
 import { notLoaded, type Command, type Effect, type GroupSize, type PeerTarget, type Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { commonRefusal, isTooOld, type Action, type PermitContext } from './context';

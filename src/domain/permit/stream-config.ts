@@ -1,6 +1,6 @@
 import type { HeldConfig } from '../asset-config/hold';
 import { streamKey, streamName, type StreamKey } from '../base/ids';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Effect } from '../command/command';
 import { nothingLooked, type Looked } from '../command/looked';
 import { nameIn } from '../command/name-in';

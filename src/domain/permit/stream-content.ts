@@ -2,7 +2,7 @@ import { isSubject } from '../asset-config/subjects';
 import { add, compare, max, subtract, type Count } from '../base/count';
 import { streamPlace } from '../base/ids';
 import { natsCommand, natsRequest } from '../base/shell';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Effect } from '../command/command';
 import { nothingLooked, type Looked, type StreamContent } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';

@@ -1,6 +1,6 @@
 import { streamPlace } from '../base/ids';
 import { natsCommand } from '../base/shell';
-import type { ClusterModel, StreamModel } from '../cluster/model';
+import type { ClusterModel, StreamModel } from '../cluster/model/model';
 import type { Command, Effect } from '../command/command';
 import { nothingLooked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';

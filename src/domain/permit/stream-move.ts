@@ -1,6 +1,6 @@
 import type { ServerName } from '../base/ids';
 import { natsCommand, natsRequest } from '../base/shell';
-import type { ClusterModel, StreamModel } from '../cluster/model';
+import type { ClusterModel, StreamModel } from '../cluster/model/model';
 import type { Command, Effect, TagChoice } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { inToolWords, knows, type Action, type PermitContext, type Verdict } from './context';

@@ -2,7 +2,7 @@ import type { HeldConfig } from '../asset-config/hold';
 import { natsCommand } from '../base/shell';
 import type { DurationMs } from '../base/time';
 import { isAtLeast } from '../base/version';
-import type { ClusterModel } from '../cluster/model';
+import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Plan } from '../command/command';
 import { holdsAll } from '../command/holding';
 import { nameIn } from '../command/name-in';

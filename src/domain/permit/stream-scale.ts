@@ -1,9 +1,9 @@
 import { natsCommand } from '../base/shell';
-import type { ClusterModel, StreamModel } from '../cluster/model';
+import type { ClusterModel, StreamModel } from '../cluster/model/model';
+import { fitContext, tagOf, wishesOf } from '../cluster/placement/fit';
 import { mostReplicas, type Command, type Effect, type GroupSize } from '../command/command';
 import { noLook, nothingLooked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';
-import { fitContext, tagOf, wishesOf } from '../placement/fit';
 import type { Action, PermitContext, Verdict } from './context';
 import { basisOf, isChanging, isWhole, membersOf } from './group';
 import { changeRefusal, sparesOf } from './stream-copies';

@@ -1,6 +1,6 @@
 import type { ServerName } from '../base/ids';
 import { natsCommand } from '../base/shell';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../cluster/model';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../cluster/model/model';
 import type { Command, Plan } from '../command/command';
 import type { RefusalReason } from '../command/refusal';
 import { commonRefusal, knows, stepDownBody, type Action, type PermitContext } from './context';

@@ -1,4 +1,4 @@
-import type { AccountModel, StreamModel } from '../cluster/model';
+import type { AccountModel, StreamModel } from '../cluster/model/model';
 import type { JszTotals } from '../replies/jsz';
 import { isPublicKey } from '../session/access/route';
 import { isOn, type Member } from './server-loss';

@@ -2,7 +2,7 @@ import { compare, type Count, type Limit } from '../base/count';
 import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '../base/ids';
 import type { DurationNs } from '../base/time';
 import type { Version } from '../base/version';
-import type { FitContext } from '../placement/fit';
+import type { FitContext } from '../cluster/placement/fit';
 import type { ServerLimits } from '../replies/jsz';
 import type { StreamConfig } from './fields';
 import type { Stored } from './stored';

@@ -1,6 +1,6 @@
 import { clusterName, type ClusterName, type ServerName } from '../base/ids';
-import type { ServerModel } from '../cluster/model';
-import { obstacles, tagOf, type Obstacle, type Wishes } from '../placement/fit';
+import type { ServerModel } from '../cluster/model/model';
+import { obstacles, tagOf, type Obstacle, type Wishes } from '../cluster/placement/fit';
 import type { Room } from './context';
 import type { StreamConfig } from './fields';
 

@@ -5,7 +5,7 @@ import { jsonText } from '../asset-config/json-text';
 import { domainName, streamName } from '../base/ids';
 import { serverMs } from '../base/time';
 import { parseVersion } from '../base/version';
-import { fitContext } from '../placement/fit';
+import { fitContext } from '../cluster/placement/fit';
 import type { ServerLimits } from '../replies/jsz';
 import { streamConfig } from './fields';
 import { holdStream, type PresentStream, type StreamWorld } from './hold';

@@ -10,7 +10,7 @@ import { limitsOf } from '../../testing/server-limits';
 import { isToken } from '../../transport/subject';
 import { minute } from '../asset-config/duration';
 import { clusterName, domainName } from '../base/ids';
-import { fitContext } from '../placement/fit';
+import { fitContext } from '../cluster/placement/fit';
 import type { JszTotals } from '../replies/jsz';
 import type { Room, StreamContext } from './context';
 import { streamConfig, type StreamConfig } from './fields';

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useId } from 'react';
-import type { StreamModel } from '../../domain/cluster/model';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import { mostPublications } from '../../domain/inside/publish';
 import { isTaken, type DraftFaults, type PublishDraft } from '../../domain/inside/publish-draft';
 import { Button, IconButton } from '../../ui/button';

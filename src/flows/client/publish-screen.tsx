@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import type { InsideFailure } from '../../domain/inside/ops';
 import type { Stored } from '../../domain/inside/publish';
 import {

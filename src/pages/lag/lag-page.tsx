@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
 import * as v from 'valibot';
 import { streamPlace } from '../../domain/base/ids';
-import { sizeOf } from '../../domain/lag-history/board';
-import type { LagBoard, LagRow } from '../../domain/lag-history/model';
+import { sizeOf } from '../../domain/cluster/lag/board';
+import type { LagBoard, LagRow } from '../../domain/cluster/lag/model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';

@@ -1,6 +1,6 @@
 import { isAtLeast } from '../../domain/base/version';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
-import type { Leaderships } from '../../domain/meta/leaderships';
+import type { Leaderships } from '../../domain/cluster/meta/leaderships';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { KeyValues } from '../../ui/key-values';

@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model';
-import { type Translate, useTranslation } from '../../ui/translate';
+import { peerKey } from '../../domain/cluster/meta/arrange';
+import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { peerKey } from '../../domain/meta/arrange';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
+import { Mark } from '../../ui/mark';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { Crown } from '../../widgets/crown';
 import { Contact, Log } from '../../widgets/lamps';
 import { peerMarks } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
-import { Mark } from '../../ui/mark';
 
 export interface PeersTableProps {
   readonly meta: MetaGroup;

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { localMs } from '../../domain/base/time';
-import type { Mark } from '../../domain/cluster/model';
+import type { Mark } from '../../domain/cluster/model/model';
 import type { ClusterRow } from '../../engine/protocol';
 import { useStaleness } from '../../state/use-engine-state';
 import { useTranslation } from '../../ui/translate';

@@ -1,11 +1,11 @@
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
-import type { Span } from '../../domain/meta/leaderships';
-import { formatClock } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
+import type { Span } from '../../domain/cluster/meta/leaderships';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useLeaderships } from '../../state/use-rows';
+import { formatClock } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { formatDuration } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { MetaDrawing } from '../../widgets/meta/drawing';

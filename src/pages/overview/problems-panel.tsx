@@ -1,15 +1,15 @@
-import type { Finding, FindingCode, Severity } from '../../domain/diagnosis/finding';
+import type { Finding, FindingCode, Severity } from '../../domain/cluster/model/finding';
 import type { ClusterRow } from '../../engine/protocol';
-import { formatMoment } from '../../ui/locale';
-import { Message } from '../../ui/message';
-import { useTranslation } from '../../ui/translate';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Chip } from '../../ui/chip';
 import { EmptyState } from '../../ui/empty-state';
+import { formatMoment } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
+import { Message } from '../../ui/message';
 import { Panel } from '../../ui/panel';
 import type { Tone } from '../../ui/tone';
+import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { findingWords } from '../../widgets/finding-words';
 

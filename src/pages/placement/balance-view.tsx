@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import { arrange } from '../../domain/placement/arrange';
-import { columnTotals, holdingsOf, measures, skewed } from '../../domain/placement/totals';
-import { formatList } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
+import { arrange } from '../../domain/cluster/placement/arrange';
+import { columnTotals, holdingsOf, measures, skewed } from '../../domain/cluster/placement/totals';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { formatList } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { ShareBars } from '../../widgets/placement/share-bars';
 import { TotalsTable } from '../../widgets/placement/totals-table';

@@ -1,7 +1,7 @@
 import { memo, useSyncExternalStore } from 'react';
 import type { StreamKey } from '../../domain/base/ids';
-import { consumerCells } from '../../domain/placement/cell';
-import { explain } from '../../domain/placement/explain';
+import { consumerCells } from '../../domain/cluster/placement/cell';
+import { explain } from '../../domain/cluster/placement/explain';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

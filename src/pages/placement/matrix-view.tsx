@@ -1,10 +1,10 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { streamPlace, type ServerName, type StreamKey } from '../../domain/base/ids';
-import { Arranger } from '../../domain/placement/arrange';
-import type { PlacementColumn } from '../../domain/placement/columns';
-import { placementCsv } from '../../domain/placement/csv';
-import { hottest } from '../../domain/placement/heat';
-import { columnTotals, holdingsOf, measures } from '../../domain/placement/totals';
+import { Arranger } from '../../domain/cluster/placement/arrange';
+import type { PlacementColumn } from '../../domain/cluster/placement/columns';
+import { placementCsv } from '../../domain/cluster/placement/csv';
+import { hottest } from '../../domain/cluster/placement/heat';
+import { columnTotals, holdingsOf, measures } from '../../domain/cluster/placement/totals';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';

@@ -1,8 +1,8 @@
 import { memo, useCallback, useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { conditionOf, conditions, type Condition } from '../../domain/cluster/health';
-import type { PlacementRow } from '../../domain/placement/row';
-import { selectionOf, selectionText } from '../../domain/what-if/selection';
+import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
+import { conditionOf, conditions, type Condition } from '../../domain/cluster/model/health';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLossRows } from '../../state/use-rows';

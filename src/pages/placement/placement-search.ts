@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { sortings, type Grouping, type Sorting } from '../../domain/placement/arrange';
-import { columnOrders } from '../../domain/placement/columns';
-import { heats } from '../../domain/placement/heat';
-import { spreadKinds } from '../../domain/placement/zones';
+import { sortings, type Grouping, type Sorting } from '../../domain/cluster/placement/arrange';
+import { columnOrders } from '../../domain/cluster/placement/columns';
+import { heats } from '../../domain/cluster/placement/heat';
+import { spreadKinds } from '../../domain/cluster/placement/zones';
 import { searchChoice, searchText } from '../../state/use-page-search';
 import { sortOf } from '../../ui/data-table/column';
 import { zooms, type Zoom } from '../../widgets/placement/matrix-lines';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { arrange } from '../../domain/placement/arrange';
+import { arrange } from '../../domain/cluster/placement/arrange';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { sortOf, sortText } from '../../ui/data-table/column';

@@ -1,11 +1,11 @@
 import { ArrowDown, ArrowUp, Download, ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, useMemo } from 'react';
-import { sortings, type Sorting } from '../../domain/placement/arrange';
-import { columnOrders } from '../../domain/placement/columns';
-import { heats } from '../../domain/placement/heat';
-import { useTranslation } from '../../ui/translate';
+import { sortings, type Sorting } from '../../domain/cluster/placement/arrange';
+import { columnOrders } from '../../domain/cluster/placement/columns';
+import { heats } from '../../domain/cluster/placement/heat';
 import { Button, IconButton } from '../../ui/button';
 import { sortText } from '../../ui/data-table/column';
+import { useTranslation } from '../../ui/translate';
 import { zoomAfterKey } from '../../widgets/placement/matrix-keys';
 import type { Zoom } from '../../widgets/placement/matrix-lines';
 import { Choice } from './choice';

@@ -1,17 +1,17 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import { localMs, type LocalMs } from '../../domain/base/time';
-import type { ServerModel, StreamModel } from '../../domain/cluster/model';
+import type { ServerModel, StreamModel } from '../../domain/cluster/model/model';
 import {
   holdersOf,
   placementColumns,
   unreadServers,
   type ColumnOrder,
   type PlacementColumn,
-} from '../../domain/placement/columns';
-import { fitContext, type FitContext } from '../../domain/placement/fit';
-import type { RateOf } from '../../domain/placement/heat';
-import { rateAt, readRates, type Readings } from '../../domain/placement/rates';
-import { RowMaker, type PlacementRow } from '../../domain/placement/row';
+} from '../../domain/cluster/placement/columns';
+import { fitContext, type FitContext } from '../../domain/cluster/placement/fit';
+import type { RateOf } from '../../domain/cluster/placement/heat';
+import { rateAt, readRates, type Readings } from '../../domain/cluster/placement/rates';
+import { RowMaker, type PlacementRow } from '../../domain/cluster/placement/row';
 import { useCluster, useServers, useStreams } from '../../state/use-rows';
 import { useCalm } from '../../ui/use-calm';
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { arrange } from '../../domain/placement/arrange';
-import { spreadKinds, spreadOf, zoneChoices, zonesOf } from '../../domain/placement/zones';
-import { useTranslation } from '../../ui/translate';
+import { arrange } from '../../domain/cluster/placement/arrange';
+import { spreadKinds, spreadOf, zoneChoices, zonesOf } from '../../domain/cluster/placement/zones';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { EmptyState } from '../../ui/empty-state';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { SpreadTable } from '../../widgets/placement/spread-table';
 import { Choice } from './choice';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel, StreamModel } from '../../domain/cluster/model';
+import type { ServerModel, StreamModel } from '../../domain/cluster/model/model';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

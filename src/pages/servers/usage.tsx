@@ -1,5 +1,5 @@
 import { approximate, type Count, type Limit } from '../../domain/base/count';
-import { isUsedUp } from '../../domain/cluster/storage';
+import { isUsedUp } from '../../domain/cluster/model/storage';
 import { Bar } from '../../ui/bar';
 import { useTranslation } from '../../ui/translate';
 import { usageWords } from '../../widgets/server-table';

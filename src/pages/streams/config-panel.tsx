@@ -1,10 +1,10 @@
-import type { StreamModel } from '../../domain/cluster/model';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import type { StreamConfig } from '../../domain/replies/jsz';
-import { formatList, formatMoment, joinFacts } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
+import { formatList, formatMoment, joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { limitWords } from './limit-words';

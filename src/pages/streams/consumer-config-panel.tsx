@@ -1,6 +1,6 @@
 import { jsonText } from '../../domain/asset-config/json-text';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model';
+import type { ConsumerModel } from '../../domain/cluster/model/model';
 import type { ConsumerConfig } from '../../domain/consumer-config/fields';
 import { consumerSettings } from '../../domain/consumer-config/wire';
 import type { ConsumerDetail } from '../../domain/inside/consumer';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ServerMs } from '../../domain/base/time';
-import type { ConsumerModel, ReplicaModel } from '../../domain/cluster/model';
+import type { ConsumerModel, ReplicaModel } from '../../domain/cluster/model/model';
 import { useClusterKey } from '../../state/use-page-search';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
-import type { ConsumerModel } from '../../domain/cluster/model';
-import { unreadConsumers } from '../../domain/cluster/tally';
+import type { ConsumerModel } from '../../domain/cluster/model/model';
+import { unreadConsumers } from '../../domain/cluster/model/tally';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { compare, type Count } from '../../domain/base/count';
-import type { ConsumerModel, StreamModel } from '../../domain/cluster/model';
-import { unreadConsumers } from '../../domain/cluster/tally';
+import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/model';
+import { unreadConsumers } from '../../domain/cluster/model/tally';
 import { useFlows, type Flows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

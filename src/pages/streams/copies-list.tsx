@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
-import type { StreamModel } from '../../domain/cluster/model';
-import { useTranslation } from '../../ui/translate';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import { useClusterKey } from '../../state/use-page-search';
+import { useTranslation } from '../../ui/translate';
 import { Contact, Log, Store } from '../../widgets/lamps';
 import { copyMarks } from '../../widgets/marks';
 import { CopyAge, CopyName, copyPlace, leaderSince } from './copy-parts';

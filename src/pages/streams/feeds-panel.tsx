@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { Mark, StreamModel } from '../../domain/cluster/model';
-import { feedsOf, type Feed, type FeedState } from '../../domain/feeds/feeds';
+import { feedsOf, type Feed, type FeedState } from '../../domain/cluster/model/feeds';
+import type { Mark, StreamModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useStreams } from '../../state/use-rows';

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { StreamModel } from '../../domain/cluster/model';
-import { useTranslation } from '../../ui/translate';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
 import { historyNote } from '../../widgets/lag/board-words';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
 import { spans } from '../../widgets/lag/spans';

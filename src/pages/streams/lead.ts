@@ -1,5 +1,5 @@
-import { conditionOf, type Condition } from '../../domain/cluster/health';
-import type { StreamModel } from '../../domain/cluster/model';
+import { conditionOf, type Condition } from '../../domain/cluster/model/health';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import { isChanging } from '../../domain/permit/group';
 
 /** Which sentence says most of a stream: its condition, or what is special about it. */

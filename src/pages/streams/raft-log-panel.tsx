@@ -1,7 +1,6 @@
 import * as v from 'valibot';
-import type { StreamModel } from '../../domain/cluster/model';
-import type { RaftLog } from '../../domain/raft-log/model';
-import { useTranslation } from '../../ui/translate';
+import type { StreamModel } from '../../domain/cluster/model/model';
+import type { RaftLog } from '../../domain/cluster/raft-log/model';
 import { searchChoice, usePageSearch } from '../../state/use-page-search';
 import { useRaftLog } from '../../state/use-rows';
 import { Mark } from '../../ui/mark';
@@ -9,11 +8,12 @@ import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { toneText } from '../../ui/tone';
-import { Name } from '../../widgets/name';
+import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
-import { Lanes } from '../../widgets/raft-log/lanes';
+import { Name } from '../../widgets/name';
 import { LaneTable } from '../../widgets/raft-log/lane-table';
 import { summaryWords } from '../../widgets/raft-log/lane-words';
+import { Lanes } from '../../widgets/raft-log/lanes';
 
 /** Lanes unless told. */
 const views = ['', 'table'] as const;

@@ -1,6 +1,6 @@
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { conditionOf } from '../../domain/cluster/health';
-import type { StreamModel } from '../../domain/cluster/model';
+import { conditionOf } from '../../domain/cluster/model/health';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import { useFlows } from '../../state/flows';
 import { paths, streamHrefs } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

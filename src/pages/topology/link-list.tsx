@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel } from '../../domain/topology/model';
-import { isOdd } from '../../domain/topology/tally';
+import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
+import { isOdd } from '../../domain/cluster/topology/tally';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button } from '../../ui/button';

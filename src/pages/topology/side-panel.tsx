@@ -1,9 +1,9 @@
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel } from '../../domain/topology/model';
-import { odditiesOf, type Oddity } from '../../domain/topology/odd';
-import { isOdd } from '../../domain/topology/tally';
+import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
+import { odditiesOf, type Oddity } from '../../domain/cluster/topology/odd';
+import { isOdd } from '../../domain/cluster/topology/tally';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button, IconButton } from '../../ui/button';

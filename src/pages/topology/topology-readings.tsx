@@ -1,12 +1,12 @@
-import type { Mark as MarkValue } from '../../domain/cluster/model';
-import type { LinkKind, TopologyModel } from '../../domain/topology/model';
-import { isUp, tallyOf, type LinkTally } from '../../domain/topology/tally';
-import { worstMark } from '../../domain/cluster/marks';
-import { formatList, joinSentences } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
+import { worstMark } from '../../domain/cluster/model/marks';
+import type { Mark as MarkValue } from '../../domain/cluster/model/model';
+import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/model';
+import { isUp, tallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
 import { Readings } from '../../ui/key-values';
+import { formatList, joinSentences } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
+import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { formatRtt } from '../../widgets/topology/link-words';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { ConsumerModel, Mark as MarkValue, ServerModel, StreamModel } from '../../domain/cluster/model';
-import { unreadConsumers } from '../../domain/cluster/tally';
-import { withoutServers, type Consequence, type ConsumerFates } from '../../domain/what-if/what-if';
+import { withoutServers, type Consequence, type ConsumerFates } from '../../domain/cluster/failure-impact/what-if';
+import type { ConsumerModel, Mark as MarkValue, ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import { unreadConsumers } from '../../domain/cluster/model/tally';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';

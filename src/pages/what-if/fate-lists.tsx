@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import type { StreamModel } from '../../domain/cluster/model';
-import type { Fates } from '../../domain/what-if/what-if';
-import { useTranslation } from '../../ui/translate';
+import type { Fates } from '../../domain/cluster/failure-impact/what-if';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { EmptyState } from '../../ui/empty-state';
 import { Tabs } from '../../ui/tabs';
+import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { StreamTable } from '../../widgets/stream-table';
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model';
-import { stoppingSetSteps, type StoppingSets } from '../../domain/what-if/stopping-sets';
+import { stoppingSetSteps, type StoppingSets } from '../../domain/cluster/failure-impact/stopping-sets';
+import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/model';
 
 /** Milliseconds of work at a time: the page stays free between two of them. */
 const slice = 8;

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import type { ServerName } from '../../domain/base/ids';
-import { selectionOf, selectionText } from '../../domain/what-if/selection';
-import type { Consequence } from '../../domain/what-if/what-if';
+import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
+import type { Consequence } from '../../domain/cluster/failure-impact/what-if';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLossRows } from '../../state/use-rows';

@@ -5,7 +5,7 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { SequencePort } from '../../domain/balance/run-steps';
 import { accountId, serverName, type ServerName } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import type { Command, Outcome, Plan } from '../../domain/command/command';
 import { mayPass, type RefusalReason } from '../../domain/command/refusal';
 import type { EngineDeps } from '../../engine/deps';

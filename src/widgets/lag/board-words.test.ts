@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { lagBoard } from '../../domain/cluster/lag/board';
+import { LagHistory } from '../../domain/cluster/lag/history';
+import type { LagBoard } from '../../domain/cluster/lag/model';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { Replay } from '../../testing/replay';
 import { englishWords } from '../../testing/words';
-import { lagBoard } from '../../domain/lag-history/board';
-import { LagHistory } from '../../domain/lag-history/history';
-import type { LagBoard } from '../../domain/lag-history/model';
 import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { boardMarks, boardWords, historyNote } from './board-words';

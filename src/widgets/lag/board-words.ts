@@ -1,5 +1,5 @@
-import type { Mark } from '../../domain/cluster/model';
-import type { LagBoard, LagRow } from '../../domain/lag-history/model';
+import type { LagBoard, LagRow } from '../../domain/cluster/lag/model';
+import type { Mark } from '../../domain/cluster/model/model';
 import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes } from '../format';

@@ -1,4 +1,4 @@
-import type { Sample } from '../../domain/lag-history/sample';
+import type { Sample } from '../../domain/cluster/lag/sample';
 
 /** A row of the chart's data: what each series is from a moment on. */
 export interface ChartRow {

@@ -1,5 +1,5 @@
-import type { Gap } from '../../domain/lag-history/gaps';
-import type { Window } from '../../domain/lag-history/sample';
+import type { Gap } from '../../domain/cluster/lag/gaps';
+import type { Window } from '../../domain/cluster/lag/sample';
 import { plot } from './chart-size';
 import type { SeriesLine } from './series-key';
 

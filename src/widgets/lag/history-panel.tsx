@@ -1,8 +1,8 @@
 import { lazy, Suspense, useMemo, useRef, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { gapsOf } from '../../domain/lag-history/gaps';
-import type { LagSeries } from '../../domain/lag-history/model';
-import { readingOf, sampleSeries, stepsOf } from '../../domain/lag-history/sample';
+import { gapsOf } from '../../domain/cluster/lag/gaps';
+import type { LagSeries } from '../../domain/cluster/lag/model';
+import { readingOf, sampleSeries, stepsOf } from '../../domain/cluster/lag/sample';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';

@@ -1,4 +1,4 @@
-import type { Step, Window } from '../../domain/lag-history/sample';
+import type { Step, Window } from '../../domain/cluster/lag/sample';
 import { formatClock } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount } from '../format';

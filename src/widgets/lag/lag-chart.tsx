@@ -1,10 +1,10 @@
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
+import type { Window } from '../../domain/cluster/lag/sample';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import type { Window } from '../../domain/lag-history/sample';
 import { formatCount, readCount, textOf } from '../format';
-import { chartHeight, plot } from './chart-size';
 import type { ChartRow } from './chart-rows';
+import { chartHeight, plot } from './chart-size';
 import type { SeriesLook } from './series-look';
 
 export interface LagChartProps {

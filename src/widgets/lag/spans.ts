@@ -1,4 +1,4 @@
-import type { Window } from '../../domain/lag-history/sample';
+import type { Window } from '../../domain/cluster/lag/sample';
 
 const minute = 60_000;
 

@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
-import type { MetaPeer } from '../../domain/cluster/model';
-import { answeringIn, peerKey, type MetaCluster, type MetaZone } from '../../domain/meta/arrange';
-import { useTranslation } from '../../ui/translate';
+import { answeringIn, peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
+import type { MetaPeer } from '../../domain/cluster/model/model';
 import { Mark } from '../../ui/mark';
-import type { MetaUse } from './use';
-import { peerInk, PeerNode } from './peer';
-import { PlaceName } from './place';
+import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
 import { usePeerWords } from '../use-peer-words';
+import { peerInk, PeerNode } from './peer';
+import { PlaceName } from './place';
+import type { MetaUse } from './use';
 
 interface MetaBaysProps {
   readonly clusters: readonly MetaCluster[];

@@ -1,7 +1,7 @@
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model';
-import { arrange, type MetaCluster } from '../../domain/meta/arrange';
+import { arrange, type MetaCluster } from '../../domain/cluster/meta/arrange';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/model';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { MetaBays } from './bays';

@@ -1,4 +1,4 @@
-import type { MetaGroup } from '../../domain/cluster/model';
+import type { MetaGroup } from '../../domain/cluster/model/model';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
 import { Name } from '../name';

@@ -2,7 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
-import type { Span } from '../../domain/meta/leaderships';
+import type { Span } from '../../domain/cluster/meta/leaderships';
 import { at, peerOf } from '../../testing/builders';
 import { speakEnglish } from '../../testing/words';
 import { MetaLeaderships } from './leaderships';

@@ -1,9 +1,9 @@
 import { Crown } from 'lucide-react';
-import type { Leaderships, Span } from '../../domain/meta/leaderships';
+import type { Leaderships, Span } from '../../domain/cluster/meta/leaderships';
 import { formatClock, formatExact } from '../../ui/locale';
+import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
-import { Mark } from '../../ui/mark';
 import { useNow } from '../../ui/use-now';
 import { formatAge, formatDuration } from '../format';
 import { Name } from '../name';

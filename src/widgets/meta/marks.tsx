@@ -1,7 +1,6 @@
-import type { MetaCluster, MetaZone } from '../../domain/meta/arrange';
-import { answeringIn, peerKey } from '../../domain/meta/arrange';
-import { useTranslation } from '../../ui/translate';
+import { answeringIn, peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
 import { PeerNode } from './peer';
 import { PlaceName } from './place';
 import type { MetaUse } from './use';

@@ -1,4 +1,4 @@
-import type { Summary } from '../../domain/summary/summary';
+import type { Summary } from '../../domain/cluster/model/summary';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';

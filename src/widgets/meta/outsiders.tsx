@@ -1,9 +1,9 @@
-import type { Outsider } from '../../domain/meta/arrange';
-import { useTranslation } from '../../ui/translate';
+import type { Outsider } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
-import type { MetaUse } from './use';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 import { Name } from '../name';
+import type { MetaUse } from './use';
 
 interface MetaOutsidersProps {
   readonly outsiders: readonly Outsider[];

@@ -1,15 +1,15 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { Mark as MarkValue, MetaPeer } from '../../domain/cluster/model';
-import { peerKey } from '../../domain/meta/arrange';
+import { peerKey } from '../../domain/cluster/meta/arrange';
+import type { Mark as MarkValue, MetaPeer } from '../../domain/cluster/model/model';
 import { formatList, withLabel } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 import { peerMarks } from '../marks';
-import type { MetaUse } from './use';
 import { usePeerWords } from '../use-peer-words';
+import type { MetaUse } from './use';
 
 interface PeerNodeProps {
   readonly peer: MetaPeer;

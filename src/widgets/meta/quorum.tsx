@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import type { Quorum } from '../../domain/raft/quorum';
+import type { Quorum } from '../../domain/cluster/raft/quorum';
 import { QuorumText } from '../quorum';
 
 /** More votes are not told apart in so small a drawing. */

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model';
+import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/model';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
-import { outsideName, PeerCircle, PeerNode } from './peer';
-import type { MetaUse } from './use';
 import { Name } from '../name';
 import { zoneOf } from '../zone';
+import { outsideName, PeerCircle, PeerNode } from './peer';
+import type { MetaUse } from './use';
 
 interface LeaderSeatProps {
   readonly meta: MetaGroup;

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { localMs } from '../../domain/base/time';
-import type { Leaderships, Span } from '../../domain/meta/leaderships';
+import type { Leaderships, Span } from '../../domain/cluster/meta/leaderships';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import type { ConsumerModel } from '../../domain/cluster/model';
-import type { Explanation } from '../../domain/placement/explain';
-import type { FitContext } from '../../domain/placement/fit';
-import type { Cell } from '../../domain/placement/cell';
-import { Message } from '../../ui/message';
-import { type Translate, useTranslation } from '../../ui/translate';
+import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { Cell } from '../../domain/cluster/placement/cell';
+import type { Explanation } from '../../domain/cluster/placement/explain';
+import type { FitContext } from '../../domain/cluster/placement/fit';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
+import { Message } from '../../ui/message';
 import { Panel } from '../../ui/panel';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { unknownText } from '../format';
 import { Contact, Log, Store } from '../lamps';

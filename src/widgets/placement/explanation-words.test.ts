@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { serverName } from '../../domain/base/ids';
-import { explain } from '../../domain/placement/explain';
-import { fitContext } from '../../domain/placement/fit';
-import { placementRow } from '../../domain/placement/row';
+import { explain } from '../../domain/cluster/placement/explain';
+import { fitContext } from '../../domain/cluster/placement/fit';
+import { placementRow } from '../../domain/cluster/placement/row';
 import type { StreamConfig } from '../../domain/replies/jsz';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
 import { englishWords } from '../../testing/words';

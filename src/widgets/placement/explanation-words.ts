@@ -1,7 +1,7 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model';
-import type { Explanation } from '../../domain/placement/explain';
-import { freeBytes, tagOf, type FitContext, type Obstacle } from '../../domain/placement/fit';
+import type { ServerModel } from '../../domain/cluster/model/model';
+import type { Explanation } from '../../domain/cluster/placement/explain';
+import { freeBytes, tagOf, type FitContext, type Obstacle } from '../../domain/cluster/placement/fit';
 import { formatList, joinFacts, withLabel } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../format';

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import type { CellState } from '../../domain/placement/cell';
-import type { Heat } from '../../domain/placement/heat';
+import type { CellState } from '../../domain/cluster/placement/cell';
+import type { Heat } from '../../domain/cluster/placement/heat';
 import { useTranslation } from '../../ui/translate';
 import { heatText } from './use-matrix-words';
 

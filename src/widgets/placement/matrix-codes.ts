@@ -1,7 +1,7 @@
 import type { ServerName } from '../../domain/base/ids';
-import { cellStates, type Cell, type CellState } from '../../domain/placement/cell';
-import { heatLevel, heatOf, type Heat, type RateOf } from '../../domain/placement/heat';
-import type { PlacementRow } from '../../domain/placement/row';
+import { cellStates, type Cell, type CellState } from '../../domain/cluster/placement/cell';
+import { heatLevel, heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
 import type { Line } from './matrix-lines';
 
 const stateCode: ReadonlyMap<CellState, number> = new Map(cellStates.map((state, index) => [state, index]));

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { arrange } from '../../domain/placement/arrange';
+import { arrange } from '../../domain/cluster/placement/arrange';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
 import { Codes } from './matrix-codes';

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
-import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/placement/totals';
+import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/cluster/placement/totals';
 import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, readBytes, textOf } from '../format';

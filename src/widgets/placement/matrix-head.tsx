@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { PlacementColumn } from '../../domain/placement/columns';
+import type { PlacementColumn } from '../../domain/cluster/placement/columns';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';

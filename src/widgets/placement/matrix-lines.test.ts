@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { arrange } from '../../domain/placement/arrange';
+import { arrange } from '../../domain/cluster/placement/arrange';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
 import { fc, test } from '../../testing/property';

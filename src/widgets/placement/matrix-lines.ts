@@ -1,8 +1,8 @@
 import type { StreamKey } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model';
-import type { RowGroup } from '../../domain/placement/arrange';
-import { consumerCells, type Cell } from '../../domain/placement/cell';
-import type { PlacementRow } from '../../domain/placement/row';
+import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { RowGroup } from '../../domain/cluster/placement/arrange';
+import { consumerCells, type Cell } from '../../domain/cluster/placement/cell';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
 
 /** One line of the matrix, from top to bottom. */
 export type Line =

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { arrange } from '../../domain/placement/arrange';
-import { cellStates, type Cell, type CellState } from '../../domain/placement/cell';
-import { hottest } from '../../domain/placement/heat';
-import type { PlacementRow } from '../../domain/placement/row';
+import { arrange } from '../../domain/cluster/placement/arrange';
+import { cellStates, type Cell, type CellState } from '../../domain/cluster/placement/cell';
+import { hottest } from '../../domain/cluster/placement/heat';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
 import { Codes, levelOf, stateOf } from './matrix-codes';

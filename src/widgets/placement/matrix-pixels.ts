@@ -1,4 +1,4 @@
-import type { CellState } from '../../domain/placement/cell';
+import type { CellState } from '../../domain/cluster/placement/cell';
 import { levelOf, stateOf, type Codes } from './matrix-codes';
 import type { Geometry } from './matrix-geometry';
 import { headsWithin, lineAt, textRow, type LineLayout } from './matrix-lines';

@@ -1,11 +1,11 @@
-import type { Cell } from '../../domain/placement/cell';
-import type { RowGroup } from '../../domain/placement/arrange';
-import type { PlacementRow, Survival } from '../../domain/placement/row';
+import type { RowGroup } from '../../domain/cluster/placement/arrange';
+import type { Cell } from '../../domain/cluster/placement/cell';
+import type { PlacementRow, Survival } from '../../domain/cluster/placement/row';
 import { formatCount, readCount, textOf } from '../format';
 import { literal, shorten } from '../literal';
+import { stateOf } from './matrix-codes';
 import { headsWithin, lineAt, textRow, type Line } from './matrix-lines';
 import { fillOf, type Scene, type View } from './matrix-pixels';
-import { stateOf } from './matrix-codes';
 import { Pen } from './pen';
 
 /** What is written into the drawing, in the language of the page. */

@@ -2,10 +2,10 @@
 import { cleanup, render } from '@testing-library/react';
 import { renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { speakEnglish } from '../../testing/words';
-import { arrange } from '../../domain/placement/arrange';
+import { arrange } from '../../domain/cluster/placement/arrange';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
+import { speakEnglish } from '../../testing/words';
 import { linesOf } from './matrix-lines';
 import { MatrixTwin } from './matrix-twin';
 import { spotOn } from './spot';

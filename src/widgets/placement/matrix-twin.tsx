@@ -1,8 +1,8 @@
 import { memo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model';
-import type { Cell } from '../../domain/placement/cell';
-import type { PlacementRow } from '../../domain/placement/row';
+import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { Cell } from '../../domain/cluster/placement/cell';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';

@@ -10,10 +10,10 @@ import {
   type Ref,
 } from 'react';
 import type { ServerName, StreamKey } from '../../domain/base/ids';
-import type { Grouping, RowGroup } from '../../domain/placement/arrange';
-import type { PlacementColumn } from '../../domain/placement/columns';
-import type { Heat, RateOf } from '../../domain/placement/heat';
-import type { ColumnTotals, Measure } from '../../domain/placement/totals';
+import type { Grouping, RowGroup } from '../../domain/cluster/placement/arrange';
+import type { PlacementColumn } from '../../domain/cluster/placement/columns';
+import type { Heat, RateOf } from '../../domain/cluster/placement/heat';
+import type { ColumnTotals, Measure } from '../../domain/cluster/placement/totals';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 import { widthInCharacters } from '../text-width';

@@ -1,10 +1,10 @@
 import { useMemo, type ReactNode } from 'react';
 import { compare, type Count } from '../../domain/base/count';
-import { conditionOf } from '../../domain/cluster/health';
-import type { Mark as MarkValue } from '../../domain/cluster/model';
-import { furthestBehind, survivalRank } from '../../domain/placement/arrange';
-import type { Cell } from '../../domain/placement/cell';
-import type { PlacementRow } from '../../domain/placement/row';
+import { conditionOf } from '../../domain/cluster/model/health';
+import type { Mark as MarkValue } from '../../domain/cluster/model/model';
+import { furthestBehind, survivalRank } from '../../domain/cluster/placement/arrange';
+import type { Cell } from '../../domain/cluster/placement/cell';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';

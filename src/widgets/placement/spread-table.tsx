@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { PlacementRow } from '../../domain/placement/row';
-import { copiesByZone, spreadKinds, type ZoneSpread } from '../../domain/placement/zones';
+import type { PlacementRow } from '../../domain/cluster/placement/row';
+import { copiesByZone, spreadKinds, type ZoneSpread } from '../../domain/cluster/placement/zones';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList } from '../../ui/locale';

@@ -1,9 +1,16 @@
 import { useMemo, type ReactNode } from 'react';
-import { measured, measures, skewOf, type ColumnTotals, type Measure, type Skew } from '../../domain/placement/totals';
-import { type Translate, useTranslation } from '../../ui/translate';
-import { DataTable } from '../../ui/data-table/data-table';
+import {
+  measured,
+  measures,
+  skewOf,
+  type ColumnTotals,
+  type Measure,
+  type Skew,
+} from '../../domain/cluster/placement/totals';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { Name } from '../name';
 import { shareText, totalText } from './matrix-foot';
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { conditions, type Condition } from '../../domain/cluster/health';
-import { sizeSteps, type Grouping, type RowGroup } from '../../domain/placement/arrange';
-import type { Cell } from '../../domain/placement/cell';
-import { heatOf, type Heat, type RateOf } from '../../domain/placement/heat';
-import type { Survival } from '../../domain/placement/row';
-import { type Translate, useTranslation } from '../../ui/translate';
+import { conditions, type Condition } from '../../domain/cluster/model/health';
+import { sizeSteps, type Grouping, type RowGroup } from '../../domain/cluster/placement/arrange';
+import type { Cell } from '../../domain/cluster/placement/cell';
+import { heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
+import type { Survival } from '../../domain/cluster/placement/row';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, readBytes, readCount, readRate, textOf } from '../format';
 import { literal, shorten } from '../literal';
 import type { MatrixWords } from './matrix-text';

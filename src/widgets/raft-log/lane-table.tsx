@@ -1,9 +1,9 @@
-import type { RaftLog, RaftLogLane } from '../../domain/raft-log/model';
+import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/model';
 import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
-import { PresenceWord } from '../presence';
 import { Name } from '../name';
+import { PresenceWord } from '../presence';
 import { entriesWords, flagWords, messagesWords, progressWords, queueWords, stateWord } from './lane-words';
 
 /** Every number of the lanes, as a table. */

@@ -1,5 +1,11 @@
-import type { Mark } from '../../domain/cluster/model';
-import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane, RaftPosition } from '../../domain/raft-log/model';
+import type { Mark } from '../../domain/cluster/model/model';
+import type {
+  EntriesBehind,
+  MessagesBehind,
+  RaftLog,
+  RaftLogLane,
+  RaftPosition,
+} from '../../domain/cluster/raft-log/model';
 import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatCount, formatDuration, formatShare, readRate, textOf } from '../format';

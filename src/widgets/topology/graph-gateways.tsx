@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
-import { worstMark } from '../../domain/cluster/marks';
-import type { TopologyLink } from '../../domain/topology/model';
-import { isOdd, tallyOf } from '../../domain/topology/tally';
+import { worstMark } from '../../domain/cluster/model/marks';
+import type { TopologyLink } from '../../domain/cluster/topology/model';
+import { isOdd, tallyOf } from '../../domain/cluster/topology/tally';
 import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Glyph } from './graph-links';
 import { gatewayPairs, lineBetween, type TopologyLayout } from './layout';
-import type { Ring } from './place';
 import { formatRtt, useLinkWords } from './link-words';
+import type { Ring } from './place';
 
 interface GatewayLinesProps {
   readonly layout: TopologyLayout;

@@ -1,5 +1,5 @@
-import { troubleOf, type Trouble } from '../../domain/topology/odd';
-import type { TopologyLink } from '../../domain/topology/model';
+import type { TopologyLink } from '../../domain/cluster/topology/model';
+import { troubleOf, type Trouble } from '../../domain/cluster/topology/odd';
 import { useTranslation } from '../../ui/translate';
 
 interface Stroke {

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import type { Mark as MarkValue } from '../../domain/cluster/model';
-import type { TopologyLink } from '../../domain/topology/model';
+import type { Mark as MarkValue } from '../../domain/cluster/model/model';
+import type { TopologyLink } from '../../domain/cluster/topology/model';
 import { withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { widthInCharacters } from '../text-width';

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyModel } from '../../domain/topology/model';
-import { tallyOf } from '../../domain/topology/tally';
+import type { TopologyModel } from '../../domain/cluster/topology/model';
+import { tallyOf } from '../../domain/cluster/topology/tally';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
 import { literal } from '../literal';

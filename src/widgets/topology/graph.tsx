@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/topology/model';
-import { isOdd, isUp } from '../../domain/topology/tally';
+import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/cluster/topology/model';
+import { isOdd, isUp } from '../../domain/cluster/topology/tally';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { GatewayLines } from './graph-gateways';

@@ -1,6 +1,6 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/topology/model';
-import { isOdd } from '../../domain/topology/tally';
+import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
+import { isOdd } from '../../domain/cluster/topology/tally';
 import type { Place } from './place';
 import { plateHalf, plateWidth } from './ring-shape';
 

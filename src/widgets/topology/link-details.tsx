@@ -1,9 +1,9 @@
-import type { LinkKind, TopologyLink } from '../../domain/topology/model';
-import { connectionsOf } from '../../domain/topology/tally';
-import { formatList, joinFacts } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
+import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/model';
+import { connectionsOf } from '../../domain/cluster/topology/tally';
 import { KeyValues } from '../../ui/key-values';
+import { formatList, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, readBytes, textOf, unknownText } from '../format';
 import { literal } from '../literal';
 import { formatRtt, useLinkWords } from './link-words';

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { compare } from '../../domain/base/count';
-import { naturally } from '../../domain/topology/homes';
-import type { TopologyLink } from '../../domain/topology/model';
+import { naturally } from '../../domain/cluster/topology/homes';
+import type { TopologyLink } from '../../domain/cluster/topology/model';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList, joinFacts } from '../../ui/locale';

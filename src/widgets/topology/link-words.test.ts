@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { LinkKind, TopologyLink } from '../../domain/topology/model';
+import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/model';
 import { TestTopology } from '../../testing/topology';
 import { englishWords } from '../../testing/words';
 import { formatRtt, linkMarks, linkText, linkWords, type LinkWords } from './link-words';

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import type { TopologyLink } from '../../domain/topology/model';
-import { connectionsOf } from '../../domain/topology/tally';
+import type { TopologyLink } from '../../domain/cluster/topology/model';
+import { connectionsOf } from '../../domain/cluster/topology/tally';
 import { formatDecimal, withUnit } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
-import type { Marks } from '../marks';
 import { unknownText } from '../format';
 import { literal } from '../literal';
+import type { Marks } from '../marks';
 
 /** {@link linkWords} in the language of the page. */
 export function useLinkWords(): LinkWords {

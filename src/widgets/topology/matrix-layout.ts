@@ -1,5 +1,5 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { EndWord, TopologyLink } from '../../domain/topology/model';
+import type { EndWord, TopologyLink } from '../../domain/cluster/topology/model';
 
 /** What the server of a row says of that of a column. */
 export interface Cell {

@@ -1,5 +1,5 @@
-import type { Mark } from '../../domain/cluster/model';
-import type { Consequence } from '../../domain/what-if/what-if';
+import type { Consequence } from '../../domain/cluster/failure-impact/what-if';
+import type { Mark } from '../../domain/cluster/model/model';
 import type { Translate } from '../../ui/translate';
 
 /** The worst that follows. */

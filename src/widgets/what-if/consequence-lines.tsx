@@ -1,9 +1,9 @@
-import type { Mark as MarkValue, StreamModel } from '../../domain/cluster/model';
-import { stored, type Consequence, type MetaConsequence } from '../../domain/what-if/what-if';
+import { stored, type Consequence, type MetaConsequence } from '../../domain/cluster/failure-impact/what-if';
+import type { Mark as MarkValue, StreamModel } from '../../domain/cluster/model/model';
 import { joinFacts } from '../../ui/locale';
-import { type Translate, useTranslation } from '../../ui/translate';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
+import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../format';
 import { literal } from '../literal';
 import { QuorumText } from '../quorum';

@@ -1,4 +1,4 @@
-import type { Summary } from '../../domain/summary/summary';
+import type { Summary } from '../../domain/cluster/model/summary';
 import { useTranslation } from '../../ui/translate';
 import { resilienceWords } from './resilience-words';
 

@@ -1,5 +1,5 @@
-import type { Summary } from '../../domain/summary/summary';
-import type { ZoneResilience } from '../../domain/what-if/resilience';
+import type { ZoneResilience } from '../../domain/cluster/model/resilience';
+import type { Summary } from '../../domain/cluster/model/summary';
 import { formatList } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { literal } from '../literal';

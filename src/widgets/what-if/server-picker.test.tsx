@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serverName, type ServerName } from '../../domain/base/ids';
-import { withoutServers } from '../../domain/what-if/what-if';
+import { withoutServers } from '../../domain/cluster/failure-impact/what-if';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
 import { speakEnglish } from '../../testing/words';

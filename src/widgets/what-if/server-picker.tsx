@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model';
-import { zoneKinds } from '../../domain/what-if/zones';
+import type { ServerModel } from '../../domain/cluster/model/model';
+import { zoneKinds } from '../../domain/cluster/model/zones';
 import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';

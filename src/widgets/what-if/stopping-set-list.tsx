@@ -1,5 +1,5 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { StoppingSet, StoppingSets } from '../../domain/what-if/stopping-sets';
+import type { StoppingSet, StoppingSets } from '../../domain/cluster/failure-impact/stopping-sets';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';

@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model';
-import { withoutServers, type Consequence } from '../../domain/what-if/what-if';
+import { withoutServers, type Consequence } from '../../domain/cluster/failure-impact/what-if';
+import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/model';
 
 /** Counted after the page has answered to a press or shown a poll: of 10,000 streams it takes some 10 ms. */
 export function useConsequence(

@@ -1,6 +1,6 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model';
-import { zoneKinds, type Zone } from '../../domain/what-if/zones';
+import type { ServerModel } from '../../domain/cluster/model/model';
+import { zoneKinds, type Zone } from '../../domain/cluster/model/zones';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
+import { fitContext } from '../../../domain/cluster/placement/fit';
 import type { ConsumerContext } from '../../../domain/consumer-config/context';
 import type { ConsumerConfig } from '../../../domain/consumer-config/fields';
-import { fitContext } from '../../../domain/placement/fit';
 import { serverLimits } from '../../../domain/stream-config/context';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { useInside } from '../../../state/use-inside';

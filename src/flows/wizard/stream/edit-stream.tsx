@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { jsonText } from '../../../domain/asset-config/json-text';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import type { StreamModel } from '../../../domain/cluster/model';
+import type { StreamModel } from '../../../domain/cluster/model/model';
 import type { StreamDetail } from '../../../domain/inside/ops';
 import type { Edited } from '../../../domain/stream-config/context';
 import { streamFields } from '../../../domain/stream-config/fields';

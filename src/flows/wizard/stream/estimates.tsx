@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { estimate, type Estimate } from '../../../domain/asset-form/estimate';
 import { parseBytes, parseCount } from '../../../domain/asset-form/units';
 import { approximate } from '../../../domain/base/count';
-import { freeBytes } from '../../../domain/placement/fit';
+import { freeBytes } from '../../../domain/cluster/placement/fit';
 import type { StreamContext } from '../../../domain/stream-config/context';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { fittingServers } from '../../../domain/stream-config/fitting';

@@ -1,5 +1,5 @@
 import { deepEqual } from '../../../domain/base/same';
-import { freeBytes } from '../../../domain/placement/fit';
+import { freeBytes } from '../../../domain/cluster/placement/fit';
 import type { Room, StreamContext } from '../../../domain/stream-config/context';
 import type { StreamConfig } from '../../../domain/stream-config/fields';
 import { fittingServers, type Candidate } from '../../../domain/stream-config/fitting';

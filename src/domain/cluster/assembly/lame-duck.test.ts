@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at } from '../../../testing/builders';
+import { Replay } from '../../../testing/replay';
+import { domainName, serverName } from '../../base/ids';
+import { serverMs } from '../../base/time';
+import { rollingRestart } from '../../check-list/rolling-restart';
+import { clusterOf } from '../../evacuate/model';
+import { successors } from '../../permit/group';
+import { fitContext, obstacles, wishesOf } from '../placement/fit';
+
+const hub = domainName('');
+const three = aCluster()
+  .withServers('n1', 'n2', 'n3')
+  .withMetaLeader('n1')
+  .withStream('ORDERS', ['n1', 'n2', 'n3'], { config: true })
+  .withStream('ONE', ['n3'], { config: true });
+/** From 2.14.10 and 2.15.3 on: the leader hears it, and nobody counts on it. */
+const leaving = three.withMetaRow('n3', { offline: true });
+
+/** n3 goes into lame duck mode, and goes on answering. */
+function announced(): Replay {
+  const replay = new Replay();
+  replay.then(100, three.poll(0), [three.departureOf('n3', 50, 'lameduck')]);
+  replay.then(2_100, leaving.poll(2_000));
+  replay.then(4_100, leaving.poll(4_000));
+  return replay;
+}
+
+const serverOf = ({ model }: Replay, name = 'n3') => model.servers.get(serverName(name))!;
+const metaOf = ({ model }: Replay) => model.metas.get(hub)!;
+const restartOf = ({ model }: Replay, since = serverMs(at(0) + 3_600_000)) =>
+  rollingRestart(clusterOf(model), hub, since, () => true);
+const states = (replay: Replay) =>
+  Object.fromEntries(restartOf(replay).steps.map(({ id, state }) => [id, state] as const));
+
+describe('a server in lame duck mode that goes on answering', () => {
+  it('stays one, whatever it answers', () => {
+    const server = serverOf(announced());
+    expect(server).toMatchObject({ presence: { kind: 'answering', leaving: { since: at(50) } }, mark: 'busy' });
+  });
+
+  it('is not there for what comes next, though its groups work by its votes', () => {
+    const replay = announced();
+    expect(metaOf(replay)).toMatchObject({ quorum: { have: 2, need: 2, of: 3 }, leadership: { kind: 'led' } });
+    expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', spare: 0 });
+    expect(replay.stream('ONE')).toMatchObject({ health: 'healthy', group: { leadership: { kind: 'led', by: 'n3' } } });
+    expect(replay.model.summary).toMatchObject({
+      mark: 'warn',
+      leaving: ['n3'],
+      silent: [],
+      resilience: { survives: 0 },
+    });
+    expect(replay.model.findings.map(({ id }) => id)).toContain('serverLeaving:n3');
+  });
+
+  it('does not stop a group before it exits', () => {
+    const replay = announced();
+    replay.then(8_100, leaving.kill('n2').rounds(6_000, 2), leaving.kill('n2').poll(8_000));
+    expect(metaOf(replay)).toMatchObject({ quorum: { have: 1 }, leadership: { kind: 'led', by: 'n1' }, mark: 'warn' });
+    expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', spare: 0 });
+    replay.then(12_100, leaving.kill('n2', 'n3').rounds(10_000, 2), leaving.kill('n2', 'n3').poll(12_000));
+    expect(metaOf(replay).leadership.kind).toBe('noQuorum');
+  });
+
+  it('is no place for a copy, and takes over no leadership', () => {
+    const { model } = announced();
+    const context = fitContext([...model.servers.values()]);
+    const one = announced().stream('ONE')!;
+    const found = obstacles(one, wishesOf(one, context), model.servers.get(serverName('n3'))!, [], context);
+    expect(found).toEqual([{ kind: 'leaving' }]);
+    expect(successors(announced().stream('ORDERS')!)).toEqual(['n2']);
+  });
+
+  it('has its turn in a rolling restart until it is back as a new run', () => {
+    const replay = announced();
+    expect(restartOf(replay).current).toBe('n3');
+    expect(states(replay)).toEqual({ whole: 'done', leaders: 'done', stop: 'busy', start: 'locked' });
+    replay.then(6_100, leaving.kill('n3').poll(6_000));
+    expect(serverOf(replay).presence).toMatchObject({ kind: 'silent', announced: 'lameduck' });
+    expect(states(replay)).toMatchObject({ stop: 'busy', start: 'locked' });
+    replay.then(8_100, leaving.kill('n3').poll(8_000));
+    expect(states(replay)).toMatchObject({ stop: 'done', start: 'open' });
+    replay.then(20_100, three.restart('n3', 12_000).poll(20_000));
+    expect(serverOf(replay).presence).toEqual({ kind: 'answering' });
+    expect(restartOf(replay).current).toBe('n2');
+  });
+
+  it('keeps a rolling restart from being begun', () => {
+    const { model } = announced();
+    expect(rollingRestart(clusterOf(model), hub, null, () => true).steps).toMatchObject([
+      {
+        id: 'whole',
+        state: 'blocked',
+        hindrances: [{ kind: 'leaving', servers: ['n3'] }, { kind: 'noSpareVote' }, {}],
+      },
+    ]);
+  });
+});
+
+describe('a page that did not hear the announcement', () => {
+  it('is told by the meta leader, who hears the server and counts it as offline', () => {
+    const replay = new Replay();
+    replay.then(100, leaving.poll(0));
+    expect(serverOf(replay).presence).toEqual({ kind: 'answering', leaving: { since: null } });
+    expect(restartOf(replay).current).toBe('n3');
+  });
+
+  it('does not take a server for one that has just started, or that the leader does not hear', () => {
+    const back = leaving.restart('n3', 0);
+    const replay = new Replay();
+    replay.then(2_100, back.poll(2_000));
+    expect(serverOf(replay).presence).toEqual({ kind: 'answering' });
+    const cut = new Replay();
+    cut.then(100, three.withMetaRow('n3', { offline: true, active: 160_000 }).poll(0));
+    expect(serverOf(cut).presence).toEqual({ kind: 'answering' });
+  });
+
+  it('believes the newest leader', () => {
+    const replay = new Replay();
+    replay.then(100, leaving.poll(0));
+    replay.then(2_100, three.withMetaLeader('n2').kill('n1').poll(2_000));
+    expect(serverOf(replay).presence).toEqual({ kind: 'answering' });
+  });
+});

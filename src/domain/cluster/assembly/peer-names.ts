@@ -1,0 +1,30 @@
+import type { PeerId, ServerName } from '../../base/ids';
+import type { GroupFacts, MetaFacts, PeerFacts } from '../../replies/raft';
+import { peerIdOf } from '../raft/peer-id';
+
+export type PeerNames = ReadonlyMap<PeerId, ServerName>;
+
+/**
+ * Whose the members of the meta groups are. Servers that were started after another one died know it by its id alone: whoever
+ * once had both settles that, and so does any known name of which the id is the hash.
+ */
+export function peerNamesOf(metas: readonly MetaFacts[], known: () => Iterable<ServerName>): PeerNames {
+  const names = new Map<PeerId, ServerName>();
+  for (const { leader, peer, replicas } of metas) {
+    if (leader !== null && peer !== null) names.set(peer, leader);
+    for (const row of replicas ?? []) if (row.name !== null) names.set(row.peer, row.name);
+  }
+  const rows = metas.flatMap(({ replicas }) => replicas ?? []);
+  if (rows.some((row) => nameOf(row, names) === null)) for (const name of known()) names.set(peerIdOf(name), name);
+  return names;
+}
+
+export function nameOf({ name, peer }: PeerFacts, names: PeerNames): ServerName | null {
+  return name ?? names.get(peer) ?? null;
+}
+
+/** The same group with the names that its server does not know. */
+export function withNames(group: GroupFacts | null, names: PeerNames): GroupFacts | null {
+  if (!group?.replicas.some(({ name }) => name === null)) return group;
+  return { ...group, replicas: group.replicas.map((row) => ({ ...row, name: nameOf(row, names) })) };
+}

@@ -1,0 +1,122 @@
+import { approximate, compare, subtract, type Count } from '../../base/count';
+import type { DomainName, ServerName } from '../../base/ids';
+import { keepIdentity } from '../../base/same';
+import { localMs } from '../../base/time';
+import { uptime } from '../../replies/statsz';
+import type { Alarms, ServerFacts } from '../facts/facts';
+import { isUnhealthy } from '../model/health';
+import type { Mark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/model';
+import { isLeaving } from '../model/presence';
+import { isUsedUp } from '../model/storage';
+import type { ServerTally, Tally } from '../model/tally';
+import type { Context, Station } from './context';
+import { ownHealth } from './own-health';
+
+export function assembleServers(
+  context: Context,
+  metas: ReadonlyMap<DomainName, MetaGroup>,
+  { servers: tallies }: Tally,
+  previous: ReadonlyMap<ServerName, ServerModel> | undefined,
+): ReadonlyMap<ServerName, ServerModel> {
+  const servers = new Map<ServerName, ServerModel>();
+  for (const station of context.stations.values()) {
+    const before = previous?.get(station.name);
+    const fresh = serverModel(context, station, metas.get(station.domain), tallies.get(station.name), before);
+    servers.set(station.name, keepIdentity(before, fresh));
+  }
+  return servers;
+}
+
+function serverModel(
+  { facts: { alarms }, now }: Context,
+  station: Station,
+  meta: MetaGroup | undefined,
+  own: ServerTally | undefined,
+  before: ServerModel | undefined,
+): ServerModel {
+  const { name, facts, presence, lastHeard, domain } = station;
+  const info = facts?.info ?? null;
+  const statsz = facts?.statsz[0] ?? null;
+  const metaRole = metaRoleOf(name, meta);
+  const health = ownHealth(station, before?.health ?? null, now);
+  return {
+    name,
+    id: info?.id ?? null,
+    version: info?.version ?? null,
+    cluster: info?.cluster ?? null,
+    domain,
+    tags: info?.tags ?? [],
+    presence,
+    mark: markOf(station, metaRole, health),
+    lastHeard,
+    jetstream: info?.jetstream ?? null,
+    load: statsz?.reply.load ?? null,
+    loadAt: statsz?.stamp.at ?? null,
+    messageRate: messageRate(station),
+    started: statsz?.reply.load.started ?? null,
+    upSince: statsz === null ? null : localMs(statsz.stamp.at - uptime(statsz.reply.load, statsz.reply.server)),
+    totals: facts?.totals?.value ?? null,
+    totalsAt: facts?.totals?.stamp.at ?? null,
+    ...alarmsOf(facts, alarms),
+    health,
+    metaRole,
+    ...sharesOf(station, own),
+  };
+}
+
+/** Only a new run has JetStream again after a full disk; that it is on may also be said by a reply that came since. */
+function alarmsOf(facts: ServerFacts | null, alarms: Alarms): Pick<ServerModel, 'outOfStorage' | 'apiLimit'> {
+  if (facts === null) return { outOfStorage: null, apiLimit: null };
+  const { info, name, totals } = facts;
+  const full = alarms.outOfStorage.get(name);
+  const isOver =
+    !full || full.advisory.run !== info?.id || (totals?.value.disabled === false && totals.stamp.at > full.at);
+  const limit = alarms.apiLimitReached.get(name);
+  return {
+    outOfStorage: isOver ? null : full.at,
+    apiLimit: limit ? { at: limit.at, dropped: limit.advisory.dropped } : null,
+  };
+}
+
+/** What it holds is not known of a server whose word on its streams never came, or cannot be read: of a silent one only what others tell. */
+function sharesOf({ facts, answering }: Station, own: ServerTally | undefined) {
+  const isRead =
+    facts !== null && (facts.full.length > 0 || facts.accounts.size > 0 || facts.info?.jetstream === false);
+  if (!isRead) {
+    const told = answering ? undefined : own;
+    return { leads: null, copies: told?.copies ?? null, onlyCopies: told?.onlyCopies || null };
+  }
+  const { leads = 0, copies = 0, onlyCopies = 0 } = own ?? {};
+  return { leads: answering ? leads : null, copies, onlyCopies };
+}
+
+/** Between the last two STATSZ of one run. */
+function messageRate({ facts }: Station): MessageRate | null {
+  const [latest, before] = facts?.statsz ?? [];
+  if (!latest || !before || latest.stamp.id !== before.stamp.id) return null;
+  const span = latest.stamp.time - before.stamp.time;
+  const rateOf = (now: Count | null, then: Count | null) => {
+    const received = now === null || then === null ? -1 : subtract(now, then);
+    return span > 0 && compare(received, 0) >= 0 ? (approximate(received) * 1000) / span : null;
+  };
+  const [now, then] = [latest.reply.load, before.reply.load];
+  const all = rateOf(now.receivedMessages, then.receivedMessages);
+  return all === null ? null : { all, clients: rateOf(now.clientMessages, then.clientMessages) };
+}
+
+/** By the leader's list only. */
+function metaRoleOf(name: ServerName, meta: MetaGroup | undefined): MetaRole {
+  if (!meta || meta.leadership.kind !== 'led') return 'unknown';
+  if (meta.leadership.by === name) return 'leader';
+  return meta.peers.some(({ server }) => server === name) ? 'member' : 'notMember';
+}
+
+function markOf({ presence, facts }: Station, metaRole: MetaRole, health: ServerHealth | null): Mark {
+  if (presence.kind !== 'answering') return 'unknown';
+  const stores = facts?.info?.jetstream === true;
+  if (stores && (metaRole === 'notMember' || facts.totals?.value.disabled === true)) return 'warn';
+  const totals = facts?.totals?.value;
+  if (totals && isUsedUp(totals.storage, totals.maxStorage)) return 'warn';
+  if (isUnhealthy(health)) return 'warn';
+  return isLeaving(presence) ? 'busy' : 'ok';
+}

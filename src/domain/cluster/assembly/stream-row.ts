@@ -1,0 +1,217 @@
+import { compare } from '../../base/count';
+import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
+import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import type { StreamConfig } from '../../replies/jsz';
+import { currentListing } from '../facts/listing';
+import type { RememberedStream } from '../inventory/inventory';
+import { conditionMark, conditionOf, healthOf, intakeOf } from '../model/health';
+import type { ReplicaModel, StreamModel, StreamSource } from '../model/model';
+import { withoutLeaving } from '../model/presence';
+import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
+import { quorumOf, type Quorum } from '../raft/quorum';
+import { consumerCount } from './consumer-count';
+import { isLost, isPartlyUnseen, lastWordOf, withUnseen, type Context } from './context';
+import { copiesOf, takesPart } from './copies';
+import { membersOf, rowOf, type Members } from './members';
+import { withNames } from './peer-names';
+import { namesItself, type StreamRecord } from './record';
+
+export interface StreamInput {
+  readonly domain: DomainName;
+  readonly account: AccountId;
+  readonly accountName: string;
+  readonly name: StreamName;
+  /** Newest records of all servers that list it, silent ones included, by server name. */
+  readonly records: readonly StreamRecord[];
+  readonly config: StreamConfig | null;
+  readonly remembered: RememberedStream | null;
+  readonly previous: StreamModel | undefined;
+}
+
+/** The row of a stream that a server reports, or once reported. */
+export function streamRow(context: Context, input: StreamInput): StreamModel {
+  const { domain, account, accountName, name, records, config, remembered, previous } = input;
+  const configured = config?.replicas ?? remembered?.replicas ?? null;
+  const claims = records.filter(({ station, detail }) => namesItself(station.name, detail.group, configured));
+  const leader = leaderOf(claims);
+  const groupOf = (record: StreamRecord) => groupRecord(context, record);
+  const members = membersOf(records.map(groupOf), leader && groupOf(leader), configured, remembered);
+  const copies = copiesOf(context, records, members, leader);
+  const reported = records.some(({ station }) => station.answering);
+  const votes = quorumIn(context, account, records, members, copies);
+  const quorum = withoutLeaving(votes, copies);
+  const known = context.live && reported && !(leader === null && mayLeadUnseen(context, account, copies));
+  const leadership = leadershipIn(context, input, { claims, leader, votes, known });
+  const health = context.live
+    ? healthOf({
+        reported,
+        quorum,
+        leadership,
+        copies,
+        configured,
+        reconfiguring: !!leader?.detail.group?.desired,
+        lost: copies.length > 0 && copies.every(({ server, presence }) => isLost(context, server, presence)),
+        now: context.now,
+      })
+    : 'unknown';
+  const source = leader ?? mostAdvanced(records);
+  const state = source?.detail.state ?? remembered?.state ?? null;
+  const mirror = source?.detail.mirror ?? null;
+  const sources = source?.detail.sources ?? [];
+  const origins = leader === null ? [] : mirror === null ? sources : [mirror, ...sources];
+  const intake = intakeOf({ config, state, origins, ledFor: ledFor(leader) });
+  return {
+    key: previous?.key ?? streamKey(domain, account, name),
+    domain,
+    account,
+    accountName,
+    name,
+    source: sourceOf(reported),
+    health,
+    offline: null,
+    intake,
+    mark: conditionMark[conditionOf({ health, intake })],
+    cluster: source?.detail.group?.cluster ?? source?.station.facts?.info?.cluster ?? null,
+    replicas: configured,
+    config,
+    group: {
+      name: source?.detail.group?.raftGroup ?? null,
+      leadership,
+      quorum,
+      desired: leader?.detail.group?.desired ?? null,
+    },
+    copies,
+    spare:
+      reported && quorum.have !== null && leadership.kind !== 'unknown' ? Math.max(0, quorum.have - quorum.need) : null,
+    state,
+    consumers: consumerCount(records, copies),
+    asOf: source?.stamp.at ?? remembered?.lastSeen ?? null,
+    created: createdBy(context, records) ?? source?.detail.created ?? remembered?.created ?? null,
+    mirror,
+    sources,
+  };
+}
+
+/** By the leader's own clock; an only copy is led from the start of its server on. */
+function ledFor(leader: StreamRecord | null): DurationMs | null {
+  if (leader === null) return null;
+  const since = leader.detail.group?.leaderSince ?? leader.station.facts?.statsz[0]?.reply.load.started ?? null;
+  return since === null ? null : leader.stamp.time - since;
+}
+
+/**
+ * Copies of a restored stream disagree: the one that took the backup keeps the original's time for a while, the others have that
+ * of the restore. The latest stays the same whoever leads. What came over an earlier connection may be of another cluster.
+ */
+function createdBy({ facts }: Context, records: readonly StreamRecord[]): ServerMs | null {
+  return records.reduce<ServerMs | null>((latest, { stamp, detail: { created } }) => {
+    if (created === null || stamp.at <= facts.link.downAt) return latest;
+    return latest === null || created > latest ? created : latest;
+  }, null);
+}
+
+function sourceOf(reported: boolean): StreamSource {
+  return reported ? 'reported' : 'remembered';
+}
+
+function leaderOf(claims: readonly StreamRecord[]): StreamRecord | null {
+  const own = claims.filter(({ station }) => station.answering);
+  if (own.length < 2) return own[0] ?? null;
+  const strongest = strongestClaim(own.map(claimOf));
+  return own.find(({ station }) => station.name === strongest?.server) ?? null;
+}
+
+function claimOf({ station, detail, stamp }: StreamRecord) {
+  return { server: station.name, since: detail.group?.leaderSince ?? null, at: stamp.at };
+}
+
+function groupRecord({ peerNames }: Context, { station, detail }: StreamRecord) {
+  return { server: station.name, answering: station.answering, group: withNames(detail.group, peerNames) };
+}
+
+/** The newest configuration that belongs to this incarnation of the stream, from whichever copy. */
+export function configOf(records: readonly StreamRecord[]): StreamConfig | null {
+  let best: { at: LocalMs; value: StreamConfig } | null = null;
+  for (const { source, detail } of records) {
+    const kept = source.kept.get(detail.name)?.config;
+    if (!kept || kept.created !== detail.created) continue;
+    if (best === null || kept.stamp.at > best.at) best = { at: kept.stamp.at, value: kept.value };
+  }
+  return best?.value ?? null;
+}
+
+/** An answering copy before a silent one; then the one with the most; then the newer word. */
+function mostAdvanced(records: readonly StreamRecord[]): StreamRecord | null {
+  return records.reduce<StreamRecord | null>((best, record) => {
+    if (!best) return record;
+    if (best.station.answering !== record.station.answering) return record.station.answering ? record : best;
+    const order = compare(record.detail.state.lastSeq, best.detail.state.lastSeq) || record.stamp.at - best.stamp.at;
+    return order > 0 ? record : best;
+  }, null);
+}
+
+function quorumIn(
+  context: Context,
+  account: AccountId,
+  records: readonly StreamRecord[],
+  members: Members,
+  copies: readonly ReplicaModel[],
+): Quorum {
+  const need = quorumOf(members.of);
+  if (!context.live || copies.some(({ presence }) => presence.kind === 'unknown'))
+    return { have: null, need, of: members.of };
+  const isLed = copies.some(({ contact }) => contact.kind === 'self');
+  const hasRows = isLed && members.rows.length + members.nameless.length > 0;
+  const have = copies.filter(({ server, role, contact }) => {
+    if (server === null || role === 'pending') return false;
+    if (context.unseen.has(server)) return contact.kind === 'fresh';
+    const row = rowOf(members, server);
+    if (hasRows && !row && contact.kind !== 'self') return false;
+    const record = records.find(({ station }) => station.name === server) ?? null;
+    return takesPart(context.stations.get(server), account, record, row);
+  }).length;
+  return withUnseen({ have: Math.min(have, members.of), need, of: members.of }, context, members.names);
+}
+
+/** Who claims to lead, and with how many votes. */
+interface Standing {
+  readonly claims: readonly StreamRecord[];
+  readonly leader: StreamRecord | null;
+  readonly votes: Quorum;
+  readonly known: boolean;
+}
+
+function leadershipIn(
+  context: Context,
+  { records, previous }: StreamInput,
+  { claims, leader, votes, known }: Standing,
+): Leadership {
+  const newest = records.reduce<LocalMs | null>(
+    (at, { stamp }) => (at === null || stamp.at > at ? stamp.at : at),
+    null,
+  );
+  return leadershipOf({
+    claim: leader ? claimOf(leader) : null,
+    known,
+    quorum: votes,
+    told: lastLeader(records, claims),
+    lostAt: (last) => lastWordOf(context, last) ?? newest ?? context.now,
+    previous: previous?.group.leadership,
+  });
+}
+
+/** Does a member run whose word on its streams never came, or cannot be read? It may be the leader. */
+function mayLeadUnseen(context: Context, account: AccountId, copies: readonly ReplicaModel[]): boolean {
+  const servers = copies.map(({ server }) => server);
+  if (isPartlyUnseen(context, servers)) return true;
+  return copies.some(({ server, role }) => {
+    const station = server === null || role === 'pending' ? undefined : context.stations.get(server);
+    return !!station?.answering && (station.facts === null || currentListing(station.facts, account) === null);
+  });
+}
+
+/** The server whose last record claims to lead, though it is silent; else the one that the others still name. */
+function lastLeader(records: readonly StreamRecord[], claims: readonly StreamRecord[]): ServerName | null {
+  const claimed = strongestClaim(claims.map(claimOf));
+  return claimed?.server ?? records.find(({ detail }) => detail.group?.leader)?.detail.group?.leader ?? null;
+}

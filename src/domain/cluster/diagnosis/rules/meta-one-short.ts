@@ -1,0 +1,23 @@
+import { isMissing } from '../../model/presence';
+import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
+import type { Rule } from '../rule';
+
+/** Just enough meta members answer, and some that belong do not: one more failure stops all administration. */
+export const metaOneShort: Rule = ({ metas }) =>
+  [...metas.values()].flatMap<Verdict>(({ domain, leadership, quorum, peers, rescue }) => {
+    const id = `metaOneShort:${domain}`;
+    const { have, need, of } = quorum;
+    if (have === null) return unknown(id);
+    // While a rescue goes on, that is the problem.
+    if (have > need || have === of || leadership.kind === 'noQuorum' || rescue) return [];
+    const missing = peers.flatMap(({ server, presence }) => (server !== null && isMissing(presence) ? [server] : []));
+    return bad({
+      id,
+      code: 'metaOneShort',
+      severity: 'P2',
+      subject: { kind: 'meta', domain },
+      values: { have, need, of, servers: missing.join(', ') },
+      raiseAfter,
+      since: null,
+    });
+  });

@@ -1,0 +1,393 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at, type TestCluster } from '../../../../testing/builders';
+import { modelOf, Replay } from '../../../../testing/replay';
+import { accountId, serverId, serverName, streamName } from '../../../base/ids';
+import type { JszTotals } from '../../../replies/jsz';
+import type { Observation } from '../../../replies/observation';
+import type { HealthError } from '../../../replies/servers';
+import type { ClusterModel } from '../../model/model';
+import type { Rule } from '../rule';
+import { apiLimitReached } from './api-limit';
+import { metaLeaderless } from './meta-leaderless';
+import { metaNoQuorum } from './meta-no-quorum';
+import { metaOneShort } from './meta-one-short';
+import { metaRescue } from './meta-rescue';
+import { serverSilent } from './server-silent';
+import { serverUnhealthy } from './server-unhealthy';
+import { storageFull } from './storage-full';
+import { listedAtMost } from './stream-groups';
+import { streamFull, streamLeaderless, streamNoQuorum, streamReduced, streamUnreachable } from './streams';
+
+const three = aCluster().withServers('n1', 'n2', 'n3');
+const five = three.withServers('n4', 'n5');
+const off: Observation = { kind: 'link', at: at(50), link: 'stale' };
+
+/** A model after polls every 2 s of each of the clusters. */
+function after(...clusters: readonly TestCluster[]): ClusterModel {
+  return modelOf(
+    clusters.flatMap((cluster, index) => cluster.poll(index * 2_000)),
+    (clusters.length - 1) * 2_000 + 100,
+  );
+}
+const verdicts = (rule: Rule, model: ClusterModel) =>
+  rule(model).map((verdict) => (verdict.kind === 'bad' ? verdict.candidate : { unknown: verdict.id }));
+
+describe('a silent server', () => {
+  it('is bad after two missed rounds, and neither good nor bad after one', () => {
+    const dead = three.kill('n3');
+    expect(verdicts(serverSilent, after(three, dead))).toEqual([{ unknown: 'serverSilent:n3' }]);
+    expect(verdicts(serverSilent, after(three, dead, dead))).toEqual([
+      {
+        id: 'serverSilent:n3',
+        code: 'serverSilent',
+        severity: 'P2',
+        subject: { kind: 'server', server: 'n3' },
+        values: { server: 'n3', announced: 'no', heardBy: '' },
+        raiseAfter: 1,
+        since: at(20),
+      },
+    ]);
+  });
+
+  it('is heard by the meta leader where only the way to us is broken', () => {
+    const unheard = three.kill('n3').withMetaRow('n3', { active: 300, current: true });
+    const heard = after(three, unheard, unheard, unheard, unheard);
+    expect(verdicts(serverSilent, heard)).toMatchObject([{ values: { heardBy: 'n1' } }]);
+    const dead = unheard.withMetaRow('n3', { active: 7_000, current: false });
+    expect(verdicts(serverSilent, after(three, dead, dead, dead, dead))).toMatchObject([{ values: { heardBy: '' } }]);
+  });
+
+  it('is bad at once when it said so', () => {
+    const stopped = modelOf([...three.poll(0), three.departureOf('n3', 500)], 600);
+    expect(verdicts(serverSilent, stopped)).toMatchObject([{ since: at(500), values: { announced: 'shutdown' } }]);
+  });
+
+  it('is unknown while our connection is, and nothing when it was never heard', () => {
+    expect(verdicts(serverSilent, modelOf([...three.poll(0), off], 100))).toEqual([
+      { unknown: 'serverSilent:n1' },
+      { unknown: 'serverSilent:n2' },
+      { unknown: 'serverSilent:n3' },
+    ]);
+    expect(verdicts(serverSilent, after(three.kill('n3')))).toEqual([]);
+  });
+});
+
+describe('a server that finds itself unhealthy', () => {
+  const place = { account: accountId('APP'), stream: streamName('BIG') };
+  const written = three.withStream('BIG', ['n1', 'n2', 'n3']);
+  const text = "JetStream stream 'APP > BIG' is not current: stream write error: no space left on device";
+
+  /** Polls every 2 s, with HEALTHZ of `n3` every 10 s. */
+  function told(cluster: TestCluster, seconds: number, ...errors: readonly Partial<HealthError>[]) {
+    const replay = new Replay();
+    for (let ms = 0; ms <= seconds * 1_000; ms += 2_000) {
+      const health = ms % 10_000 === 0 ? [cluster.healthOf('n3', ms + 30, ...errors)] : [];
+      replay.then(ms + 100, cluster.poll(ms), health);
+    }
+    return replay.model;
+  }
+
+  it('is bad, and not green, once it has said so for 30 s while everything else looks well', () => {
+    expect(verdicts(serverUnhealthy, told(written, 20, { ...place, text }))).toEqual([
+      { unknown: 'serverUnhealthy:n1' },
+      { unknown: 'serverUnhealthy:n2' },
+    ]);
+    const model = told(written, 30, { ...place, text }, { text: 'z' });
+    expect(verdicts(serverUnhealthy, model)).toContainEqual({
+      id: 'serverUnhealthy:n3',
+      code: 'serverUnhealthy',
+      severity: 'P2',
+      subject: { kind: 'server', server: 'n3' },
+      values: { server: 'n3', reason: 'z', others: 1 },
+      raiseAfter: 2,
+      since: at(30),
+    });
+    expect([...model.servers.values()].map(({ mark }) => mark)).toEqual(['ok', 'ok', 'warn']);
+    expect(verdicts(serverUnhealthy, told(written, 40))).not.toContainEqual(
+      expect.objectContaining({ severity: 'P2' }),
+    );
+  });
+
+  it('is no further problem where the picture shows by itself what it complains of', () => {
+    const removed = written.withMembers(['n1', 'n2']);
+    const leaderless = written.withMetaLeader(null);
+    for (const model of [
+      told(written.withStream('BIG', ['n1', 'n2', 'n3', 'n4']).withServer('n4', { up: false }), 30, { ...place, text }),
+      told(removed, 30, { text: 'JetStream not enabled (10076)' }),
+      told(leaderless, 30, { text: 'JetStream has not established contact with a meta leader' }),
+    ])
+      expect(verdicts(serverUnhealthy, model)).toEqual([
+        { unknown: 'serverUnhealthy:n1' },
+        { unknown: 'serverUnhealthy:n2' },
+      ]);
+  });
+});
+
+describe('a meta group without a leader', () => {
+  const leaderless = three.withMetaLeader(null);
+  const gap = (seconds: number) => {
+    const replay = new Replay();
+    replay.then(100, three.poll(0));
+    for (let ms = 2_000; ms <= seconds * 1_000; ms += 2_000) replay.then(ms + 100, leaderless.poll(ms));
+    return verdicts(metaLeaderless, replay.model);
+  };
+
+  it('is bad only after more than 5 s, worse after more than 15 s, and never good', () => {
+    expect(gap(6)).toEqual([{ unknown: 'metaLeaderless:' }]);
+    expect(gap(8)).toMatchObject([{ id: 'metaLeaderless:', severity: 'P2', since: at(2_020), raiseAfter: 1 }]);
+    expect(gap(16)).toMatchObject([{ severity: 'P2' }]);
+    expect(gap(18)).toMatchObject([{ severity: 'P1' }]);
+  });
+
+  it('names who led last, and the votes', () => {
+    expect(gap(8)).toMatchObject([{ values: { last: 'n1', have: 3, need: 2, of: 3 } }]);
+  });
+
+  it('is another problem without a quorum', () => {
+    const dead = three.kill('n2', 'n3');
+    expect(verdicts(metaLeaderless, after(three, dead, dead, dead, dead))).toEqual([]);
+  });
+
+  it('is unknown while nobody can say', () => {
+    expect(verdicts(metaLeaderless, modelOf([...three.poll(0), off], 100))).toEqual([{ unknown: 'metaLeaderless:' }]);
+  });
+});
+
+describe('the votes of a meta group', () => {
+  it.each<[string, readonly string[], readonly string[], readonly string[]]>([
+    ['all of five', [], [], []],
+    ['four of five', ['n5'], [], []],
+    ['three of five', ['n4', 'n5'], [], ['metaOneShort:']],
+    ['two of five', ['n3', 'n4', 'n5'], ['metaNoQuorum:'], []],
+  ])('%s', (_, dead, noQuorum, oneShort) => {
+    const model = after(five, five.kill(...dead));
+    expect(metaNoQuorum(model).map((it) => (it.kind === 'bad' ? it.candidate.id : it.id))).toEqual(noQuorum);
+    expect(metaOneShort(model).map((it) => (it.kind === 'bad' ? it.candidate.id : it.id))).toEqual(oneShort);
+  });
+
+  it('that are missing are named, with how many must come back', () => {
+    const model = after(five, five.kill('n2', 'n3', 'n4'));
+    expect(verdicts(metaNoQuorum, model)).toMatchObject([
+      {
+        severity: 'P1',
+        subject: { kind: 'meta', domain: '' },
+        values: { have: 2, need: 3, of: 5, short: 1, servers: 'n2, n3, n4' },
+        since: at(2_020),
+      },
+    ]);
+    expect(verdicts(metaOneShort, after(five, five.kill('n2', 'n3')))).toMatchObject([
+      { severity: 'P2', values: { have: 3, need: 3, of: 5, servers: 'n2, n3' }, since: null },
+    ]);
+  });
+
+  it('are not one short in a group of two of which both answer', () => {
+    expect(verdicts(metaOneShort, after(aCluster().withServers('a', 'b')))).toEqual([]);
+    expect(verdicts(metaOneShort, after(aCluster().withServers('a')))).toEqual([]);
+  });
+
+  it('are unknown while our connection is down', () => {
+    const model = modelOf([...five.poll(0), off], 100);
+    expect(verdicts(metaNoQuorum, model)).toEqual([{ unknown: 'metaNoQuorum:' }]);
+    expect(verdicts(metaOneShort, model)).toEqual([{ unknown: 'metaOneShort:' }]);
+  });
+
+  it('of two domains are judged apart', () => {
+    const both = three.withServer('l1', { domain: 'EDGE' }).withServer('l2', { domain: 'EDGE' });
+    const model = after(both, both.kill('l2'));
+    expect(verdicts(metaNoQuorum, model)).toMatchObject([{ id: 'metaNoQuorum:EDGE', values: { servers: 'l2' } }]);
+    expect(verdicts(metaOneShort, model)).toEqual([]);
+  });
+});
+
+describe('streams that lack servers', () => {
+  const cluster = five
+    .withStream('A', ['n1', 'n2', 'n3'])
+    .withStream('B', ['n2', 'n1', 'n3'])
+    .withStream('C', ['n3', 'n4', 'n5'])
+    .withStream('L', ['n3'])
+    .withStream('M', ['n3']);
+
+  it('are one problem for each set of servers that are missing', () => {
+    const model = after(cluster, cluster.kill('n3'));
+    expect(verdicts(streamReduced, model)).toMatchObject([
+      { id: 'streamReduced::n3', severity: 'P2', subject: { kind: 'server', server: 'n3' }, values: { streams: 2 } },
+    ]);
+    expect(verdicts(streamUnreachable, model)).toMatchObject([
+      { id: 'streamUnreachable::n3', severity: 'P1', values: { streams: 2, servers: 'n3', account: 'APP' } },
+    ]);
+    expect(verdicts(streamNoQuorum, model)).toEqual([]);
+  });
+
+  it('are several problems when they lack different servers', () => {
+    const model = after(cluster, cluster.kill('n3', 'n4'));
+    expect(verdicts(streamReduced, model)).toMatchObject([{ id: 'streamReduced::n3' }]);
+    expect(verdicts(streamNoQuorum, model)).toMatchObject([
+      {
+        id: 'streamNoQuorum::n3,n4',
+        subject: { kind: 'stream' },
+        values: { streams: 1, stream: 'C', have: 1, need: 2 },
+      },
+    ]);
+  });
+
+  it('are a problem of the group when several servers are missing', () => {
+    const model = after(cluster, cluster.kill('n1', 'n3'));
+    expect(verdicts(streamNoQuorum, model)).toMatchObject([
+      { id: 'streamNoQuorum::n1,n3', subject: { kind: 'meta', domain: '' }, values: { streams: 2, servers: 'n1, n3' } },
+    ]);
+  });
+
+  it('are unknown, not good, while their state is', () => {
+    const model = modelOf([...cluster.poll(0), ...cluster.kill('n3').poll(2_000), { ...off, at: at(2_050) }], 2_100);
+    expect(new Set(verdicts(streamReduced, model).map((it) => 'unknown' in it))).toEqual(new Set([true]));
+    expect(verdicts(streamReduced, model)).toContainEqual({ unknown: 'streamReduced:\nAPP\nA' });
+  });
+
+  it('of one cause in two domains are two problems', () => {
+    const edge = three
+      .withServer('l1', { domain: 'EDGE' })
+      .withServer('l2', { domain: 'EDGE' })
+      .withStream('A', ['n2'])
+      .withStream('E', ['l2']);
+    expect(verdicts(streamUnreachable, after(edge, edge.kill('n2', 'l2')))).toMatchObject([
+      { id: 'streamUnreachable:EDGE:l2' },
+      { id: 'streamUnreachable::n2' },
+    ]);
+  });
+});
+
+describe('streams that lack no server', () => {
+  it('are a problem each, by their key', () => {
+    const cut = { rows: { n3: { active: 15_000 } } };
+    const cluster = three.withStream('A', ['n1', 'n2', 'n3'], cut).withStream('B', ['n1', 'n2', 'n3'], cut);
+    expect(verdicts(streamReduced, after(cluster))).toMatchObject([
+      { id: 'streamReduced:\nAPP\nA', subject: { kind: 'stream', stream: '\nAPP\nA' }, values: { stream: 'A' } },
+      { id: 'streamReduced:\nAPP\nB', values: { stream: 'B', servers: '' } },
+    ]);
+  });
+
+  it('are listed up to a limit: the summary counts them all', () => {
+    const cut = { rows: { n3: { active: 15_000 } } };
+    const all = Array.from({ length: listedAtMost + 5 }, (_, index) => `S${index}`);
+    const cluster = all.reduce((built, name) => built.withStream(name, ['n1', 'n2', 'n3'], cut), three);
+    expect(verdicts(streamReduced, after(cluster))).toHaveLength(listedAtMost);
+  });
+});
+
+describe('a stream that refuses messages by its limits', () => {
+  const bounded = three.withStream('S', ['n1', 'n2', 'n3'], { config: true });
+  const full = (observation: Observation): Observation => {
+    if (observation.kind !== 'placement') return observation;
+    const accounts = observation.reply.accounts.map((account) => ({
+      ...account,
+      streams: account.streams.map((stream) => ({
+        ...stream,
+        config: stream.config && { ...stream.config, discard: 'new' as const, maxMessages: 100 },
+      })),
+    }));
+    return { ...observation, reply: { ...observation.reply, accounts } };
+  };
+
+  it('is bad, and not green', () => {
+    const model = modelOf(bounded.poll(0).map(full), 100);
+    expect(verdicts(streamFull, model)).toMatchObject([
+      { code: 'streamFull', severity: 'P2', values: { stream: 'S' } },
+    ]);
+    expect([...model.streams.values()]).toMatchObject([{ health: 'healthy', intake: 'full', mark: 'warn' }]);
+    expect(verdicts(streamFull, modelOf(bounded.poll(0), 100))).toEqual([]);
+  });
+});
+
+describe('a stream without a leader', () => {
+  it('is bad once no election takes that long', () => {
+    const led = three.withStream('S', ['n1', 'n2', 'n3']);
+    const replay = new Replay();
+    replay.then(100, led.poll(0));
+    const seen = [10_000, 26_000].map((ms) =>
+      verdicts(streamLeaderless, replay.then(ms + 100, led.changeStream('S', { leader: null }).poll(ms))),
+    );
+    expect(seen).toMatchObject([[], [{ code: 'streamLeaderless', severity: 'P1' }]]);
+  });
+});
+
+describe('alarms of servers', () => {
+  const full = (ms: number, run = 1): Observation => {
+    const advisory = { kind: 'outOfStorage', id: 'o', time: null, server: serverName('n3') } as const;
+    return { kind: 'advisory', at: at(ms), advisory: { ...advisory, run: serverId(`n3-run${run}`) } };
+  };
+  /** JetStream of `n3` is off. */
+  const disabled = (observation: Observation): Observation =>
+    observation.kind === 'placement' && observation.reply.server.name === 'n3'
+      ? { ...observation, reply: { ...observation.reply, totals: { ...observation.reply.totals, disabled: true } } }
+      : observation;
+  const off = (ms: number) => three.poll(ms).map(disabled);
+  const codes = (...observations: readonly (readonly Observation[])[]) =>
+    verdicts(storageFull, modelOf(observations.flat(), 4_200)).map((one) => ('code' in one ? one.code : one));
+
+  it('of a full disk hold until that server has JetStream again', () => {
+    expect(verdicts(storageFull, modelOf([...three.poll(0), full(500)], 600))).toEqual([
+      {
+        id: 'storageFull:n3',
+        code: 'outOfStorage',
+        severity: 'P1',
+        subject: { kind: 'server', server: 'n3' },
+        values: { server: 'n3' },
+        raiseAfter: 1,
+        since: at(500),
+      },
+    ]);
+    expect(codes(three.poll(0), [full(500)], off(2_000), off(4_000))).toEqual(['outOfStorage']);
+    expect(codes(three.poll(0), [full(500)], off(2_000), three.poll(4_000))).toEqual([]);
+    expect(codes(three.poll(0), [full(500)], off(2_000), three.restart('n3', 3_000).poll(4_000))).toEqual([]);
+  });
+
+  it('of dropped requests hold for five minutes', () => {
+    const advisory = { kind: 'apiLimitReached', time: null, server: serverName('n3') } as const;
+    const limit = (ms: number, dropped: number): Observation => ({
+      kind: 'advisory',
+      at: at(ms),
+      advisory: { ...advisory, id: `a${ms}`, dropped },
+    });
+    const told = [limit(500, 20), limit(300, 10)];
+    expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...told], 300_400))).toMatchObject([
+      { id: 'apiLimitReached:n3', values: { server: 'n3', dropped: 20 }, since: at(500), raiseAfter: 1 },
+    ]);
+    expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...told], 300_600))).toEqual([]);
+  });
+
+  it('of a rescue hold for as long as the servers say that it goes on, and are one problem', () => {
+    const dead = three.kill('n2', 'n3');
+    const rescued = (observation: Observation): Observation => {
+      if (observation.kind !== 'placement' || observation.reply.meta === null) return observation;
+      const meta = { ...observation.reply.meta, rescue: true, quorumNeeded: 1 };
+      return { ...observation, reply: { ...observation.reply, meta } };
+    };
+    const polls = [
+      ...three.poll(0),
+      ...dead.poll(2_000),
+      ...dead.placement(4_000).map(rescued),
+      ...dead.liveness(4_000),
+    ];
+    const model = modelOf(polls, 4_200);
+    expect(verdicts(metaRescue, model)).toMatchObject([
+      { id: 'metaRescue:', severity: 'P1', subject: { kind: 'meta' }, values: { have: 1, need: 1, of: 3 } },
+    ]);
+    expect([metaOneShort(model), verdicts(metaRescue, after(three))]).toEqual([[], []]);
+  });
+});
+
+describe('a server without storage left', () => {
+  const used = (storage: number, maxStorage: JszTotals['maxStorage']) => {
+    const model = modelOf(three.poll(0), 100);
+    const servers = [...model.servers].map(
+      ([name, server]) =>
+        [name, { ...server, totals: server.totals && { ...server.totals, storage, maxStorage } }] as const,
+    );
+    return verdicts(storageFull, { ...model, servers: new Map(servers.slice(0, 1)) });
+  };
+
+  it('is bad, where it has a limit', () => {
+    expect(used(96, 100)).toMatchObject([{ id: 'storageFull:n1', values: { server: 'n1', used: 96, limit: 100 } }]);
+    expect([used(94, 100), used(96, 'unlimited'), used(0, 0)]).toEqual([[], [], []]);
+  });
+});

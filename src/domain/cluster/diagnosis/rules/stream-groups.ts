@@ -1,0 +1,81 @@
+import type { ServerName } from '../../../base/ids';
+import type { FindingCode, FindingSubject, Severity } from '../../model/finding';
+import type { StreamModel } from '../../model/model';
+import { isMissing } from '../../model/presence';
+import { raiseAfter, type Verdict } from '../hysteresis';
+import type { Rule } from '../rule';
+
+/** Findings of one rule, at most; the counts of the summary stay complete. */
+export const listedAtMost = 50;
+
+interface StreamRule {
+  readonly code: FindingCode;
+  readonly severity: Severity;
+  readonly isBad: (stream: StreamModel) => boolean;
+}
+
+/**
+ * A rule on streams, with one finding for each set of servers that are missing: a dead server with 300 streams is one
+ * problem. Streams that lack no server are listed one by one.
+ */
+export function streamRule({ code, severity, isBad }: StreamRule): Rule {
+  return (model) => {
+    const groups = new Map<string, StreamModel[]>();
+    const unknown: Verdict[] = [];
+    for (const stream of model.streams.values()) {
+      if (stream.health === 'unknown') unknown.push({ kind: 'unknown', id: groupId(code, stream) });
+      else if (isBad(stream)) {
+        const id = groupId(code, stream);
+        const group = groups.get(id);
+        if (group) group.push(stream);
+        else groups.set(id, [stream]);
+      }
+    }
+    const bad = [...groups].slice(0, listedAtMost).map(([id, streams]) => verdict(id, code, severity, streams));
+    return [...bad, ...unknown];
+  };
+}
+
+function groupId(code: FindingCode, stream: StreamModel): string {
+  const missing = missingServers(stream);
+  return missing.length > 0 ? `${code}:${stream.domain}:${missing.join(',')}` : `${code}:${stream.key}`;
+}
+
+function missingServers({ copies }: StreamModel): readonly ServerName[] {
+  return copies.flatMap(({ server, presence }) => (server !== null && isMissing(presence) ? [server] : []));
+}
+
+function verdict(id: string, code: FindingCode, severity: Severity, streams: readonly StreamModel[]): Verdict {
+  const [first] = streams;
+  if (!first) return { kind: 'unknown', id };
+  const missing = missingServers(first);
+  const { have, need, of } = first.group.quorum;
+  const values = {
+    streams: streams.length,
+    servers: missing.join(', '),
+    stream: first.name,
+    account: first.accountName,
+    ...(have === null ? {} : { have, need, of }),
+  };
+  const candidate = {
+    id,
+    code,
+    severity,
+    subject: subjectOf(streams, first, missing),
+    values,
+    raiseAfter,
+    since: null,
+  };
+  return { kind: 'bad', candidate };
+}
+
+function subjectOf(
+  streams: readonly StreamModel[],
+  first: StreamModel,
+  missing: readonly ServerName[],
+): FindingSubject {
+  if (streams.length === 1) return { kind: 'stream', stream: first.key };
+  const [server, ...others] = missing;
+  if (server !== undefined && others.length === 0) return { kind: 'server', server };
+  return { kind: 'meta', domain: first.domain };
+}

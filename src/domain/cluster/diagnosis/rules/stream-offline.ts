@@ -1,0 +1,28 @@
+import type { DomainName } from '../../../base/ids';
+import type { StreamModel } from '../../model/model';
+import { bad, raiseAfter, type Verdict } from '../hysteresis';
+import type { Rule } from '../rule';
+
+/** Servers do not run streams that a newer version made: one problem, however many there are. */
+export const streamOffline: Rule = ({ streams }) => {
+  const domains = new Map<DomainName, StreamModel[]>();
+  for (const stream of streams.values())
+    if (stream.offline !== null) domains.set(stream.domain, [...(domains.get(stream.domain) ?? []), stream]);
+  return [...domains].flatMap<Verdict>(([domain, [first, ...others]]) => {
+    if (first === undefined) return [];
+    return bad({
+      id: `streamOffline:${domain}`,
+      code: 'streamOffline',
+      severity: 'P1',
+      subject: others.length === 0 ? { kind: 'stream', stream: first.key } : { kind: 'meta', domain },
+      values: {
+        streams: others.length + 1,
+        stream: first.name,
+        account: first.accountName,
+        reason: first.offline ?? '',
+      },
+      raiseAfter,
+      since: null,
+    });
+  });
+};

@@ -1,0 +1,61 @@
+import { domainName, streamKey, type ServerName } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import type { Advisory } from '../../replies/observation';
+import type { AdvisoryFact, Alarms, Facts } from './facts';
+
+/** Advisories kept for the time line. */
+export const advisoriesKept = 512;
+/** Deletions kept; an older one is found out by two placement rounds instead. */
+export const deletionsKept = 4096;
+
+/** Advisories are repeated by several servers and may come late: each id once, the newest of them. */
+export function foldAdvisory(facts: Facts, advisory: Advisory, at: LocalMs): Facts {
+  return {
+    ...facts,
+    advisories: withAdvisory(facts.advisories, { at, advisory }),
+    alarms: withAlarm(facts.alarms, advisory, at),
+    deletions: withDeletion(facts.deletions, advisory, at),
+  };
+}
+
+function withAdvisory(known: readonly AdvisoryFact[], incoming: AdvisoryFact): readonly AdvisoryFact[] {
+  const same = known.find(({ advisory }) => advisory.id === incoming.advisory.id);
+  if (same && same.at <= incoming.at) return known;
+  const others = same ? known.filter((entry) => entry !== same) : known;
+  const index = others.findIndex((entry) => newestFirst(incoming, entry) < 0);
+  const place = index < 0 ? others.length : index;
+  return [...others.slice(0, place), incoming, ...others.slice(place)].slice(0, advisoriesKept);
+}
+
+function newestFirst(a: AdvisoryFact, b: AdvisoryFact): number {
+  return b.at - a.at || (a.advisory.id < b.advisory.id ? -1 : 1);
+}
+
+function withAlarm(known: Alarms, advisory: Advisory, at: LocalMs): Alarms {
+  if (advisory.kind === 'outOfStorage')
+    return { ...known, outOfStorage: withNewest(known.outOfStorage, { at, advisory }) };
+  if (advisory.kind === 'apiLimitReached')
+    return { ...known, apiLimitReached: withNewest(known.apiLimitReached, { at, advisory }) };
+  return known;
+}
+
+function withNewest<Alarm extends AdvisoryFact & { readonly advisory: { readonly server: ServerName } }>(
+  known: ReadonlyMap<ServerName, Alarm>,
+  alarm: Alarm,
+): ReadonlyMap<ServerName, Alarm> {
+  const { server } = alarm.advisory;
+  const before = known.get(server);
+  return before && newestFirst(before, alarm) <= 0 ? known : new Map(known).set(server, alarm);
+}
+
+function withDeletion(known: Facts['deletions'], advisory: Advisory, at: LocalMs): Facts['deletions'] {
+  if (advisory.kind !== 'assetChanged' || advisory.action !== 'deleted') return known;
+  if (advisory.consumer !== null || advisory.account === null) return known;
+  const key = streamKey(advisory.domain ?? domainName(''), advisory.account, advisory.stream);
+  const { time } = advisory;
+  const before = known.get(key);
+  if (before && (before.at - at || (before.time ?? 0) - (time ?? 0)) >= 0) return known;
+  const next = new Map(known).set(key, { at, time });
+  if (next.size <= deletionsKept) return next;
+  return new Map([...next].sort(([, a], [, b]) => b.at - a.at).slice(0, deletionsKept));
+}

@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { aConsumer } from '../../../testing/builders';
+import { serverMs } from '../../base/time';
+import type { ConsumerConfig, ConsumerDetail } from '../../replies/jsz';
+import { deliveryOf, type Delivery } from './delivery';
+
+const config: ConsumerConfig = {
+  durable: true,
+  description: '',
+  deliverSubject: null,
+  ackPolicy: 'explicit',
+  deliverPolicy: 'all',
+  filterSubjects: [],
+  replicas: 0,
+  memory: false,
+  maxAckPending: 5,
+  ackWait: 30_000,
+  maxDeliver: 'unlimited',
+  other: {},
+};
+const acknowledgedAt = (ms: number) => ({ consumerSeq: 5, streamSeq: 5, lastActive: serverMs(ms) });
+const stuck = { pending: 9_000, ackPending: 5, ackFloor: acknowledgedAt(0) };
+
+describe('the delivery of a consumer', () => {
+  it.each<[string, Partial<ConsumerDetail>, Partial<ConsumerConfig>, Delivery]>([
+    ['nobody acknowledges', stuck, {}, 'stalled'],
+    ['nobody ever has', { ...stuck, ackFloor: { ...acknowledgedAt(0), lastActive: null } }, {}, 'stalled'],
+    ['a slow client takes its time', { ...stuck, ackFloor: acknowledgedAt(31_000) }, {}, 'open'],
+    ['more may be out', { ...stuck, ackPending: 4 }, {}, 'open'],
+    ['any number may be out', stuck, { maxAckPending: 'unlimited' }, 'open'],
+    ['nothing waits', { ...stuck, pending: 0 }, {}, 'open'],
+    ['it is paused', { ...stuck, paused: true }, {}, 'open'],
+    ['nobody listens', { pending: 1, pushBound: false }, { deliverSubject: 'd' }, 'unbound'],
+    ['somebody listens', { pending: 1, pushBound: true }, { deliverSubject: 'd' }, 'open'],
+    ['nobody listens, and nothing waits', { pending: 0, pushBound: false }, { deliverSubject: 'd' }, 'open'],
+  ])('where %s', (_, detail, change, expected) => {
+    expect(deliveryOf(aConsumer('C', detail), { ...config, ...change }, serverMs(60_000))).toBe(expected);
+  });
+
+  it('is not known to be hindered before the configuration was read', () => {
+    expect(deliveryOf(aConsumer('C', stuck), null, serverMs(60_000))).toBe('open');
+  });
+});

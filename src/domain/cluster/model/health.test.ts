@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at, streamConfig, streamState } from '../../../testing/builders';
+import { Replay } from '../../../testing/replay';
+import type { SourceFacts } from '../../replies/jsz';
+import { conditionMark, conditionOf, conditions, intakeOf, type Intake } from './health';
+
+const config = streamConfig({ name: 'S', replicas: 3 });
+const state = { ...streamState(100), messages: 100, bytes: 10_000 };
+const origin: SourceFacts = { name: 'ORIGIN', lag: 0, active: 300, error: null };
+
+describe('what comes into a stream', () => {
+  it.each<[string, Partial<typeof config>, readonly SourceFacts[], Intake]>([
+    ['without limits', {}, [], 'open'],
+    ['that is sealed', { sealed: true, discard: 'new', maxMessages: 100 }, [], 'sealed'],
+    ['that refuses messages beyond a number of them', { discard: 'new', maxMessages: 100 }, [], 'full'],
+    ['one message below that', { discard: 'new', maxMessages: 101 }, [], 'open'],
+    ['with room for none of the usual size', { discard: 'new', maxBytes: 10_099 }, [], 'full'],
+    ['with room for one', { discard: 'new', maxBytes: 10_101 }, [], 'open'],
+    ['that drops old messages for new ones', { maxMessages: 100, maxBytes: 10_000 }, [], 'open'],
+    ['whose origin is heard', {}, [{ ...origin, lag: 5_000 }], 'open'],
+    ['one of whose origins is silent', {}, [origin, { ...origin, active: 10_001 }], 'stalled'],
+    ['whose origin was never heard', {}, [{ ...origin, active: null }], 'stalled'],
+    ['whose origin refuses', {}, [{ ...origin, error: 'stream not found' }], 'stalled'],
+  ])('%s', (_, change, origins, intake) => {
+    expect(intakeOf({ config: { ...config, ...change }, state, origins, ledFor: null })).toBe(intake);
+  });
+
+  it('is awaited from an origin that was never heard for as long as one may be silent', () => {
+    const origins = [{ ...origin, active: null }];
+    const after = (ledFor: number) => intakeOf({ config, state, origins, ledFor });
+    expect([0, 10_000, 10_001].map(after)).toEqual(['open', 'open', 'stalled']);
+  });
+
+  it('is not hindered by what is not known yet', () => {
+    expect(intakeOf({ config: null, state: null, origins: [], ledFor: null })).toBe('open');
+  });
+});
+
+describe('the condition of a stream', () => {
+  it('is the worse of its copies and of what comes in', () => {
+    expect(conditionOf({ health: 'healthy', intake: 'sealed' })).toBe('sealed');
+    expect(conditionOf({ health: 'reduced', intake: 'sealed' })).toBe('reduced');
+    expect(conditionOf({ health: 'reduced', intake: 'full' })).toBe('full');
+    expect(conditionOf({ health: 'noQuorum', intake: 'full' })).toBe('noQuorum');
+    expect(conditionOf({ health: 'catchingUp', intake: 'open' })).toBe('catchingUp');
+  });
+
+  it('is green only where everything works, or was sealed on purpose', () => {
+    expect(conditions.filter((condition) => conditionMark[condition] === 'ok')).toEqual(['sealed', 'healthy']);
+  });
+});
+
+describe('a stream that nobody leads', () => {
+  const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
+
+  it('elects for 15 s, and is leaderless from then on', () => {
+    const replay = new Replay();
+    replay.then(100, cluster.poll(0));
+    const health = (ms: number) => {
+      replay.then(ms + 100, cluster.changeStream('S', { leader: null }).poll(ms));
+      return replay.stream('S')?.health;
+    };
+    expect([5_000, 10_000, 15_000, 20_000].map(health)).toEqual(['electing', 'electing', 'electing', 'leaderless']);
+    expect(replay.stream('S')).toMatchObject({ mark: 'crit', group: { leadership: { since: at(5_020) } } });
+  });
+});

@@ -1,0 +1,208 @@
+import { approximate, max, type Count } from '../../base/count';
+import { conditionOf } from '../model/health';
+import type { Mark } from '../model/model';
+import { naturalKey } from './natural-key';
+import type { PlacementRow } from './row';
+
+export const groupings = ['account', '', 'cluster', 'tag', 'leader', 'size', 'health', 'replicas'] as const;
+export type Grouping = (typeof groupings)[number];
+
+export const sortings = ['name', 'tag', 'leader', 'size', 'messages', 'health', 'behind', 'survives'] as const;
+export type Sorting = (typeof sortings)[number];
+
+/** Bytes of one copy, in steps that people speak of. The last holds all that is larger. */
+export const sizeSteps = [0, 1, 2 ** 20, 2 ** 30, 100 * 2 ** 30, 2 ** 40] as const;
+
+/** What the rows of a group have in common; `null` where it is not known or not there. */
+export interface RowGroup {
+  readonly key: string;
+  /** The account, cluster, tags, leader or health itself; for `size` the index of {@link sizeSteps}. */
+  readonly value: string | null;
+  readonly rows: readonly PlacementRow[];
+}
+
+export interface Arrangement {
+  readonly group: Grouping;
+  readonly sort: Sorting;
+  readonly descending: boolean;
+  /** Words that must all be there. */
+  readonly search: string;
+}
+
+/** The rows that fit a search, in groups, each sorted. Without a grouping there is one group, or none where no row is left. */
+export function arrange(rows: readonly PlacementRow[], arrangement: Arrangement): readonly RowGroup[] {
+  return new Arranger().arrange(rows, arrangement);
+}
+
+/** Arranges again and again. Rows that keep their places cost a look each, not a sort: of 10,000 rows a tenth of it. */
+export class Arranger {
+  /** Where each place was filled from the last time. */
+  #places: readonly number[] = [];
+
+  arrange(rows: readonly PlacementRow[], { group, sort, descending, search }: Arrangement): readonly RowGroup[] {
+    const words = search.toLowerCase().split(/\s+/u).filter(Boolean);
+    this.#places = sorted(rows, sort, descending, this.#places);
+    const groups = new Map<string, PlacementRow[]>();
+    for (const place of this.#places) {
+      const row = rows[place];
+      if (row === undefined || !words.every((word) => row.text.includes(word))) continue;
+      const id = groupOf(row, group);
+      const known = groups.get(id);
+      if (known === undefined) groups.set(id, [row]);
+      else known.push(row);
+    }
+    return [...groups.values()].map((own) => headed(own, group)).sort((a, b) => (a.key < b.key ? -1 : 1));
+  }
+}
+
+/** Places in `rows`, in order. `before` is where they were, if there were as many. */
+function sorted(
+  rows: readonly PlacementRow[],
+  sort: Sorting,
+  descending: boolean,
+  before: readonly number[],
+): readonly number[] {
+  const places = before.length === rows.length ? [...before] : rows.map((_, place) => place);
+  const sign = descending ? -1 : 1;
+  const keys = keysOf(rows, sort);
+  const names = rows.map(({ order }) => order);
+  const compare = (a: number, b: number) =>
+    (keys === null ? 0 : sign * compareKeys(keys, a, b)) || (keys === null ? sign : 1) * compareKeys(names, a, b);
+  return places.every((place, at) => at === 0 || compare(places[at - 1] ?? 0, place) <= 0)
+    ? places
+    : places.sort(compare);
+}
+
+function compareKeys(keys: readonly (string | number)[], a: number, b: number): number {
+  const [left, right] = [keys[a] ?? '', keys[b] ?? ''];
+  return left < right ? -1 : left > right ? 1 : 0;
+}
+
+/** What the rows are sorted by before their names; `null`: by these alone. */
+function keysOf(rows: readonly PlacementRow[], sort: Sorting): readonly (string | number)[] | null {
+  switch (sort) {
+    case 'name':
+      return null;
+    case 'tag':
+      return rows.map(tagsOf);
+    case 'leader':
+      return rows.map(({ leader }) => naturalKey(leader ?? '\uffff'));
+    case 'size':
+    case 'messages':
+    case 'health':
+    case 'behind':
+    case 'survives':
+      return rows.map((row) => numberOf(row, sort));
+  }
+}
+
+const severity: Readonly<Record<Mark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
+
+function numberOf(row: PlacementRow, sort: 'size' | 'messages' | 'health' | 'behind' | 'survives'): number {
+  switch (sort) {
+    case 'size':
+      return known(row.stream.state?.bytes);
+    case 'messages':
+      return known(row.stream.state?.messages);
+    case 'health':
+      return severity[row.stream.mark];
+    case 'behind':
+      return known(furthestBehind(row));
+    case 'survives':
+      return survivalRank(row);
+  }
+}
+
+/** What is not known comes before nothing. */
+const known = (value: Count | null | undefined) => (value === null || value === undefined ? -1 : approximate(value));
+
+/** Messages that the copy furthest behind lacks; `null` while that of none is known. */
+export function furthestBehind({ cells }: PlacementRow): Count | null {
+  let most: Count | null = null;
+  for (const { copy } of cells) {
+    if (copy?.store.kind === 'behind') most = max(most ?? 0, copy.store.messages);
+    else if (copy?.store.kind === 'complete') most = most ?? 0;
+  }
+  return most;
+}
+
+/** The worst first: unreachable, no quorum, not known, then by losses. */
+export function survivalRank({ survival }: PlacementRow): number {
+  switch (survival.kind) {
+    case 'unreachable':
+      return -3;
+    case 'noQuorum':
+      return -2;
+    case 'unknown':
+      return -1;
+    case 'losses':
+      return survival.more;
+  }
+}
+
+/** What tells the groups apart. Called for every row, so that it makes nothing of it. */
+function groupOf(row: PlacementRow, group: Grouping): string {
+  const { stream } = row;
+  switch (group) {
+    case '':
+      return '';
+    case 'account':
+      return stream.account;
+    case 'cluster':
+      return stream.cluster ?? '';
+    case 'tag':
+      return tagsOf(row);
+    case 'leader':
+      return row.leader ?? '';
+    case 'size':
+      return String(sizeStep(stream.state?.bytes));
+    case 'health':
+      return conditionOf(stream);
+    case 'replicas':
+      return String(stream.replicas);
+  }
+}
+
+function headed(rows: readonly PlacementRow[], group: Grouping): RowGroup {
+  const [first] = rows;
+  return { ...(first === undefined ? named(null) : headOf(first, group)), rows };
+}
+
+function headOf(row: PlacementRow, group: Grouping): { readonly key: string; readonly value: string | null } {
+  const { stream } = row;
+  switch (group) {
+    case '':
+      return { key: '', value: null };
+    case 'account':
+      return { key: `${naturalKey(stream.accountName)}\n${stream.account}`, value: stream.accountName };
+    case 'cluster':
+      return named(stream.cluster);
+    case 'tag':
+      return named(tagsOf(row) || null);
+    case 'leader':
+      return named(row.leader);
+    case 'size': {
+      const step = sizeStep(stream.state?.bytes);
+      return step === null ? named(null) : { key: String(sizeSteps.length - step), value: String(step) };
+    }
+    case 'health':
+      return { key: `${9 - severity[stream.mark]}${conditionOf(stream)}`, value: conditionOf(stream) };
+    case 'replicas':
+      return stream.replicas === null ? named(null) : named(String(stream.replicas));
+  }
+}
+
+function named(value: string | null) {
+  return { key: value === null ? '\uffff' : naturalKey(value) + '\n' + value, value };
+}
+
+/** The tags a stream asks of its servers, as one text. */
+function tagsOf({ stream }: PlacementRow): string {
+  const tags = stream.config?.placementTags;
+  return tags === undefined || tags.length === 0 ? '' : tags.toSorted().join(' ');
+}
+
+function sizeStep(bytes: Count | undefined): number | null {
+  if (bytes === undefined) return null;
+  return sizeSteps.findLastIndex((least) => approximate(bytes) >= least);
+}

@@ -1,0 +1,16 @@
+import { sha256 } from '../../../lib/sha256';
+import { peerId, type PeerId, type ServerName } from '../../base/ids';
+
+const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+const length = 8;
+
+const made = new Map<ServerName, PeerId>();
+
+/** The id that every server gives a peer of this name: `getHash` in its events.go. */
+export function peerIdOf(name: ServerName): PeerId {
+  const known = made.get(name);
+  if (known !== undefined) return known;
+  const id = peerId(Array.from(sha256(name).subarray(0, length), (byte) => digits[byte % digits.length]).join(''));
+  made.set(name, id);
+  return id;
+}
