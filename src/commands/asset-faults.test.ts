@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { jsonText } from '../domain/asset-config/json-text';
-import type { Json } from '../domain/asset-config/write';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import type { Command } from '../domain/command/command';
+import { jsonText } from '../domain/config/schema/json-text';
+import type { Json } from '../domain/config/schema/write';
 import { describeFaults, outcomeOf, type FaultCase, type Session } from '../testing/command-faults';
 import { commandSession, replyOf } from '../testing/command-session';
 import { electMetaLeader } from '../testing/scripted-server/answer';

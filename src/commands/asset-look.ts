@@ -1,4 +1,3 @@
-import { readAsked, type HeldConfig } from '../domain/asset-config/hold';
 import { subtract } from '../domain/base/count';
 import {
   consumerPlace,
@@ -12,15 +11,16 @@ import { lowestVersion } from '../domain/base/version';
 import type { ClusterModel } from '../domain/cluster/model/model';
 import { fitContext } from '../domain/cluster/placement/fit';
 import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/command/looked';
-import { consumerConfig } from '../domain/consumer-config/fields';
-import { holdConsumer } from '../domain/consumer-config/hold';
+import { consumerConfig } from '../domain/config/consumer/fields';
+import { holdConsumer } from '../domain/config/consumer/hold';
+import { readAsked, type HeldConfig } from '../domain/config/schema/hold';
+import { serverLimits } from '../domain/config/stream/context';
+import { existingStreams } from '../domain/config/stream/existing';
+import { holdStream, type StreamWorld } from '../domain/config/stream/hold';
+import { lostBy, oldestKept, type Stored } from '../domain/config/stream/stored';
+import { readStreamConfig } from '../domain/config/stream/wire';
 import type { InsideFailure } from '../domain/inside/ops';
 import { membersOf } from '../domain/permit/group';
-import { serverLimits } from '../domain/stream-config/context';
-import { existingStreams } from '../domain/stream-config/existing';
-import { holdStream, type StreamWorld } from '../domain/stream-config/hold';
-import { lostBy, oldestKept, type Stored } from '../domain/stream-config/stored';
-import { readStreamConfig } from '../domain/stream-config/wire';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
 import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';

@@ -5,8 +5,6 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { jsonText } from '../domain/asset-config/json-text';
-import type { Json } from '../domain/asset-config/write';
 import {
   accountId,
   consumerKey,
@@ -19,6 +17,8 @@ import {
 } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import type { Command } from '../domain/command/command';
+import { jsonText } from '../domain/config/schema/json-text';
+import type { Json } from '../domain/config/schema/write';
 import { operate } from '../testing/engine/operate';
 import type { TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';

@@ -1,6 +1,6 @@
-import type { ConfigChange, ConfigProblem } from '../domain/asset-config/hold';
 import type { AssetEffect } from '../domain/command/asset-commands';
 import type { Command, Effect } from '../domain/command/command';
+import type { ConfigChange, ConfigProblem } from '../domain/config/schema/hold';
 import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';

@@ -1,8 +1,8 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
+import type { BucketKind } from '../domain/config/stream/bucket-names';
 import type { AccountReach } from '../domain/session/access/route';
-import type { BucketKind } from '../domain/stream-config/bucket-names';
 import { useOnlyReads } from './use-engine-state';
 
 /** Changes to the cluster that a document offers. A read-only document offers none, and pages then draw no control. */

@@ -1,7 +1,7 @@
 import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamPlace } from '../domain/base/ids';
 import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { FindingSubject } from '../domain/cluster/model/finding';
-import { bucketOf, type BucketKind } from '../domain/stream-config/bucket-names';
+import { bucketOf, type BucketKind } from '../domain/config/stream/bucket-names';
 
 /** Extra values of an address: sort, filter, tab. Empty ones are left out. */
 export type Search = Readonly<Record<string, string | undefined>>;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { minute } from '../domain/asset-config/duration';
-import type { Fields } from '../domain/asset-config/field';
-import { adoptDrafts, blankDrafts, readDrafts } from '../domain/asset-form/draft';
-import { oldFields } from '../domain/asset-form/kept-edit';
-import { consumerConfig, consumerFields } from '../domain/consumer-config/fields';
-import { keyValueFields, objectFields } from '../domain/stream-config/buckets';
-import { streamConfig, streamFields } from '../domain/stream-config/fields';
+import { consumerConfig, consumerFields } from '../domain/config/consumer/fields';
+import { adoptDrafts, blankDrafts, readDrafts } from '../domain/config/form/draft';
+import { oldFields } from '../domain/config/form/kept-edit';
+import { minute } from '../domain/config/schema/duration';
+import type { Fields } from '../domain/config/schema/field';
+import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
+import { streamConfig, streamFields } from '../domain/config/stream/fields';
 import released from '../testing/first-release/session-storage.json';
 import { draftKeys, keptDraft } from './kept-drafts';
 import type { Shelf } from './storage';

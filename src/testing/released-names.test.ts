@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { Shapes } from '../domain/asset-config/field';
 import type { Actor, AuditEnd, AuditEntry } from '../domain/audit/entry';
 import type { StepState } from '../domain/balance/run-steps';
 import type { RestartState, StepState as CheckState } from '../domain/check-list/model';
@@ -20,12 +19,13 @@ import type {
   Within,
 } from '../domain/command/command';
 import type { RefusalReason } from '../domain/command/refusal';
-import { consumerFields } from '../domain/consumer-config/fields';
+import { consumerFields } from '../domain/config/consumer/fields';
+import type { Shapes } from '../domain/config/schema/field';
+import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
+import { streamFields } from '../domain/config/stream/fields';
 import type { Phase, RunState, Verdict } from '../domain/evacuate/model';
 import type { JobEnd } from '../domain/inside/client-ops';
 import type { StreamState } from '../domain/replies/jsz';
-import { keyValueFields, objectFields } from '../domain/stream-config/buckets';
-import { streamFields } from '../domain/stream-config/fields';
 import type { KeptDraft } from '../state/kept-drafts';
 import type { Tone } from '../ui/tone';
 import released from './first-release/names.json';

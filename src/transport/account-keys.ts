@@ -1,5 +1,5 @@
 import { MsgHdrsImpl, type KV, type KvEntry, type NatsConnection } from 'nats.ws';
-import { bucketOf } from '../domain/stream-config/bucket-names';
+import { bucketOf } from '../domain/config/stream/bucket-names';
 import type { Result } from '../lib/result';
 import { guarded, jetstream, type BucketPlace, type Intent, type StoreFault } from './account-stores';
 import type { Transport } from './transport';

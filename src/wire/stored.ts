@@ -1,4 +1,4 @@
-import type { Stored } from '../domain/stream-config/stored';
+import type { Stored } from '../domain/config/stream/stored';
 import { counter, field, fields, optional, timeOrNull, type Fields } from './decode';
 
 /** What a reply to `STREAM.INFO` says of the messages. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { isSubset } from '../../domain/asset-config/subjects';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
+import { isSubset } from '../../domain/config/schema/subjects';
 import type { MessagePage, PageRequest } from '../../domain/inside/messages';
 import { err, ok } from '../../lib/result';
 import { replyOf } from '../../testing/command-session';

@@ -1,7 +1,7 @@
-import { isSubject } from '../../domain/asset-config/subjects';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { previewOf } from '../../domain/body/preview';
+import { isSubject } from '../../domain/config/schema/subjects';
 import type { MessageHead, MessagePage, PageRequest, StreamFacts } from '../../domain/inside/messages';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';

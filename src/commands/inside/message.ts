@@ -1,6 +1,6 @@
-import { isSubject } from '../../domain/asset-config/subjects';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
+import { isSubject } from '../../domain/config/schema/subjects';
 import type { Message, MessageAt } from '../../domain/inside/messages';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';

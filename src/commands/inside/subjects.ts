@@ -1,6 +1,6 @@
-import { isSubject } from '../../domain/asset-config/subjects';
 import { streamPlace, type StreamPlace } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
+import { isSubject } from '../../domain/config/schema/subjects';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { branchOf, searchSubjects, sortBranch, subjectList, type SubjectList } from '../../domain/inside/subject-list';
 import { mostSubjects, type SubjectsPage, type SubjectsRequest } from '../../domain/inside/subjects';

@@ -1,9 +1,9 @@
-import type { Unknown } from '../asset-config/read';
 import type { StreamKey } from '../base/ids';
 import type { ServerMs } from '../base/time';
 import type { Command, Outcome, Plan } from '../command/command';
 import type { StreamHolding } from '../command/holding';
-import type { StreamConfig } from '../stream-config/fields';
+import type { Unknown } from '../config/schema/read';
+import type { StreamConfig } from '../config/stream/fields';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
 import type { RestoreRemains } from './remains';
 

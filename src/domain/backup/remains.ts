@@ -1,4 +1,3 @@
-import type { HeldConfig } from '../asset-config/hold';
 import type { AuditEntry } from '../audit/entry';
 import { compare } from '../base/count';
 import { streamKey, streamName, type StreamKey } from '../base/ids';
@@ -7,6 +6,7 @@ import type { Command } from '../command/command';
 import { holdsAll, isPartOf, type StreamHolding } from '../command/holding';
 import type { StreamContent } from '../command/looked';
 import { nameIn } from '../command/name-in';
+import type { HeldConfig } from '../config/schema/hold';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName } from '../base/ids';
-import { streamConfig } from '../stream-config/fields';
+import { streamConfig } from '../config/stream/fields';
 import type { BackupFacts } from './backup';
 import {
   checksWhileSending,

@@ -1,8 +1,8 @@
-import { jsonText } from '../asset-config/json-text';
 import type { AccountId, DomainName } from '../base/ids';
 import { compareVersions, type Version } from '../base/version';
 import type { Command } from '../command/command';
-import { readStreamConfig, streamRequest } from '../stream-config/wire';
+import { jsonText } from '../config/schema/json-text';
+import { readStreamConfig, streamRequest } from '../config/stream/wire';
 import type { BackupFacts } from './backup';
 
 /** What may be different of a stream that is restored. */

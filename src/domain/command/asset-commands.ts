@@ -1,8 +1,8 @@
-import type { ConfigChange, ConfigProblem, ConfigText } from '../asset-config/hold';
 import type { Count } from '../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '../base/ids';
 import type { DurationMs, ServerMs } from '../base/time';
-import type { ConsumerSpot } from '../consumer-config/info';
+import type { ConsumerSpot } from '../config/consumer/info';
+import type { ConfigChange, ConfigProblem, ConfigText } from '../config/schema/hold';
 import type { StreamHolding } from './holding';
 
 /** Wishes about what is inside an account. */

@@ -1,8 +1,8 @@
-import type { ConfigText, HeldConfig } from '../asset-config/hold';
 import type { Count } from '../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../base/ids';
 import type { ServerMs } from '../base/time';
-import type { ConsumerFacts } from '../consumer-config/info';
+import type { ConsumerFacts } from '../config/consumer/info';
+import type { ConfigText, HeldConfig } from '../config/schema/hold';
 import type { ConnectionFacts } from '../replies/servers';
 import type { MessageHead, StreamPosition } from './asset-commands';
 

@@ -1,6 +1,6 @@
 import type { AccountId, ConsumerName, DomainName, StreamKey } from '../base/ids';
-import type { ConsumerConfig } from '../consumer-config/fields';
-import type { ExistingStream, Limits } from '../stream-config/context';
+import type { ConsumerConfig } from '../config/consumer/fields';
+import type { ExistingStream, Limits } from '../config/stream/context';
 
 /** What an account has, so that what is to be made can be held against it. */
 export interface AccountOps {

@@ -1,8 +1,8 @@
-import { second } from '../asset-config/duration';
 import { count as exact, type Count } from '../base/count';
 import type { ConsumerKey } from '../base/ids';
 import { serverMs, type DurationMs, type ServerMs } from '../base/time';
-import type { ConsumerConfig } from '../consumer-config/fields';
+import type { ConsumerConfig } from '../config/consumer/fields';
+import { second } from '../config/schema/duration';
 import type { HeaderLines } from './publish';
 
 export interface FetchArgs {

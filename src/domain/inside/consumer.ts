@@ -1,7 +1,7 @@
-import type { Reading } from '../asset-config/read';
 import type { ConsumerKey } from '../base/ids';
-import type { ConsumerConfig } from '../consumer-config/fields';
-import type { ConsumerFacts } from '../consumer-config/info';
+import type { ConsumerConfig } from '../config/consumer/fields';
+import type { ConsumerFacts } from '../config/consumer/info';
+import type { Reading } from '../config/schema/read';
 
 /** Questions about one consumer. */
 export interface ConsumerOps {

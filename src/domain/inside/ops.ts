@@ -1,8 +1,8 @@
-import type { Unknown } from '../asset-config/read';
 import type { BackupOps, RemainsOps } from '../backup/backup';
 import type { StreamKey } from '../base/ids';
-import type { StreamConfig } from '../stream-config/fields';
-import type { Stored } from '../stream-config/stored';
+import type { Unknown } from '../config/schema/read';
+import type { StreamConfig } from '../config/stream/fields';
+import type { Stored } from '../config/stream/stored';
 import type { AccountOps } from './account';
 import type { ClientOps } from './client-ops';
 import type { ConsumerOps } from './consumer';

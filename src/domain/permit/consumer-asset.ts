@@ -10,7 +10,7 @@ import type { ClusterModel } from '../cluster/model/model';
 import type { Basis } from '../command/command';
 import type { Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';
-import type { ConsumerFacts } from '../consumer-config/info';
+import type { ConsumerFacts } from '../config/consumer/info';
 import { configRefusal } from './asset';
 import type { PermitContext } from './context';
 

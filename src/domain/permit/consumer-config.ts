@@ -1,10 +1,10 @@
-import type { HeldConfig } from '../asset-config/hold';
 import { consumerKey, consumerName } from '../base/ids';
 import type { ClusterModel } from '../cluster/model/model';
 import type { Command } from '../command/command';
 import { nothingLooked } from '../command/looked';
 import { nameIn } from '../command/name-in';
 import type { RefusalReason } from '../command/refusal';
+import type { HeldConfig } from '../config/schema/hold';
 import { assetPlan, configRefusal } from './asset';
 import { consumerAt, consumerRefusal, factsIn } from './consumer-asset';
 import type { Action, PermitContext } from './context';

@@ -5,7 +5,7 @@ import { accountId, consumerKey, consumerName, domainName, serverName, streamKey
 import { serverMs } from '../base/time';
 import type { AssetCommand } from '../command/asset-commands';
 import type { Looked } from '../command/looked';
-import type { ConsumerFacts } from '../consumer-config/info';
+import type { ConsumerFacts } from '../config/consumer/info';
 import { planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

@@ -6,7 +6,7 @@ import type { ClusterModel } from '../cluster/model/model';
 import type { Command } from '../command/command';
 import type { Looked } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';
-import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../consumer-config/info';
+import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../config/consumer/info';
 import { assetPlan, isSystemMade, jsonBody } from './asset';
 import { consumerAt, consumerBasis, consumerRefusal, factsIn, isSameConsumer, type ConsumerAt } from './consumer-asset';
 import { knows, type Action, type PermitContext, type Verdict } from './context';

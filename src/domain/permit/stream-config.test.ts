@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
-import type { HeldConfig } from '../asset-config/hold';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../base/ids';
 import type { AssetCommand } from '../command/asset-commands';
 import type { Looked } from '../command/looked';
 import { nameIn } from '../command/name-in';
+import type { HeldConfig } from '../config/schema/hold';
 import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

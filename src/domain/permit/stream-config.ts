@@ -1,10 +1,10 @@
-import type { HeldConfig } from '../asset-config/hold';
 import { streamKey, streamName, type StreamKey } from '../base/ids';
 import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Effect } from '../command/command';
 import { nothingLooked, type Looked } from '../command/looked';
 import { nameIn } from '../command/name-in';
 import type { RefusalReason } from '../command/refusal';
+import type { HeldConfig } from '../config/schema/hold';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, isSystemMade, type AssetParts } from './asset';
 import { commonRefusal, knows, type Action, type PermitContext, type Verdict } from './context';

@@ -1,4 +1,3 @@
-import { isSubject } from '../asset-config/subjects';
 import { add, compare, max, subtract, type Count } from '../base/count';
 import { streamPlace } from '../base/ids';
 import { natsCommand, natsRequest } from '../base/shell';
@@ -6,6 +5,7 @@ import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Effect } from '../command/command';
 import { nothingLooked, type Looked, type StreamContent } from '../command/looked';
 import type { RefusalReason } from '../command/refusal';
+import { isSubject } from '../config/schema/subjects';
 import { assetPlan, isSystemMade, jsonBody, streamRefusal } from './asset';
 import type { Action, PermitContext, Verdict } from './context';
 import { basisOf } from './group';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
-import type { HeldConfig } from '../asset-config/hold';
 import { accountId, domainName, streamKey, streamName } from '../base/ids';
 import type { Command } from '../command/command';
 import type { Looked, StreamContent } from '../command/looked';
+import type { HeldConfig } from '../config/schema/hold';
 import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
 import { defaultMaxAge, type PermitContext } from './context';
 

@@ -1,4 +1,3 @@
-import type { HeldConfig } from '../asset-config/hold';
 import { natsCommand } from '../base/shell';
 import type { DurationMs } from '../base/time';
 import { isAtLeast } from '../base/version';
@@ -6,6 +5,7 @@ import type { ClusterModel } from '../cluster/model/model';
 import type { Command, Plan } from '../command/command';
 import { holdsAll } from '../command/holding';
 import { nameIn } from '../command/name-in';
+import type { HeldConfig } from '../config/schema/hold';
 import { assetPlan } from './asset';
 import { inToolWords, type Action, type PermitContext, type Verdict } from './context';
 import { consumersFirstSince } from './since';

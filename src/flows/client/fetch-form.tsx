@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import type { DurationMs } from '../../domain/base/time';
-import type { ConsumerConfig } from '../../domain/consumer-config/fields';
+import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import { fetchLimits, longestWait, mostFetched } from '../../domain/inside/consume';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';

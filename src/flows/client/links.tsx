@@ -1,6 +1,6 @@
 import { streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/model';
-import { bucketOf } from '../../domain/stream-config/bucket-names';
+import { bucketOf } from '../../domain/config/stream/bucket-names';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

@@ -1,8 +1,8 @@
 import { useCallback, useState, type UIEvent } from 'react';
-import { isSubject } from '../../domain/asset-config/subjects';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
+import { isSubject } from '../../domain/config/schema/subjects';
 import type { MessagePage } from '../../domain/inside/messages';
 import { paths, streamHrefs } from '../../state/paths';
 import { useInside } from '../../state/use-inside';

@@ -1,7 +1,7 @@
-import { jsonText } from '../../domain/asset-config/json-text';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamConfig } from '../../domain/stream-config/fields';
-import { streamRequest } from '../../domain/stream-config/wire';
+import { jsonText } from '../../domain/config/schema/json-text';
+import type { StreamConfig } from '../../domain/config/stream/fields';
+import { streamRequest } from '../../domain/config/stream/wire';
 import { useToldInside } from '../../state/use-inside';
 import { Dialog } from '../../ui/dialog';
 import { Skeleton } from '../../ui/skeleton';

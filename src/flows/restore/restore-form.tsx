@@ -9,7 +9,7 @@ import {
   type RestoreDraft,
 } from '../../domain/backup/restore-draft';
 import { mostReplicas, type Plan } from '../../domain/command/command';
-import { streamFields } from '../../domain/stream-config/fields';
+import { streamFields } from '../../domain/config/stream/fields';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';
 import { Button } from '../../ui/button';

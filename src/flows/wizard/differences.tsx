@@ -1,5 +1,5 @@
-import type { Fields } from '../../domain/asset-config/field';
-import type { Mark as ChangeMark } from '../../domain/asset-config/diff';
+import type { Mark as ChangeMark } from '../../domain/config/schema/diff';
+import type { Fields } from '../../domain/config/schema/field';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';

@@ -1,5 +1,5 @@
-import type { Misread } from '../../domain/asset-config/read';
-import type { Asset, StartFault } from '../../domain/asset-form/start';
+import type { Asset, StartFault } from '../../domain/config/form/start';
+import type { Misread } from '../../domain/config/schema/read';
 import { formatList, formatNumber, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';

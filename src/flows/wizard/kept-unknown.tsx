@@ -1,4 +1,4 @@
-import type { Unknown } from '../../domain/asset-config/read';
+import type { Unknown } from '../../domain/config/schema/read';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';

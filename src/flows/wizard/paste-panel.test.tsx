@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { Start } from '../../domain/asset-form/start';
-import type { StreamConfig } from '../../domain/stream-config/fields';
+import type { Start } from '../../domain/config/form/start';
+import type { StreamConfig } from '../../domain/config/stream/fields';
 import { speakEnglish } from '../../testing/words';
 import { PastePanel } from './paste-panel';
 

@@ -1,8 +1,8 @@
 import { useState, type ClipboardEvent, type DragEvent } from 'react';
-import { maxText } from '../../domain/asset-config/json-text';
-import { startFrom, type Asset, type ConfigFor, type Start, type StartFault } from '../../domain/asset-form/start';
-import { unicodeText } from '../../lib/unicode-text';
+import { startFrom, type Asset, type ConfigFor, type Start, type StartFault } from '../../domain/config/form/start';
+import { maxText } from '../../domain/config/schema/json-text';
 import { err, ok, type Result } from '../../lib/result';
+import { unicodeText } from '../../lib/unicode-text';
 import { Button } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
 import { TextArea } from '../../ui/field';

@@ -1,6 +1,6 @@
-import type { Since } from '../../domain/asset-config/field';
-import { knows } from '../../domain/asset-config/release';
 import type { Version } from '../../domain/base/version';
+import type { Since } from '../../domain/config/schema/field';
+import { knows } from '../../domain/config/schema/release';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import type { Fields } from '../../domain/asset-config/field';
-import type { Unknown } from '../../domain/asset-config/read';
-import { adoptDrafts, draftsOf, readDrafts, type Drafts } from '../../domain/asset-form/draft';
 import { deepEqual } from '../../domain/base/same';
+import { adoptDrafts, draftsOf, readDrafts, type Drafts } from '../../domain/config/form/draft';
+import type { Fields } from '../../domain/config/schema/field';
+import type { Unknown } from '../../domain/config/schema/read';
 import { isRecord } from '../../lib/is-record';
 import { keptDraft, type DraftKeys } from '../../state/kept-drafts';
 import { useKeeping } from './use-keeping';

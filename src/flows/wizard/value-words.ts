@@ -1,6 +1,6 @@
-import { isInteger } from '../../domain/asset-config/config';
-import type { Shape } from '../../domain/asset-config/field';
 import { deepEqual } from '../../domain/base/same';
+import { isInteger } from '../../domain/config/schema/config';
+import type { Shape } from '../../domain/config/schema/field';
 import { isRecord } from '../../lib/is-record';
 import { formatList, joinFacts, withLabel } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';

@@ -1,7 +1,7 @@
 import type { UseFormReturn } from 'react-hook-form';
-import type { ConfigOf, Fields } from '../../domain/asset-config/field';
-import type { Unknown } from '../../domain/asset-config/read';
-import type { DraftFault } from '../../domain/asset-form/draft';
+import type { DraftFault } from '../../domain/config/form/draft';
+import type { ConfigOf, Fields } from '../../domain/config/schema/field';
+import type { Unknown } from '../../domain/config/schema/read';
 
 /** A configuration, and what is sent beside it though this console does not know it. */
 export interface Beginning<F extends Fields> {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
-import type { Fields } from '../../domain/asset-config/field';
+import type { Fields } from '../../domain/config/schema/field';
 import { Button } from '../../ui/button';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';

@@ -1,8 +1,8 @@
-import { jsonText } from '../../domain/asset-config/json-text';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/model';
-import type { ConsumerConfig } from '../../domain/consumer-config/fields';
-import { consumerSettings } from '../../domain/consumer-config/wire';
+import type { ConsumerConfig } from '../../domain/config/consumer/fields';
+import { consumerSettings } from '../../domain/config/consumer/wire';
+import { jsonText } from '../../domain/config/schema/json-text';
 import type { ConsumerDetail } from '../../domain/inside/consumer';
 import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';

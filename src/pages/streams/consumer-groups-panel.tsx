@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ConsumerKey } from '../../domain/base/ids';
-import type { PriorityGroup } from '../../domain/consumer-config/info';
+import type { PriorityGroup } from '../../domain/config/consumer/info';
 import { useFlows, type Flows } from '../../state/flows';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';

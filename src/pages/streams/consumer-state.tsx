@@ -1,5 +1,5 @@
 import type { ConsumerModel } from '../../domain/cluster/model/model';
-import type { ConsumerFacts } from '../../domain/consumer-config/info';
+import type { ConsumerFacts } from '../../domain/config/consumer/info';
 import type { ConsumerPosition } from '../../domain/replies/jsz';
 import { KeyValues, Readings, type KeyValue } from '../../ui/key-values';
 import { formatExact, formatMoment } from '../../ui/locale';

@@ -1,8 +1,8 @@
-import { assertConfig, defaults } from '../../domain/asset-config/config';
-import type { ConfigOf, Shape, Shapes } from '../../domain/asset-config/field';
-import type { Json } from '../../domain/asset-config/write';
 import { count } from '../../domain/base/count';
 import { deepEqual } from '../../domain/base/same';
+import { assertConfig, defaults } from '../../domain/config/schema/config';
+import type { ConfigOf, Shape, Shapes } from '../../domain/config/schema/field';
+import type { Json } from '../../domain/config/schema/write';
 import { fc } from '../property';
 import { hostileNames, hostileTexts } from './hostile-texts';
 

@@ -4,13 +4,13 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { mayPass } from '../../../scripts/demo/ask.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
-import { jsonText } from '../../domain/asset-config/json-text';
-import type { Json } from '../../domain/asset-config/write';
 import { clusterName, domainName, serverName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/model';
 import { fitContext } from '../../domain/cluster/placement/fit';
+import { jsonText } from '../../domain/config/schema/json-text';
+import type { Json } from '../../domain/config/schema/write';
+import type { AccountLimits, Limits, Room } from '../../domain/config/stream/context';
 import type { JszTotals } from '../../domain/replies/jsz';
-import type { AccountLimits, Limits, Room } from '../../domain/stream-config/context';
 import { limitsOf } from '../server-limits';
 import { accountNames, type AccountName } from './stream-world';
 

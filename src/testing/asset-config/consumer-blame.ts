@@ -1,4 +1,4 @@
-import type { ConsumerField } from '../../domain/consumer-config/fields';
+import type { ConsumerField } from '../../domain/config/consumer/fields';
 
 /** Which fields a refusal of nats-server speaks of, by its text alone (2.15.1). */
 const blames: readonly (readonly [RegExp, readonly ConsumerField[]])[] = [

@@ -1,6 +1,6 @@
-import { durationNs, hour, microsecond, millisecond, minute, second } from '../../domain/asset-config/duration';
-import { consumerConfig, type ConsumerConfig } from '../../domain/consumer-config/fields';
-import type { ConsumerRule } from '../../domain/consumer-config/rules';
+import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
+import type { ConsumerRule } from '../../domain/config/consumer/rules';
+import { durationNs, hour, microsecond, millisecond, minute, second } from '../../domain/config/schema/duration';
 import type { ConsumerTry } from './consumer-world';
 import type { Random } from './random';
 

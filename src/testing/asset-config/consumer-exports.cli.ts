@@ -1,7 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { jsonText } from '../../domain/asset-config/json-text';
-import { knows, tooNew } from '../../domain/asset-config/release';
 import { shellCommand } from '../../domain/base/shell';
 import { parseVersion } from '../../domain/base/version';
 import {
@@ -9,12 +7,14 @@ import {
   consumerFields,
   nameOfConsumer,
   type ConsumerConfig,
-} from '../../domain/consumer-config/fields';
-import { natsConsumerAdd, natsConsumerEdit } from '../../domain/consumer-config/nats-command';
-import { consumerTemplates } from '../../domain/consumer-config/templates';
-import { consumerRequest, consumerSettings } from '../../domain/consumer-config/wire';
-import { streamConfig } from '../../domain/stream-config/fields';
-import { streamRequest } from '../../domain/stream-config/wire';
+} from '../../domain/config/consumer/fields';
+import { natsConsumerAdd, natsConsumerEdit } from '../../domain/config/consumer/nats-command';
+import { consumerTemplates } from '../../domain/config/consumer/templates';
+import { consumerRequest, consumerSettings } from '../../domain/config/consumer/wire';
+import { jsonText } from '../../domain/config/schema/json-text';
+import { knows, tooNew } from '../../domain/config/schema/release';
+import { streamConfig } from '../../domain/config/stream/fields';
+import { streamRequest } from '../../domain/config/stream/wire';
 import { startWorld, type World } from './cluster';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { consumerHomes } from './consumer-world';

@@ -1,6 +1,6 @@
-import type { Since } from '../../domain/asset-config/field';
-import { hour, minute, second } from '../../domain/asset-config/duration';
-import type { ConsumerConfig, ConsumerField } from '../../domain/consumer-config/fields';
+import type { ConsumerConfig, ConsumerField } from '../../domain/config/consumer/fields';
+import { hour, minute, second } from '../../domain/config/schema/duration';
+import type { Since } from '../../domain/config/schema/field';
 
 /** A value for each field, with what goes with it, and another one to change it to; `null`: it cannot be changed. */
 export interface ConsumerSample {

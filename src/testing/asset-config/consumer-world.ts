@@ -1,11 +1,11 @@
 import { consumerName } from '../../domain/base/ids';
 import { parseVersion } from '../../domain/base/version';
-import type { ConsumerContext } from '../../domain/consumer-config/context';
-import { effectiveConsumer } from '../../domain/consumer-config/effective';
-import { consumerConfig, nameOfConsumer, type ConsumerConfig } from '../../domain/consumer-config/fields';
-import type { Limits } from '../../domain/stream-config/context';
-import { effectiveStream } from '../../domain/stream-config/effective';
-import { streamConfig } from '../../domain/stream-config/fields';
+import type { ConsumerContext } from '../../domain/config/consumer/context';
+import { effectiveConsumer } from '../../domain/config/consumer/effective';
+import { consumerConfig, nameOfConsumer, type ConsumerConfig } from '../../domain/config/consumer/fields';
+import type { Limits } from '../../domain/config/stream/context';
+import { effectiveStream } from '../../domain/config/stream/effective';
+import { streamConfig } from '../../domain/config/stream/fields';
 import type { AccountName } from './stream-world';
 
 const consumer = (durableName: string, given: Partial<ConsumerConfig> = {}) =>

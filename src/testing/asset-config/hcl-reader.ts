@@ -1,5 +1,5 @@
-import type { Block } from '../../domain/asset-config/hcl';
-import type { Json } from '../../domain/asset-config/write';
+import type { Block } from '../../domain/config/schema/hcl';
+import type { Json } from '../../domain/config/schema/write';
 
 /*
  * Reads the Terraform language that the console writes, by its specification (hcl/hclsyntax/spec.md): blocks, attributes,

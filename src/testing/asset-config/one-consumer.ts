@@ -1,7 +1,7 @@
 import { parseVersion } from '../../domain/base/version';
-import type { ConsumerContext } from '../../domain/consumer-config/context';
-import { consumerConfig, type ConsumerConfig } from '../../domain/consumer-config/fields';
-import { streamConfig } from '../../domain/stream-config/fields';
+import type { ConsumerContext } from '../../domain/config/consumer/context';
+import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
+import { streamConfig } from '../../domain/config/stream/fields';
 
 /** A stream of three copies on servers of 2.15.1 without any consumer, and without limits. */
 export const bareContext: ConsumerContext = {

@@ -11,7 +11,7 @@ import {
   text,
   texts,
   time,
-} from '../../domain/asset-config/shape';
+} from '../../domain/config/schema/shape';
 
 /** A field of each shape that a configuration knows, called like it. */
 export const oneOfEach = {

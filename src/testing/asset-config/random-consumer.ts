@@ -1,5 +1,5 @@
-import { hour, microsecond, millisecond, minute, second } from '../../domain/asset-config/duration';
-import { consumerConfig, type ConsumerConfig } from '../../domain/consumer-config/fields';
+import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
+import { hour, microsecond, millisecond, minute, second } from '../../domain/config/schema/duration';
 import { homeNames, type ConsumerTry } from './consumer-world';
 import type { Random } from './random';
 

@@ -1,8 +1,8 @@
-import { durationNs, hour, millisecond, minute, second } from '../../domain/asset-config/duration';
-import { streamConfig, type StreamConfig } from '../../domain/stream-config/fields';
-import { plainStream, streamBreakages } from './stream-breakages';
+import { durationNs, hour, millisecond, minute, second } from '../../domain/config/schema/duration';
+import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
 import type { Random } from './random';
 import { source } from './sources';
+import { plainStream, streamBreakages } from './stream-breakages';
 import { accountNames, type StreamTry } from './stream-world';
 
 /** A stream that breaks one rule alone. */

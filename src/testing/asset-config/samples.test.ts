@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Fields, Shape, Shapes } from '../../domain/asset-config/field';
 import { deepEqual } from '../../domain/base/same';
-import { consumerFields } from '../../domain/consumer-config/fields';
-import { streamFields } from '../../domain/stream-config/fields';
+import { consumerFields } from '../../domain/config/consumer/fields';
+import type { Fields, Shape, Shapes } from '../../domain/config/schema/field';
+import { streamFields } from '../../domain/config/stream/fields';
 import { isRecord } from '../../lib/is-record';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { moreStreamSamples, streamSamples } from './stream-samples';

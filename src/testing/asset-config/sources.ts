@@ -1,5 +1,5 @@
-import { defaults } from '../../domain/asset-config/config';
-import { sourceFields, type Source } from '../../domain/stream-config/source-fields';
+import { defaults } from '../../domain/config/schema/config';
+import { sourceFields, type Source } from '../../domain/config/stream/source-fields';
 
 /** A mirror or source with all but the given fields at their defaults. */
 export function source(given: Partial<Source> & Pick<Source, 'name'>): Source {

@@ -1,4 +1,4 @@
-import type { StreamField } from '../../domain/stream-config/fields';
+import type { StreamField } from '../../domain/config/stream/fields';
 
 /** Which fields a refusal of nats-server speaks of, by its text alone (2.15.1). */
 const blames: readonly (readonly [RegExp, readonly StreamField[]])[] = [

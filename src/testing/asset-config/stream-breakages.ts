@@ -1,6 +1,6 @@
-import { day, durationNs, millisecond, second } from '../../domain/asset-config/duration';
-import type { StreamConfig } from '../../domain/stream-config/fields';
-import type { StreamRule } from '../../domain/stream-config/rules';
+import { day, durationNs, millisecond, second } from '../../domain/config/schema/duration';
+import type { StreamConfig } from '../../domain/config/stream/fields';
+import type { StreamRule } from '../../domain/config/stream/rules';
 import type { Random } from './random';
 import { source } from './sources';
 import type { StreamTry } from './stream-world';

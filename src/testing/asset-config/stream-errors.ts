@@ -1,8 +1,8 @@
 import { streamName } from '../../domain/base/ids';
 import { parseVersion } from '../../domain/base/version';
-import type { StreamContext } from '../../domain/stream-config/context';
-import { streamConfig, type StreamConfig } from '../../domain/stream-config/fields';
-import { isRefused, validateStream } from '../../domain/stream-config/validate';
+import type { StreamContext } from '../../domain/config/stream/context';
+import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
+import { isRefused, validateStream } from '../../domain/config/stream/validate';
 
 /** Nothing is known but the version, so that a configuration is judged by itself. */
 export const alone: StreamContext = {

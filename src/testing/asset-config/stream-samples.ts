@@ -1,6 +1,6 @@
-import { day, durationNs, hour, minute, second } from '../../domain/asset-config/duration';
-import type { Since } from '../../domain/asset-config/field';
-import type { StreamConfig, StreamField } from '../../domain/stream-config/fields';
+import { day, durationNs, hour, minute, second } from '../../domain/config/schema/duration';
+import type { Since } from '../../domain/config/schema/field';
+import type { StreamConfig, StreamField } from '../../domain/config/stream/fields';
 import { source } from './sources';
 
 /** A value for each field, with what goes with it, and another one to change it to; `null`: it cannot be changed. */

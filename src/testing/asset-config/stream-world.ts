@@ -1,8 +1,8 @@
 import { consumerName, streamName } from '../../domain/base/ids';
 import { parseVersion } from '../../domain/base/version';
-import type { AccountLimits, Limits, Room, StreamContext } from '../../domain/stream-config/context';
-import { effectiveStream } from '../../domain/stream-config/effective';
-import { streamConfig, type StreamConfig } from '../../domain/stream-config/fields';
+import type { AccountLimits, Limits, Room, StreamContext } from '../../domain/config/stream/context';
+import { effectiveStream } from '../../domain/config/stream/effective';
+import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
 import { source } from './sources';
 
 /** The accounts that the configurations are tried in, and the streams that each has from the start. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Exported } from '../../domain/asset-config/export';
-import { consumerConfig } from '../../domain/consumer-config/fields';
-import { kubernetesConsumer } from '../../domain/consumer-config/kubernetes';
-import { terraformConsumer } from '../../domain/consumer-config/terraform';
-import { streamConfig } from '../../domain/stream-config/fields';
-import { kubernetesStream } from '../../domain/stream-config/kubernetes';
-import { terraformStream } from '../../domain/stream-config/terraform';
+import { consumerConfig } from '../../domain/config/consumer/fields';
+import { kubernetesConsumer } from '../../domain/config/consumer/kubernetes';
+import { terraformConsumer } from '../../domain/config/consumer/terraform';
+import type { Exported } from '../../domain/config/schema/export';
+import { streamConfig } from '../../domain/config/stream/fields';
+import { kubernetesStream } from '../../domain/config/stream/kubernetes';
+import { terraformStream } from '../../domain/config/stream/terraform';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { moreStreamSamples, streamSamples } from './stream-samples';
 import { nackConsumerNames, nackStreamNames, terraformConsumerNames, terraformStreamNames } from './tool-schemas';

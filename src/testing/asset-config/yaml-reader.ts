@@ -1,4 +1,4 @@
-import type { Json } from '../../domain/asset-config/write';
+import type { Json } from '../../domain/config/schema/write';
 
 /*
  * Reads the YAML that the console writes: blocks of objects and lists, plain words, and texts in double quotation marks. By the

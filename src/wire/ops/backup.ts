@@ -1,6 +1,6 @@
 import type { BackupFacts } from '../../domain/backup/backup';
 import type { StreamHolding } from '../../domain/command/holding';
-import { readStreamConfig } from '../../domain/stream-config/wire';
+import { readStreamConfig } from '../../domain/config/stream/wire';
 import { counter, field, fields, optional, size, text, timeOrNull, type Fields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily, family } from '../family';

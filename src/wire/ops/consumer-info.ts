@@ -1,6 +1,6 @@
 import { serverName } from '../../domain/base/ids';
-import type { ConsumerFacts, PriorityGroup } from '../../domain/consumer-config/info';
-import { readConsumerConfig } from '../../domain/consumer-config/wire';
+import type { ConsumerFacts, PriorityGroup } from '../../domain/config/consumer/info';
+import { readConsumerConfig } from '../../domain/config/consumer/wire';
 import type { ConsumerDetail } from '../../domain/inside/consumer';
 import {
   counter,

@@ -1,5 +1,5 @@
-import { isServerMetadata } from '../../domain/asset-config/server-metadata';
 import type { Looked } from '../../domain/command/looked';
+import { isServerMetadata } from '../../domain/config/schema/server-metadata';
 import { field, fields, optional, size, type Fields } from '../decode';
 import { apiFamily } from '../family';
 import { writeJson } from '../write-json';

@@ -1,8 +1,8 @@
+import { readStreamConfig } from '../../domain/config/stream/wire';
 import type { StreamDetail } from '../../domain/inside/ops';
-import { readStreamConfig } from '../../domain/stream-config/wire';
 import { field, fields } from '../decode';
-import { apiFamily } from '../family';
 import { exact } from '../exact';
+import { apiFamily } from '../family';
 import { storedOf } from '../stored';
 
 /** The configuration in the reply to `STREAM.INFO`. */

@@ -1,6 +1,6 @@
 import { add, type Count } from '../../domain/base/count';
 import type { StreamContent } from '../../domain/command/looked';
-import type { Stored } from '../../domain/stream-config/stored';
+import type { Stored } from '../../domain/config/stream/stored';
 import { counter, entries, field, fields, flag, optional, size, text, type Fields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';

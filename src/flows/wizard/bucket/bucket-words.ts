@@ -1,4 +1,4 @@
-import { keyValueFields, mostHistory, type BucketRule } from '../../../domain/stream-config/buckets';
+import { keyValueFields, mostHistory, type BucketRule } from '../../../domain/config/stream/buckets';
 import type { Translate } from '../../../ui/translate';
 import type { FormWords } from '../form/words';
 import { streamWords } from '../stream/stream-words';

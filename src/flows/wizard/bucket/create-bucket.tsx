@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { ConfigOf, Fields } from '../../../domain/asset-config/field';
 import { accountId, domainName, streamName } from '../../../domain/base/ids';
-import type { BucketKind } from '../../../domain/stream-config/bucket-names';
+import type { ConfigOf, Fields } from '../../../domain/config/schema/field';
+import type { BucketKind } from '../../../domain/config/stream/bucket-names';
 import {
   bucketPath,
   bucketProblems,
@@ -10,9 +10,9 @@ import {
   keyValueStream,
   objectFields,
   objectStream,
-} from '../../../domain/stream-config/buckets';
-import type { StreamConfig } from '../../../domain/stream-config/fields';
-import { validateStream } from '../../../domain/stream-config/validate';
+} from '../../../domain/config/stream/buckets';
+import type { StreamConfig } from '../../../domain/config/stream/fields';
+import { validateStream } from '../../../domain/config/stream/validate';
 import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
 import { usePageSearch } from '../../../state/use-page-search';

@@ -1,15 +1,15 @@
-import { jsonText } from '../../../domain/asset-config/json-text';
-import type { Unknown } from '../../../domain/asset-config/read';
-import type { ConsumerConfig } from '../../../domain/consumer-config/fields';
-import { kubernetesConsumer } from '../../../domain/consumer-config/kubernetes';
-import { natsConsumerAdd, natsConsumerEdit } from '../../../domain/consumer-config/nats-command';
-import { terraformConsumer } from '../../../domain/consumer-config/terraform';
-import { consumerSettings } from '../../../domain/consumer-config/wire';
+import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
+import { kubernetesConsumer } from '../../../domain/config/consumer/kubernetes';
+import { natsConsumerAdd, natsConsumerEdit } from '../../../domain/config/consumer/nats-command';
+import { terraformConsumer } from '../../../domain/config/consumer/terraform';
+import { consumerSettings } from '../../../domain/config/consumer/wire';
+import { jsonText } from '../../../domain/config/schema/json-text';
+import type { Unknown } from '../../../domain/config/schema/read';
+import { printable } from '../../../lib/plain-json';
 import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormWords } from '../form/words';
-import { printable } from '../../../lib/plain-json';
 
 /** A consumer's configuration in the forms of other tools. */
 export function consumerExports(

@@ -1,5 +1,5 @@
-import { nameOfConsumer, type ConsumerConfig, type consumerFields } from '../../../domain/consumer-config/fields';
-import { consumerTemplates, type ConsumerTemplateName } from '../../../domain/consumer-config/templates';
+import { nameOfConsumer, type ConsumerConfig, type consumerFields } from '../../../domain/config/consumer/fields';
+import { consumerTemplates, type ConsumerTemplateName } from '../../../domain/config/consumer/templates';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { useFormFrame } from '../form/frame';

@@ -1,5 +1,5 @@
-import { consumerFields, type ConsumerField } from '../../../domain/consumer-config/fields';
-import { consumerRules, type ConsumerRule } from '../../../domain/consumer-config/rules';
+import { consumerFields, type ConsumerField } from '../../../domain/config/consumer/fields';
+import { consumerRules, type ConsumerRule } from '../../../domain/config/consumer/rules';
 import type { Translate } from '../../../ui/translate';
 import { parameterWords } from '../form/parameter-words';
 import type { FormWords } from '../form/words';

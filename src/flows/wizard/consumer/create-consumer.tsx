@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { defaults } from '../../../domain/asset-config/config';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import { consumerFields } from '../../../domain/consumer-config/fields';
-import type { StreamConfig } from '../../../domain/stream-config/fields';
+import { consumerFields } from '../../../domain/config/consumer/fields';
+import { defaults } from '../../../domain/config/schema/config';
+import type { StreamConfig } from '../../../domain/config/stream/fields';
 import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';

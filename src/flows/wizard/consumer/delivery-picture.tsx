@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
-import { deliveries, tries, type Fate } from '../../../domain/asset-form/delivery';
 import { approximate } from '../../../domain/base/count';
-import type { ConsumerConfig } from '../../../domain/consumer-config/fields';
+import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
+import { deliveries, tries, type Fate } from '../../../domain/config/form/delivery';
 import { Panel } from '../../../ui/panel';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { formatDuration } from '../../../widgets/format';

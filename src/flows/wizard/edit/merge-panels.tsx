@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Fields, Shape } from '../../../domain/asset-config/field';
+import type { Fields, Shape } from '../../../domain/config/schema/field';
 import { Button } from '../../../ui/button';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
-import type { Fields } from '../../../domain/asset-config/field';
-import { oldFields } from '../../../domain/asset-form/kept-edit';
+import { oldFields } from '../../../domain/config/form/kept-edit';
+import type { Fields } from '../../../domain/config/schema/field';
 import { forgetDraft, keptDraft, type DraftKeys } from '../../../state/kept-drafts';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/locale';

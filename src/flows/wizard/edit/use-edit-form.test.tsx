@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
-import { minute } from '../../../domain/asset-config/duration';
-import { streamConfig, streamFields } from '../../../domain/stream-config/fields';
+import { minute } from '../../../domain/config/schema/duration';
+import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
 import { draftKeys } from '../../../state/kept-drafts';
 import { useEditForm } from './use-edit-form';
 

@@ -1,8 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import { changesBetween, type FieldChange } from '../../../domain/asset-config/diff';
-import type { Fields } from '../../../domain/asset-config/field';
-import { adoptDrafts, draftsOf, type Drafts } from '../../../domain/asset-form/draft';
+import { deepEqual, keepIdentity } from '../../../domain/base/same';
+import { adoptDrafts, draftsOf, type Drafts } from '../../../domain/config/form/draft';
 import {
   beginEdit,
   carryOver,
@@ -12,11 +11,12 @@ import {
   typedFields,
   type Conflict,
   type Edit,
-} from '../../../domain/asset-form/edit';
-import { keptForm, readKept } from '../../../domain/asset-form/kept-edit';
-import type { Merged } from '../../../domain/asset-form/merge';
-import { unknownFor } from '../../../domain/asset-form/unknown';
-import { deepEqual, keepIdentity } from '../../../domain/base/same';
+} from '../../../domain/config/form/edit';
+import { keptForm, readKept } from '../../../domain/config/form/kept-edit';
+import type { Merged } from '../../../domain/config/form/merge';
+import { unknownFor } from '../../../domain/config/form/unknown';
+import { changesBetween, type FieldChange } from '../../../domain/config/schema/diff';
+import type { Fields } from '../../../domain/config/schema/field';
 import { keptDraft, type DraftKeys } from '../../../state/kept-drafts';
 import { useKeeping } from '../use-keeping';
 import type { Beginning, Progress, WizardForm } from '../wizard-form';

@@ -1,6 +1,6 @@
 import { useId } from 'react';
-import { knows } from '../../../domain/asset-config/release';
-import type { Shape } from '../../../domain/asset-config/field';
+import type { Shape } from '../../../domain/config/schema/field';
+import { knows } from '../../../domain/config/schema/release';
 import { RadioField } from '../../../ui/choice-field';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';

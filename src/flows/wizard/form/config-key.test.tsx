@@ -2,11 +2,11 @@
 import { cleanup, render, screen, within } from '@testing-library/react';
 import { FormProvider, useForm, type FieldValues } from 'react-hook-form';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { EditLimit, Fields, Shape, Shapes } from '../../../domain/asset-config/field';
-import { blankDrafts } from '../../../domain/asset-form/draft';
-import { consumerFields } from '../../../domain/consumer-config/fields';
-import { keyValueFields, objectFields } from '../../../domain/stream-config/buckets';
-import { streamFields } from '../../../domain/stream-config/fields';
+import { consumerFields } from '../../../domain/config/consumer/fields';
+import { blankDrafts } from '../../../domain/config/form/draft';
+import type { EditLimit, Fields, Shape, Shapes } from '../../../domain/config/schema/field';
+import { keyValueFields, objectFields } from '../../../domain/config/stream/buckets';
+import { streamFields } from '../../../domain/config/stream/fields';
 import { speakEnglish } from '../../../testing/words';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { bucketWords } from '../bucket/bucket-words';

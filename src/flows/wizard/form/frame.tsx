@@ -1,7 +1,7 @@
 import { createContext, use, type ReactNode } from 'react';
-import type { EditLimit, Fields } from '../../../domain/asset-config/field';
 import type { Limit } from '../../../domain/base/count';
 import type { Version } from '../../../domain/base/version';
+import type { EditLimit, Fields } from '../../../domain/config/schema/field';
 import { invariant } from '../../../lib/invariant';
 import type { ShownProblem } from './problems';
 import type { FormWords } from './words';

@@ -1,4 +1,4 @@
-import type { Group } from '../../../domain/asset-config/field';
+import type { Group } from '../../../domain/config/schema/field';
 import { Button } from '../../../ui/button';
 import { EmptyState } from '../../../ui/empty-state';
 import { FilterField } from '../../../ui/filter-field';

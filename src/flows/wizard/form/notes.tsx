@@ -1,9 +1,9 @@
-import type { Shape } from '../../../domain/asset-config/field';
-import { knows } from '../../../domain/asset-config/release';
+import type { Shape } from '../../../domain/config/schema/field';
+import { knows } from '../../../domain/config/schema/release';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { fieldOf } from './path';
 import { useFormFrame } from './frame';
+import { fieldOf } from './path';
 import { problemsAt, type ShownProblem } from './problems';
 
 /** What a control of one place of the form is drawn with. */

@@ -1,4 +1,4 @@
-import type { Parameter } from '../../../domain/asset-config/problem';
+import type { Parameter } from '../../../domain/config/schema/problem';
 import { formatList, formatNumber } from '../../../ui/locale';
 import type { MessageValues } from '../../../ui/translate';
 import { formatBytes, formatCount } from '../../../widgets/format';

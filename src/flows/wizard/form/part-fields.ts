@@ -1,4 +1,4 @@
-import type { PartName } from '../../../domain/asset-config/field';
+import type { PartName } from '../../../domain/config/schema/field';
 
 /** Fields of the parts of a stream's configuration; a test holds them against the catalogue. */
 export const partFields = [

@@ -1,4 +1,4 @@
-import type { Shape, Shapes } from '../../../domain/asset-config/field';
+import type { Shape, Shapes } from '../../../domain/config/schema/field';
 import type { Translate } from '../../../ui/translate';
 import type { FormWords } from './words';
 

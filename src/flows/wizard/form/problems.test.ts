@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { streamName } from '../../../domain/base/ids';
-import { streamConfig, streamFields } from '../../../domain/stream-config/fields';
-import { validateStream } from '../../../domain/stream-config/validate';
+import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
+import { validateStream } from '../../../domain/config/stream/validate';
 import { source } from '../../../testing/asset-config/sources';
 import { englishWords } from '../../../testing/words';
 import type { Translate } from '../../../ui/translate';

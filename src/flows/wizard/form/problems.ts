@@ -1,6 +1,6 @@
-import type { DraftFault } from '../../../domain/asset-form/draft';
-import type { Shapes } from '../../../domain/asset-config/field';
-import type { Parameter } from '../../../domain/asset-config/problem';
+import type { DraftFault } from '../../../domain/config/form/draft';
+import type { Shapes } from '../../../domain/config/schema/field';
+import type { Parameter } from '../../../domain/config/schema/problem';
 import { joinSentences } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import { labelOfPath } from './path';

@@ -1,5 +1,5 @@
-import type { Shape } from '../../../domain/asset-config/field';
-import { wordsOf } from '../../../domain/asset-form/draft';
+import { approximate, type Count } from '../../../domain/base/count';
+import { wordsOf } from '../../../domain/config/form/draft';
 import {
   bytesText,
   durationText,
@@ -7,8 +7,8 @@ import {
   parseCount,
   parseDuration,
   parseMoment,
-} from '../../../domain/asset-form/units';
-import { approximate, type Count } from '../../../domain/base/count';
+} from '../../../domain/config/form/units';
+import type { Shape } from '../../../domain/config/schema/field';
 import { formatList, joinFacts } from '../../../ui/locale';
 import { formatCount, formatDuration, readBytes, textOf } from '../../../widgets/format';
 

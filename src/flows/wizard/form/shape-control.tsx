@@ -1,7 +1,7 @@
 import { Plus, X } from 'lucide-react';
 import { useFieldArray } from 'react-hook-form';
-import type { Shape } from '../../../domain/asset-config/field';
-import { blankDrafts } from '../../../domain/asset-form/draft';
+import { blankDrafts } from '../../../domain/config/form/draft';
+import type { Shape } from '../../../domain/config/schema/field';
 import { isRecord } from '../../../lib/is-record';
 import { Button, IconButton } from '../../../ui/button';
 import { withLabel } from '../../../ui/locale';

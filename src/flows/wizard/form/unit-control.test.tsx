@@ -3,7 +3,7 @@ import { cleanup, render, screen } from '@testing-library/react';
 import { FormProvider, useForm } from 'react-hook-form';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { Limit } from '../../../domain/base/count';
-import { streamFields } from '../../../domain/stream-config/fields';
+import { streamFields } from '../../../domain/config/stream/fields';
 import { speakEnglish } from '../../../testing/words';
 import { FormFrameProvider, type FormFrame } from './frame';
 import { UnitControl } from './unit-control';

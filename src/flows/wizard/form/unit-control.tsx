@@ -1,5 +1,5 @@
-import type { Shape } from '../../../domain/asset-config/field';
 import type { Limit } from '../../../domain/base/count';
+import type { Shape } from '../../../domain/config/schema/field';
 import { TextField } from '../../../ui/field';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { WithConfigKey } from './config-key';

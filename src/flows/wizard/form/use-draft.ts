@@ -1,5 +1,5 @@
 import { useController, useFormContext, useWatch } from 'react-hook-form';
-import type { Draft } from '../../../domain/asset-form/draft';
+import type { Draft } from '../../../domain/config/form/draft';
 
 /** One value of the form, and how to change it. */
 export interface DraftValue {

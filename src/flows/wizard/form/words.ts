@@ -1,5 +1,5 @@
-import type { PartName } from '../../../domain/asset-config/field';
-import type { Parameter } from '../../../domain/asset-config/problem';
+import type { PartName } from '../../../domain/config/schema/field';
+import type { Parameter } from '../../../domain/config/schema/problem';
 
 /** The words of one catalogue of fields: of streams, or of consumers. */
 export interface FormWords {

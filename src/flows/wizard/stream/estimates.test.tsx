@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { minute } from '../../../domain/asset-config/duration';
-import { streamConfig, type StreamConfig } from '../../../domain/stream-config/fields';
+import { minute } from '../../../domain/config/schema/duration';
+import { streamConfig, type StreamConfig } from '../../../domain/config/stream/fields';
 import { speakEnglish } from '../../../testing/words';
 import { Estimates } from './estimates';
 

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { estimate, type Estimate } from '../../../domain/asset-form/estimate';
-import { parseBytes, parseCount } from '../../../domain/asset-form/units';
 import { approximate } from '../../../domain/base/count';
 import { freeBytes } from '../../../domain/cluster/placement/fit';
-import type { StreamContext } from '../../../domain/stream-config/context';
-import type { StreamConfig } from '../../../domain/stream-config/fields';
-import { fittingServers } from '../../../domain/stream-config/fitting';
+import { estimate, type Estimate } from '../../../domain/config/form/estimate';
+import { parseBytes, parseCount } from '../../../domain/config/form/units';
+import type { StreamContext } from '../../../domain/config/stream/context';
+import type { StreamConfig } from '../../../domain/config/stream/fields';
+import { fittingServers } from '../../../domain/config/stream/fitting';
 import { TextField } from '../../../ui/field';
 import { KeyValues } from '../../../ui/key-values';
 import { joinFacts } from '../../../ui/locale';

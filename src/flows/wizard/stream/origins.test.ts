@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { streamName } from '../../../domain/base/ids';
-import { streamConfig } from '../../../domain/stream-config/fields';
+import { streamConfig } from '../../../domain/config/stream/fields';
 import { source } from '../../../testing/asset-config/sources';
 import { originsFor } from './origins';
 

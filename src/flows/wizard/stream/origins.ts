@@ -1,5 +1,5 @@
-import type { StreamContext } from '../../../domain/stream-config/context';
-import type { StreamConfig } from '../../../domain/stream-config/fields';
+import type { StreamContext } from '../../../domain/config/stream/context';
+import type { StreamConfig } from '../../../domain/config/stream/fields';
 
 /**
  * Streams of the account that a mirror or a source could copy from, for the field of the form at `path`. None where it

@@ -1,8 +1,8 @@
 import { deepEqual } from '../../../domain/base/same';
 import { freeBytes } from '../../../domain/cluster/placement/fit';
-import type { Room, StreamContext } from '../../../domain/stream-config/context';
-import type { StreamConfig } from '../../../domain/stream-config/fields';
-import { fittingServers, type Candidate } from '../../../domain/stream-config/fitting';
+import type { Room, StreamContext } from '../../../domain/config/stream/context';
+import type { StreamConfig } from '../../../domain/config/stream/fields';
+import { fittingServers, type Candidate } from '../../../domain/config/stream/fitting';
 import { joinFacts, joinSentences } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { Panel } from '../../../ui/panel';

@@ -1,6 +1,6 @@
-import { streamFields, type StreamConfig } from '../../../domain/stream-config/fields';
-import { validateStream } from '../../../domain/stream-config/validate';
-import type { DraftFault } from '../../../domain/asset-form/draft';
+import type { DraftFault } from '../../../domain/config/form/draft';
+import { streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
+import { validateStream } from '../../../domain/config/stream/validate';
 import type { Translate } from '../../../ui/translate';
 import { shownProblems, type ShownProblem } from '../form/problems';
 import type { FormWords } from '../form/words';

@@ -1,16 +1,16 @@
-import { jsonText } from '../../../domain/asset-config/json-text';
-import type { Unknown } from '../../../domain/asset-config/read';
-import { asToolsTakeIt } from '../../../domain/stream-config/effective';
-import type { StreamConfig } from '../../../domain/stream-config/fields';
-import { kubernetesStream } from '../../../domain/stream-config/kubernetes';
-import { natsStreamAdd, natsStreamEdit } from '../../../domain/stream-config/nats-command';
-import { terraformStream } from '../../../domain/stream-config/terraform';
-import { streamRequest } from '../../../domain/stream-config/wire';
+import { jsonText } from '../../../domain/config/schema/json-text';
+import type { Unknown } from '../../../domain/config/schema/read';
+import { asToolsTakeIt } from '../../../domain/config/stream/effective';
+import type { StreamConfig } from '../../../domain/config/stream/fields';
+import { kubernetesStream } from '../../../domain/config/stream/kubernetes';
+import { natsStreamAdd, natsStreamEdit } from '../../../domain/config/stream/nats-command';
+import { terraformStream } from '../../../domain/config/stream/terraform';
+import { streamRequest } from '../../../domain/config/stream/wire';
+import { printable } from '../../../lib/plain-json';
 import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormWords } from '../form/words';
-import { printable } from '../../../lib/plain-json';
 
 /** A stream's configuration in the forms of other tools. */
 export function streamExports(

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { StreamConfig, streamFields } from '../../../domain/stream-config/fields';
-import { streamTemplates, type Template, type TemplateName } from '../../../domain/stream-config/templates';
+import type { StreamConfig, streamFields } from '../../../domain/config/stream/fields';
+import { streamTemplates, type Template, type TemplateName } from '../../../domain/config/stream/templates';
 import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
 import { useStreams } from '../../../state/use-rows';

@@ -1,10 +1,10 @@
 import { useMemo, type ReactNode } from 'react';
-import { locksOf } from '../../../domain/asset-form/lock';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
 import type { Command } from '../../../domain/command/command';
-import type { Edited } from '../../../domain/stream-config/context';
-import { effectiveIn } from '../../../domain/stream-config/effective';
-import { streamConfig, streamFields, type StreamConfig } from '../../../domain/stream-config/fields';
+import { locksOf } from '../../../domain/config/form/lock';
+import type { Edited } from '../../../domain/config/stream/context';
+import { effectiveIn } from '../../../domain/config/stream/effective';
+import { streamConfig, streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
 import { createSteps, editSteps, type Step } from '../steps';
 import type { WizardForm } from '../wizard-form';

@@ -1,5 +1,5 @@
-import { streamFields, type StreamField } from '../../../domain/stream-config/fields';
-import { streamRules, type StreamRule } from '../../../domain/stream-config/rules';
+import { streamFields, type StreamField } from '../../../domain/config/stream/fields';
+import { streamRules, type StreamRule } from '../../../domain/config/stream/rules';
 import { joinSentences } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import { parameterWords } from '../form/parameter-words';

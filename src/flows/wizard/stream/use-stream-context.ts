@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
 import { fitContext } from '../../../domain/cluster/placement/fit';
-import type { Edited, Room, StreamContext } from '../../../domain/stream-config/context';
+import type { Edited, Room, StreamContext } from '../../../domain/config/stream/context';
 import { useStatus } from '../../../state/use-engine-state';
 import { useInside, type Inside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';

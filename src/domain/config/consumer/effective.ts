@@ -1,0 +1,51 @@
+import type { Count, Limit } from '../../base/count';
+import type { DurationNs } from '../../base/time';
+import { minute, second } from '../schema/duration';
+import { limitsFor, lowered } from '../stream/context';
+import type { ConsumerContext } from './context';
+import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
+
+/** The configuration as a server will have it (`setConsumerConfigDefaults`, 2.15.1): what it fills in and what it overrules. */
+export function effectiveConsumer(
+  config: ConsumerConfig,
+  { stream, limits, serverLimits }: Pick<ConsumerContext, 'stream' | 'limits' | 'serverLimits'>,
+): ConsumerConfig {
+  const name = nameOfConsumer(config);
+  const flows = config.ackPolicy === 'flow_control';
+  const ofAccount = limits && limitsFor(limits, Number(config.replicas || stream.replicas));
+  const standardPending = lowered(1_000, serverLimits?.maxAckPending ?? 0, ofAccount?.maxAckPending ?? 0);
+  return {
+    ...config,
+    name,
+    maxDeliver: config.maxDeliver !== 'unlimited' && config.maxDeliver <= 0 ? 'unlimited' : config.maxDeliver,
+    maxWaiting: !isPush(config) && config.maxWaiting <= 0 ? 512 : atLeastZero(config.maxWaiting),
+    maxRequestBatch: atLeastZero(config.maxRequestBatch) || (isPush(config) ? 0 : (serverLimits?.maxRequestBatch ?? 0)),
+    maxRequestExpires: atLeastZero(config.maxRequestExpires),
+    maxRequestMaxBytes: atLeastZero(config.maxRequestMaxBytes),
+    ackWait: ackWait(config),
+    maxAckPending: maxAckPending(config, stream.consumerLimits?.maxAckPending ?? 0, standardPending),
+    inactiveThreshold: atLeastZero(config.inactiveThreshold) || (stream.consumerLimits?.inactiveThreshold ?? 0),
+    flowControl: config.flowControl || flows,
+    heartbeat: flows ? second : atLeastZero(config.heartbeat),
+    priorityTimeout:
+      config.priorityPolicy === 'pinned_client' && config.priorityTimeout <= 0
+        ? 2 * minute
+        : atLeastZero(config.priorityTimeout),
+  };
+}
+
+const atLeastZero = (value: Count): Count => (value < 0 ? 0 : value);
+
+/** The first step of a back-off takes its place. */
+function ackWait({ ackWait: own, ackPolicy, backoff }: ConsumerConfig): DurationNs {
+  const [first] = backoff;
+  if (first !== undefined) return first;
+  return own === 0 && (ackPolicy === 'explicit' || ackPolicy === 'all') ? 30 * second : own;
+}
+
+function maxAckPending({ maxAckPending: own, ackPolicy }: ConsumerConfig, ofStream: Count, standard: Count): Limit {
+  if (own === 'unlimited') return own;
+  if (own < -1) return 'unlimited';
+  const chosen = own === 0 ? ofStream : own;
+  return chosen !== 0 || ackPolicy === 'none' ? chosen : standard;
+}

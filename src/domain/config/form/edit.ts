@@ -1,0 +1,120 @@
+import { deepEqual } from '../../base/same';
+import { assertConfig } from '../schema/config';
+import type { ConfigOf, Fields } from '../schema/field';
+import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts } from './draft';
+import { isConflict, mergeValue, type Merged } from './merge';
+
+/*
+ * An edit of what is there. Others change it meanwhile: only the fields that were typed are the edit, and they are carried
+ * over to what is there now.
+ */
+
+/** What is typed, and what it began with. */
+export interface Edit<F extends Fields> {
+  /** As it was when the form was opened: by it is told what others changed since. */
+  readonly opened: ConfigOf<F>;
+  /** What each field is typed over: what is there, but for a field that conflicts until somebody chooses. */
+  readonly base: ConfigOf<F>;
+  readonly drafts: Drafts;
+}
+
+/** A field that was changed on both sides, in ways that do not go together. */
+export interface Conflict {
+  readonly field: string;
+  readonly before: unknown;
+  /** What the field becomes by each choice. What does go together is in both. */
+  readonly choices: Merged;
+}
+
+export function beginEdit<F extends Fields>(fields: F, present: ConfigOf<F>): Edit<F> {
+  return { opened: present, base: present, drafts: draftsOf(fields, present) };
+}
+
+/** The fields that were typed, as they are typed. */
+export function typedFields<F extends Fields>(fields: F, { base, drafts }: Omit<Edit<F>, 'opened'>): Drafts {
+  const untouched = draftsOf(fields, base);
+  return Object.fromEntries(Object.entries(drafts).filter(([field, draft]) => !deepEqual(draft, untouched[field])));
+}
+
+/** The configuration that is wanted: a field that was not typed is exactly what it was. */
+export function editedConfig<F extends Fields>(
+  fields: F,
+  edit: Omit<Edit<F>, 'opened'>,
+): { readonly config: ConfigOf<F>; readonly faults: readonly DraftFault[] } {
+  const typed = typedFields(fields, edit);
+  const read = readDrafts(fields, edit.drafts);
+  const values = new Map<string, unknown>(Object.entries(read.config));
+  const given = Object.fromEntries(Object.keys(typed).map((field) => [field, values.get(field)]));
+  const config: unknown = { ...edit.base, ...given };
+  assertConfig(fields, config);
+  return { config, faults: read.faults.filter(({ path }) => fieldOf(path) in typed) };
+}
+
+/** The same edit of what is there now. What conflicts, or cannot be read, stays as it is typed. */
+export function carryOver<F extends Fields>(fields: F, edit: Edit<F>, present: ConfigOf<F>): Edit<F> {
+  const changed = mergedFields(fields, edit, present).filter(({ merged }) => !isConflict(merged));
+  const draftFor = ({ shape, draft, sides, merged: { typed } }: MergedField): Draft =>
+    deepEqual(typed, sides.typed) && !deepEqual(typed, sides.present) ? draft : draftOf(shape, typed);
+  return withFields(
+    fields,
+    edit,
+    changed.map((one) => ({ field: one.field, base: one.sides.present, draft: draftFor(one) })),
+  );
+}
+
+export function conflictsOf<F extends Fields>(fields: F, edit: Edit<F>, present: ConfigOf<F>): readonly Conflict[] {
+  return mergedFields(fields, edit, present)
+    .filter(({ merged }) => isConflict(merged))
+    .map(({ field, sides, merged }) => ({ field, before: sides.before, choices: merged }));
+}
+
+/** Settles a conflict. */
+export function choose<F extends Fields>(
+  fields: F,
+  edit: Edit<F>,
+  present: ConfigOf<F>,
+  choice: { readonly field: string; readonly side: keyof Merged },
+): Edit<F> {
+  const chosen = mergedFields(fields, edit, present).filter(({ field }) => field === choice.field);
+  return withFields(
+    fields,
+    edit,
+    chosen.map(({ field, shape, sides, merged }) => ({
+      field,
+      base: sides.present,
+      draft: draftOf(shape, merged[choice.side]),
+    })),
+  );
+}
+
+type MergedField = ReturnType<typeof mergedFields>[number];
+
+/** All fields but those of which the text cannot be read. */
+function mergedFields<F extends Fields>(fields: F, edit: Edit<F>, present: ConfigOf<F>) {
+  const { config, faults } = editedConfig(fields, edit);
+  const unread = new Set(faults.map(({ path }) => fieldOf(path)));
+  const valuesOf = (of: ConfigOf<F>) => new Map<string, unknown>(Object.entries(of));
+  const [before, typed, now] = [valuesOf(edit.base), valuesOf(config), valuesOf(present)];
+  return Object.entries(fields)
+    .filter(([field]) => !unread.has(field))
+    .map(([field, shape]) => {
+      const sides = { before: before.get(field), typed: typed.get(field), present: now.get(field) };
+      return { field, shape, draft: edit.drafts[field] ?? null, sides, merged: mergeValue(shape, sides) };
+    });
+}
+
+function withFields<F extends Fields>(
+  fields: F,
+  { opened, base, drafts }: Edit<F>,
+  changed: readonly { readonly field: string; readonly base: unknown; readonly draft: Draft }[],
+): Edit<F> {
+  const next: unknown = { ...base, ...Object.fromEntries(changed.map((one) => [one.field, one.base])) };
+  assertConfig(fields, next);
+  return {
+    opened,
+    base: next,
+    drafts: { ...drafts, ...Object.fromEntries(changed.map((one) => [one.field, one.draft])) },
+  };
+}
+
+const fieldOf = (path: string): string => path.split('.')[0] ?? '';

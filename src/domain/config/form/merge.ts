@@ -1,0 +1,113 @@
+import { isRecord } from '../../../lib/is-record';
+import { deepEqual } from '../../base/same';
+import type { Shape } from '../schema/field';
+import { identities } from './identity';
+
+/** One value, changed on two sides. */
+export interface Sides {
+  /** What both began with. */
+  readonly before: unknown;
+  readonly typed: unknown;
+  /** What is there now. */
+  readonly present: unknown;
+}
+
+/**
+ * What becomes of it. Both values are alike where the changes go together. Where they do not, each holds all changes of both
+ * sides, and in what conflicts that of its own side.
+ */
+export interface Merged {
+  readonly typed: unknown;
+  readonly present: unknown;
+}
+
+const both = (value: unknown): Merged => ({ typed: value, present: value });
+
+export function isConflict({ typed, present }: Merged): boolean {
+  return !deepEqual(typed, present);
+}
+
+/** Merges a value of a configuration: as a whole, or part by part where parts mean something on their own. */
+export function mergeValue(shape: Shape, sides: Sides): Merged {
+  const whole = mergeWhole(sides);
+  if (!isConflict(whole)) return whole;
+  switch (shape.kind) {
+    case 'subjects':
+    case 'texts':
+      return mergeLists(sides, (lists) => lists.map((list) => list.map(String))) ?? whole;
+    case 'parts':
+      // Transforms apply one after the other: what one side makes of them is no part of what the other does.
+      return shape.part === 'source' ? (mergeLists(sides, identities) ?? whole) : whole;
+    case 'entries':
+      return mergeRecords(sides, mergeWhole);
+    case 'part':
+      // Each limit holds by itself. Of all other parts the fields belong together.
+      return shape.part === 'consumerLimits' && Object.values(sides).every(isRecord)
+        ? mergeRecords(sides, mergeWhole)
+        : whole;
+    case 'name':
+    case 'text':
+    case 'subject':
+    case 'count':
+    case 'limit':
+    case 'byteLimit':
+    case 'duration':
+    case 'durations':
+    case 'time':
+    case 'flag':
+    case 'choice':
+      return whole;
+  }
+}
+
+/** `undefined`, here and below: it is not there. */
+function mergeWhole({ before, typed, present }: Sides): Merged {
+  if (deepEqual(typed, before)) return both(present);
+  return deepEqual(present, before) ? both(typed) : { typed, present };
+}
+
+type Entries = ReadonlyMap<string, unknown>;
+type Three<T> = Readonly<Record<keyof Sides, T>>;
+
+function mergeRecords({ before, typed, present }: Sides, merge: (sides: Sides) => Merged): Merged {
+  const entries = (value: unknown): Entries => new Map(Object.entries(isRecord(value) ? value : {}));
+  const merged = mergeEntries({ before: entries(before), typed: entries(typed), present: entries(present) }, merge);
+  return { typed: Object.fromEntries(merged.typed), present: Object.fromEntries(merged.present) };
+}
+
+/** Lists whose items are told apart by names. `null`: a name is there twice, so that nobody can tell which item was changed. */
+function mergeLists(
+  { before, typed, present }: Sides,
+  namesOf: (lists: readonly (readonly unknown[])[]) => readonly (readonly string[])[],
+): Merged | null {
+  const lists = [before, typed, present].map((value): readonly unknown[] => (Array.isArray(value) ? value : []));
+  const names = namesOf(lists);
+  const [a, b, c] = lists.map(
+    (list, at): Entries => new Map(list.map((item, index) => [names[at]?.[index] ?? '', item])),
+  );
+  if (a === undefined || b === undefined || c === undefined) return null;
+  if ([a, b, c].some((entries, at) => entries.size !== lists[at]?.length)) return null;
+  const merged = mergeEntries({ before: a, typed: b, present: c }, mergeWhole);
+  return { typed: [...merged.typed.values()], present: [...merged.present.values()] };
+}
+
+function mergeEntries(
+  { before, typed, present }: Three<Entries>,
+  merge: (sides: Sides) => Merged,
+): { readonly typed: Entries; readonly present: Entries } {
+  // Their order means nothing to a server: it stays as it is, unless it is what was changed.
+  const [first, then] = isReordered(before, typed) ? [typed, present] : [present, typed];
+  const names = [...new Set([...first.keys(), ...then.keys()])];
+  const merged = names.map((name) => {
+    const sides = { before: before.get(name), typed: typed.get(name), present: present.get(name) };
+    return [name, merge(sides)] as const;
+  });
+  const chosen = (side: keyof Merged) =>
+    new Map(merged.flatMap(([name, value]) => (value[side] === undefined ? [] : [[name, value[side]] as const])));
+  return { typed: chosen('typed'), present: chosen('present') };
+}
+
+function isReordered(before: Entries, after: Entries): boolean {
+  const common = (from: Entries, other: Entries) => [...from.keys()].filter((name) => other.has(name));
+  return !deepEqual(common(before, after), common(after, before));
+}

@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest';
+import { consumerConfig } from '../consumer/fields';
+import { kubernetesConsumer } from '../consumer/kubernetes';
+import { natsConsumerAdd } from '../consumer/nats-command';
+import { terraformConsumer } from '../consumer/terraform';
+import { consumerSettings } from '../consumer/wire';
+import { jsonText } from '../schema/json-text';
+import { streamConfig } from '../stream/fields';
+import { kubernetesStream } from '../stream/kubernetes';
+import { natsStreamAdd, natsStreamEdit } from '../stream/nats-command';
+import { terraformStream } from '../stream/terraform';
+import { streamRequest } from '../stream/wire';
+import { startFrom } from './start';
+
+const read = (text: string) => startFrom(text, 'stream');
+const config = streamConfig({ name: 'S', subjects: ['s.>'], maxAge: 31_536_000_000_000_000n });
+const text = jsonText(streamRequest(config));
+const consumer = consumerConfig({ name: 'C', durableName: 'C', ackPolicy: 'explicit', maxDeliver: 5 });
+const consumerText = jsonText(consumerSettings(consumer));
+
+describe('a configuration is read from what tools write of it', () => {
+  it.each([
+    ['the JSON of this console, and what nats stream add --config takes', text],
+    ['nats stream info --json, and backup.json', `{"config": ${text}, "created": "x", "state": {"messages": 0}}`],
+    [
+      'an answer of the API',
+      `{"type": "io.nats.jetstream.api.v1.stream_info_response", "total": 0, "config": ${text}}`,
+    ],
+    ['a list that holds one', `{"total": 1, "offset": 0, "limit": 256, "streams": [{"config": ${text}, "state": {}}]}`],
+    ['one in brackets', `[${text}]`],
+  ])('%s', (_, written) => {
+    expect(read(written)).toEqual({ ok: true, value: { config, unknown: [], set: 3 } });
+  });
+
+  it.each([
+    consumerText,
+    `{"stream_name": "S", "name": "C", "config": ${consumerText}, "num_pending": 7}`,
+    `{"total": 1, "consumers": [{"stream_name": "S", "name": "C", "config": ${consumerText}}]}`,
+  ])('of a consumer: %s', (written) => {
+    expect(startFrom(written, 'consumer')).toEqual({ ok: true, value: { config: consumer, unknown: [], set: 4 } });
+  });
+
+  it('the file of a server store has a field more, which is told and not sent', () => {
+    const file = '{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "subjects": ["meters.>"], "num_replicas": 3}';
+    expect(read(file)).toMatchObject({
+      ok: true,
+      value: { config: { name: 'METERS', replicas: 3 }, unknown: [{ path: ['Created'] }] },
+    });
+  });
+});
+
+describe('a configuration is read as people save it', () => {
+  it.each([
+    ['with blanks around it', `\n\n  ${text}\t\n`],
+    ['with a byte order mark', `\ufeff${text}`],
+    ['with the line ends of Windows', text.replaceAll('\n', '\r\n')],
+    ['with the line ends of an old Mac', text.replaceAll('\n', '\r')],
+    ['with the hard spaces of a web page', text.replaceAll('  ', '\u00a0 ')],
+  ])('%s', (_, saved) => {
+    expect(read(saved)).toMatchObject({ ok: true, value: { config } });
+  });
+
+  it('and blanks within a text stay as they are', () => {
+    expect(read('{"name": "S",\u00a0"description": "a\u00a0b \\"\u2003"}')).toMatchObject({
+      value: { config: { description: 'a\u00a0b "\u2003' } },
+    });
+  });
+});
+
+describe('what is nothing to start from is told by name', () => {
+  it.each([
+    ['', { kind: 'empty' }],
+    ['  \n', { kind: 'empty' }],
+    ['{"name": }', { kind: 'notJson', line: 1, column: 10, found: '}' }],
+    ['{"name": "S",\r "subjects": ["a",]\r}', { kind: 'notJson', line: 2, column: 19, found: ']' }],
+    ['name: S\nsubjects: [a]', { kind: 'notJson', line: 1, column: 1, found: 'n' }],
+    ['"S"', { kind: 'notObject' }],
+    ['{"error": {"code": 404}}', { kind: 'refusal' }],
+    ['{"hello": "world"}', { kind: 'nothingKnown' }],
+    ['{}', { kind: 'nothingKnown' }],
+    ['{"config": {}}', { kind: 'nothingKnown' }],
+    ['{"name": "S", "max_age": "soon"}', { kind: 'misread', misread: [{ path: ['max_age'], why: 'notInteger' }] }],
+  ])('%j', (given, error) => {
+    expect(read(given)).toEqual({ ok: false, error });
+  });
+
+  it.each([
+    ['natsCommand', natsStreamAdd(config).text],
+    ['natsCommand', natsStreamEdit(config)],
+    ['natsCommand', natsConsumerAdd('S', consumer).text],
+    ['kubernetes', kubernetesStream(config).text],
+    ['kubernetes', kubernetesConsumer('S', consumer).text],
+    ['kubernetes', '{"apiVersion": "jetstream.nats.io/v1beta2", "kind": "Stream", "spec": {"name": "S"}}'],
+    ['terraform', terraformStream(config).text],
+    ['terraform', terraformConsumer('S', consumer).text],
+    ['report', 'Information for Stream ORDERS created 2026-12-24 16:02:10\n\n  Subjects: orders.>'],
+    ['report', `16:02:16 Sending request on "$JS.API.STREAM.INFO.S"\n16:02:16 Received with rtt 1.8ms\n${text}`],
+    ['report', '╭────────────────╮\n│     Streams    │'],
+    ['names', '["ORDERS", "EVENTS"]'],
+    ['names', '{"total": 0, "streams": []}'],
+    ['several', `[${text}, ${text}]`],
+    ['several', `{"total": 2, "streams": [{"config": ${text}}, {"config": ${text}}]}`],
+    ['consumerConfig', consumerText],
+    ['consumerConfig', `{"stream_name": "S", "name": "C", "config": ${consumerText}}`],
+  ])('%s: %s', (what, given) => {
+    expect(read(given)).toEqual({ ok: false, error: { kind: 'other', what } });
+  });
+
+  it('a stream, where a consumer is to be made', () => {
+    expect(startFrom(text, 'consumer')).toEqual({ ok: false, error: { kind: 'other', what: 'streamConfig' } });
+  });
+
+  it('ten megabytes are refused before they are parsed', () => {
+    expect(read(`{"name": "${'x'.repeat(10_000_000)}"}`)).toEqual({ ok: false, error: { kind: 'tooLong' } });
+  });
+
+  it.each([40, 2_800, 5_000])('a field of %i levels is refused for its depth', (depth) => {
+    const deep = `{"name": "S", "later": ${'['.repeat(depth)}${']'.repeat(depth)}}`;
+    expect(read(deep)).toEqual({ ok: false, error: { kind: 'tooDeep' } });
+  });
+});

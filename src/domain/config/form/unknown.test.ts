@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import { streamFields } from '../stream/fields';
+import { readStreamConfig } from '../stream/wire';
+import { unknownFor } from './unknown';
+
+const present = readStreamConfig({
+  name: 'S',
+  later: 1,
+  sources: [
+    { name: 'A', newer: 'of A' },
+    { name: 'B', newer: 'of B' },
+  ],
+});
+const [a, b] = present.config.sources;
+const inSources = (sources: typeof present.config.sources) =>
+  unknownFor(streamFields, present, { ...present.config, sources });
+
+describe('fields that this console does not know', () => {
+  it('stay where they are while nothing moves', () => {
+    expect(unknownFor(streamFields, present, { ...present.config, maxMsgs: 5 })).toEqual(present.unknown);
+  });
+
+  it('go where the source goes that they are of, also when it was changed', () => {
+    expect(
+      inSources([
+        { ...b!, filterSubject: 'x' },
+        { ...a!, name: 'C' },
+      ]),
+    ).toEqual([
+      { path: ['later'], value: 1 },
+      { path: ['sources', 0, 'newer'], value: 'of B' },
+    ]);
+  });
+});

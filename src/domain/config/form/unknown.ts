@@ -1,0 +1,35 @@
+import { deepEqual } from '../../base/same';
+import type { ConfigOf, Fields } from '../schema/field';
+import type { Unknown } from '../schema/read';
+import { identities } from './identity';
+
+/**
+ * The fields of what is there that this console does not know, at their places in another configuration of it. What stands
+ * in an item of a list goes where the item goes, and goes with it.
+ */
+export function unknownFor<F extends Fields>(
+  fields: F,
+  present: { readonly config: ConfigOf<F>; readonly unknown: readonly Unknown[] },
+  config: ConfigOf<F>,
+): readonly Unknown[] {
+  const listsOf = (wire: string | number | undefined) =>
+    [present.config, config].map((one): readonly unknown[] => {
+      const values = new Map<string, unknown>(Object.entries(one));
+      const value = values.get(Object.keys(fields).find((field) => fields[field]?.wire === wire) ?? '');
+      return Array.isArray(value) ? value : [];
+    });
+  return present.unknown.flatMap((one) => {
+    const [wire, index, ...rest] = one.path;
+    if (wire === undefined || typeof index !== 'number') return [one];
+    const [before = [], after = []] = listsOf(wire);
+    const at = placeOf(before, index, after);
+    return at === -1 ? [] : [{ path: [wire, at, ...rest], value: one.value }];
+  });
+}
+
+function placeOf(before: readonly unknown[], index: number, after: readonly unknown[]): number {
+  const same = after.findIndex((item) => deepEqual(item, before[index]));
+  if (same !== -1) return same;
+  const [old = [], fresh = []] = identities([before, after]);
+  return fresh.indexOf(old[index] ?? '');
+}

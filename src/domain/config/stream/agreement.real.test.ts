@@ -1,0 +1,149 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
+import { newestLine } from '../../../../scripts/nats-server/lines.mjs';
+import { startWorld, type Answer, type World } from '../../../testing/asset-config/cluster';
+import { Random } from '../../../testing/asset-config/random';
+import { anyStream, brokenStream } from '../../../testing/asset-config/random-stream';
+import { blamedStreamFields } from '../../../testing/asset-config/stream-blame';
+import { streamBreakages } from '../../../testing/asset-config/stream-breakages';
+import {
+  accountNames,
+  contextOf,
+  worldStreams,
+  type AccountName,
+  type StreamTry,
+} from '../../../testing/asset-config/stream-world';
+import { parseVersion } from '../../base/version';
+import { jsonText } from '../schema/json-text';
+import { tooNew } from '../schema/release';
+import type { Limits, Room } from './context';
+import { streamFields, type StreamConfig } from './fields';
+import type { StreamProblem } from './rules';
+import { isRefused, validateStream } from './validate';
+import { streamRequest } from './wire';
+
+const full = Boolean(process.env['CONCLAVE_FULL']);
+/** Each rule is broken so often, and so many streams of mixed settings are tried. */
+const times = full ? 3 : 1;
+const mixed = full ? 600 : 60;
+
+const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
+const seeded = (seed: number) => new Random(seed * 7_919 + 1);
+const all: readonly StreamTry[] = [
+  ...rules.flatMap((rule, index) =>
+    Array.from({ length: times }, (_, turn) => brokenStream(rule, seeded(index * 10 + turn))),
+  ),
+  ...Array.from({ length: mixed }, (_, index) => anyStream(seeded(10_000 + index))),
+];
+
+/** Called invalid, and taken all the same: each with its reason. */
+const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
+  filterInvalid:
+    'the meta leader takes it; who is to hold the stream refuses it, on a busy machine now and then too late',
+};
+
+describeLines('2.14')('what is said of a stream before it is sent agrees with a server of %s', (line) => {
+  const known = parseVersion(`${line}.0`);
+  const isKnown = (config: StreamConfig | null) => tooNew(streamFields, config, known).length === 0;
+  // What a line does not know is dropped or refused by its name: see the round trip.
+  const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
+  let world: World;
+  let limits: Readonly<Record<AccountName, Limits>>;
+  let room: Room;
+  const results: { tried: StreamTry; errors: readonly StreamProblem[]; answer: Answer }[] = [];
+
+  beforeAll(async () => {
+    world = await startWorld(line);
+    for (const account of accountNames) for (const config of worldStreams[account]) await create(account, config);
+    limits = await world.limits();
+    room = await world.room();
+    for (const tried of tries) {
+      const problems = validateStream(tried.config, contextOf(tried, limits, room, world.cluster.version));
+      const errors = problems.filter(({ severity }) => severity === 'error');
+      // 2.9 knows few of these rules, and leaves some of what breaks them unanswered for good.
+      if (line === '2.9' && errors.length > 0) continue;
+      results.push({ tried, errors, answer: await attempt(tried) });
+    }
+  }, 300_000);
+  afterAll(() => world.cluster.dispose());
+
+  async function create(account: AccountName, config: StreamConfig): Promise<void> {
+    await world.make(account, 'STREAM', config.name, streamRequest({ ...config, sealed: false }));
+    if (config.sealed) await world.must(account, `STREAM.UPDATE.${config.name}`, streamRequest(config));
+  }
+
+  async function attempt({ account, config, before, consumer }: StreamTry): Promise<Answer> {
+    // What is no token of a subject is sent in the body alone, where the server looks at it as well.
+    const token = /^[^\s.*>]+$/.test(config.name) ? config.name : 'X';
+    if (before === null) {
+      const answer = await world.api(account, `STREAM.CREATE.${token}`, streamRequest(config));
+      if (answer.error === null) await world.remove(account, 'STREAM', config.name);
+      return answer;
+    }
+    const made = await world.api(account, `STREAM.CREATE.${before.name}`, streamRequest({ ...before, sealed: false }));
+    if (made.error !== null) return made;
+    await world.untilListed(account, 'STREAM', before.name);
+    if (before.sealed) await world.must(account, `STREAM.UPDATE.${before.name}`, streamRequest(before));
+    if (consumer !== null) {
+      const settings = { ack_policy: 'explicit', max_ack_pending: consumer.maxAckPending, durable_name: consumer.name };
+      const request = { stream_name: before.name, config: settings };
+      await world.make(account, 'CONSUMER', `${before.name}.${consumer.name}`, request);
+    }
+    const answer = await world.api(account, `STREAM.UPDATE.${before.name}`, streamRequest(config));
+    await world.remove(account, 'STREAM', before.name);
+    return answer;
+  }
+
+  /** One line for each disagreement. */
+  const told = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
+    [
+      `said: ${errors.map(({ rule, fields, code }) => `${rule} (${fields.join(', ')}) ${code}`).join('; ') || 'valid'}`,
+      `server: ${error === null ? 'taken' : `${error.code} ${error.text}`}`,
+      tried.account,
+      jsonText(streamRequest(tried.config)),
+      tried.before === null ? 'created' : `was ${jsonText(streamRequest(tried.before))}`,
+    ]
+      .join(' | ')
+      .replace(/\s*\n\s*/g, ' ');
+
+  it('none that is called valid is refused', () => {
+    const refused = results.filter(({ errors, answer }) => errors.length === 0 && answer.error !== null);
+    expect(refused.map(told)).toEqual([]);
+  });
+
+  // None of them is sent to 2.9.
+  it.skipIf(line === '2.9')('at most one in fifty that is called invalid is taken, each for a known reason', () => {
+    const taken = results.filter(({ errors, answer }) => errors.length > 0 && answer.error === null);
+    // 2.10 takes one that is no subject, and transforms nothing.
+    const isKnown = (rule: StreamProblem['rule']) =>
+      rule in stricter || (rule === 'transformSource' && !isAtLeast(line, 2, 11));
+    const unexplained = taken.filter(({ errors }) => !errors.some(({ rule }) => isKnown(rule)));
+    expect(unexplained.map(told)).toEqual([]);
+    expect(taken.length).toBeLessThanOrEqual(results.length / 50);
+  });
+
+  // Below 2.12 other words and codes tell of the same.
+  it.skipIf(!isAtLeast(line, 2, 12))('the field and the code are those that the server speaks of', () => {
+    const wrong = results.filter(({ errors, answer: { error } }) => {
+      if (error === null || errors.length === 0) return false;
+      const blamed = blamedStreamFields(error.text) ?? [];
+      return !errors.some(
+        ({ code, fields }) =>
+          code === error.code && fields.some((path) => blamed.some((field) => path.split('.')[0] === field)),
+      );
+    });
+    expect(wrong.map(told)).toEqual([]);
+  });
+
+  // On older lines without the rules of what they do not know.
+  it.skipIf(line !== newestLine)('each rule was broken alone, and at least two in five were invalid', () => {
+    const invalid = results.filter(({ errors }) => isRefused(errors));
+    expect(invalid.length / results.length).toBeGreaterThanOrEqual(0.4);
+    rules.forEach((rule, index) => {
+      for (const { errors } of results.slice(index * times, (index + 1) * times))
+        expect([...new Set(errors.map((error) => error.rule))]).toEqual([rule]);
+    });
+    console.log(`streams: ${results.length} tried, ${invalid.length} called invalid`);
+  });
+});
