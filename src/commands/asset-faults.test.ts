@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Command } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
-import type { Command } from '../domain/command/command';
 import { jsonText } from '../domain/config/schema/json-text';
 import type { Json } from '../domain/config/schema/write';
 import { describeFaults, outcomeOf, type FaultCase, type Session } from '../testing/command-faults';

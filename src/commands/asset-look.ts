@@ -1,3 +1,5 @@
+import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/actions/commands/looked';
+import { membersOf } from '../domain/actions/preconditions/group';
 import { subtract } from '../domain/base/count';
 import {
   consumerPlace,
@@ -10,7 +12,6 @@ import {
 import { lowestVersion } from '../domain/base/version';
 import type { ClusterModel } from '../domain/cluster/model/model';
 import { fitContext } from '../domain/cluster/placement/fit';
-import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/command/looked';
 import { consumerConfig } from '../domain/config/consumer/fields';
 import { holdConsumer } from '../domain/config/consumer/hold';
 import { readAsked, type HeldConfig } from '../domain/config/schema/hold';
@@ -20,7 +21,6 @@ import { holdStream, type StreamWorld } from '../domain/config/stream/hold';
 import { lostBy, oldestKept, type Stored } from '../domain/config/stream/stored';
 import { readStreamConfig } from '../domain/config/stream/wire';
 import type { InsideFailure } from '../domain/inside/ops';
-import { membersOf } from '../domain/permit/group';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
 import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';

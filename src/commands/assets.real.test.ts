@@ -5,6 +5,7 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import type { Command } from '../domain/actions/commands/command';
 import {
   accountId,
   consumerKey,
@@ -16,7 +17,6 @@ import {
   type StreamKey,
 } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
-import type { Command } from '../domain/command/command';
 import { jsonText } from '../domain/config/schema/json-text';
 import type { Json } from '../domain/config/schema/write';
 import { operate } from '../testing/engine/operate';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
 import { domainName } from '../domain/base/ids';
 import type { AuditPolicy } from '../domain/session/installation/audit-target';
 import { err } from '../lib/result';

@@ -1,7 +1,7 @@
-import { auditEntry, type AuditEntry } from '../domain/audit/entry';
-import { auditRecord } from '../domain/audit/record';
-import type { Outcome, Plan } from '../domain/command/command';
-import type { RefusalReason } from '../domain/command/refusal';
+import { auditEntry, type AuditEntry } from '../domain/actions/audit/entry';
+import { auditRecord } from '../domain/actions/audit/record';
+import type { Outcome, Plan } from '../domain/actions/commands/command';
+import type { RefusalReason } from '../domain/actions/commands/refusal';
 import { auditSubject } from '../domain/session/installation/audit-target';
 import { ok, type Result } from '../lib/result';
 import { isToken } from '../transport/subject';

@@ -9,11 +9,11 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { leadersAway, stepOf } from '../domain/balance/leaders';
-import { runSteps, type StepState } from '../domain/balance/run-steps';
+import { leadersAway, stepOf } from '../domain/actions/balance/leaders';
+import { runSteps, type StepState } from '../domain/actions/balance/run-steps';
+import type { Command } from '../domain/actions/commands/command';
 import { clusterName, serverName, type ServerName } from '../domain/base/ids';
 import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
-import type { Command } from '../domain/command/command';
 import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
 import { createCommands } from './create-commands';
 

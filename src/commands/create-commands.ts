@@ -1,9 +1,9 @@
+import type { ClientList } from '../domain/actions/commands/clients';
+import type { CommandPort, Plan } from '../domain/actions/commands/command';
+import type { EvacuationRun } from '../domain/actions/evacuation/model';
+import { changesMembers } from '../domain/actions/rules/actions';
 import type { ServerId } from '../domain/base/ids';
-import type { ClientList } from '../domain/command/clients';
-import type { CommandPort, Plan } from '../domain/command/command';
-import type { EvacuationRun } from '../domain/evacuate/model';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
-import { changesMembers } from '../domain/permit/actions';
 import { err, ok, type Result } from '../lib/result';
 import { runAudited } from './audited';
 import type { CommandDeps } from './deps';

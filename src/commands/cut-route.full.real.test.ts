@@ -4,8 +4,8 @@ import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import type { Command } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
-import type { Command } from '../domain/command/command';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 

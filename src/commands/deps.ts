@@ -1,4 +1,4 @@
-import type { AuditLog } from '../domain/audit/log';
+import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ClusterModel } from '../domain/cluster/model/model';

@@ -1,6 +1,4 @@
-import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
-import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { Outcome } from '../domain/command/command';
+import type { Outcome } from '../domain/actions/commands/command';
 import {
   clusterOf,
   type Alarm,
@@ -9,9 +7,11 @@ import {
   type EvacuationRow,
   type EvacuationRun,
   type RunState,
-} from '../domain/evacuate/model';
-import { alarmIn, nextStep } from '../domain/evacuate/next';
-import { evacuation, isLeaving } from '../domain/evacuate/plan';
+} from '../domain/actions/evacuation/model';
+import { alarmIn, nextStep } from '../domain/actions/evacuation/next';
+import { evacuation, isLeaving } from '../domain/actions/evacuation/plan';
+import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
 import type { PipeDeps } from './deps';
 import { isFailure, nothingToCancel, readAgain, sendLocked } from './evacuation-send';

@@ -1,6 +1,6 @@
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import type { RefusalReason } from '../domain/actions/commands/refusal';
 import { streamPlace } from '../domain/base/ids';
-import type { Command, Outcome, Plan } from '../domain/command/command';
-import type { RefusalReason } from '../domain/command/refusal';
 import { ok } from '../lib/result';
 import { runAudited } from './audited';
 import type { PipeDeps } from './deps';

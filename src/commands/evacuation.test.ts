@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { clusterOf, type EvacuationRequest } from '../domain/actions/evacuation/model';
+import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName } from '../domain/base/ids';
-import { clusterOf, type EvacuationRequest } from '../domain/evacuate/model';
-import { evacuation } from '../domain/evacuate/plan';
 import { err } from '../lib/result';
 import { commandSession, replyOf } from '../testing/command-session';
 import { electMetaLeader } from '../testing/scripted-server/answer';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { rescueChecks } from '../domain/actions/commands/command';
 import { accountId, clusterName, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { rescueChecks } from '../domain/command/command';
 import { describeFaults, outcomeOf, type FaultCase, type Session } from '../testing/command-faults';
 import { commandSession, replyOf } from '../testing/command-session';
 import { electMetaLeader, electStreamLeader } from '../testing/scripted-server/answer';

@@ -1,7 +1,7 @@
+import type { ClientList } from '../domain/actions/commands/clients';
+import { nothingLooked, type Look, type Looked } from '../domain/actions/commands/looked';
 import { serverId, type ServerId } from '../domain/base/ids';
 import type { DurationMs, ServerMs } from '../domain/base/time';
-import type { ClientList } from '../domain/command/clients';
-import { nothingLooked, type Look, type Looked } from '../domain/command/looked';
 import { isToken } from '../transport/subject';
 import { connzReply } from '../wire/connz';
 import { connzBody } from '../wire/connz-request';

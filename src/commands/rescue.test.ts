@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { rescueChecks, type Command } from '../domain/actions/commands/command';
 import { domainName } from '../domain/base/ids';
-import { rescueChecks, type Command } from '../domain/command/command';
 import { commandSession } from '../testing/command-session';
 import { electMetaLeader } from '../testing/scripted-server/answer';
 import { nodeOf } from '../testing/scripted-server/cluster';

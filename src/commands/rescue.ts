@@ -1,6 +1,6 @@
+import type { Outcome, Plan } from '../domain/actions/commands/command';
+import { withoutPaths } from '../domain/actions/commands/without-paths';
 import type { ServerName } from '../domain/base/ids';
-import type { Outcome, Plan } from '../domain/command/command';
-import { withoutPaths } from '../domain/command/without-paths';
 import type { Reply } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
 import { rescueReply } from '../wire/ops/change';

@@ -1,9 +1,9 @@
-import type { DurationMs } from '../domain/base/time';
-import { accountOf } from '../domain/command/account-of';
-import type { Command, Outcome, Plan } from '../domain/command/command';
-import { nothingLooked, type Looked } from '../domain/command/looked';
-import { mayPass, type RefusalReason } from '../domain/command/refusal';
-import { withoutPaths } from '../domain/command/without-paths';
+import { accountOf } from '../domain/actions/commands/account-of';
+import { defaultMaxAge, type Verdict } from '../domain/actions/commands/action';
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import { nothingLooked, type Looked } from '../domain/actions/commands/looked';
+import { mayPass, type RefusalReason } from '../domain/actions/commands/refusal';
+import { withoutPaths } from '../domain/actions/commands/without-paths';
 import {
   changesMembers,
   lookOf,
@@ -12,8 +12,8 @@ import {
   stillHolds,
   verdictOf,
   verifyDeadlineOf,
-} from '../domain/permit/actions';
-import { defaultMaxAge, type Verdict } from '../domain/permit/context';
+} from '../domain/actions/rules/actions';
+import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { isToken } from '../transport/subject';
 import type { TransportError } from '../transport/transport';

@@ -1,8 +1,8 @@
 import { isInboxRefused } from '../collect/greeting';
 import { askOwnUser } from '../collect/own-user';
+import type { ChangeRequest } from '../domain/actions/commands/command';
+import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { AccountId, ServerId } from '../domain/base/ids';
-import type { ChangeRequest } from '../domain/command/command';
-import type { RefusalReason } from '../domain/command/refusal';
 import type { UserInfoReply, UserPermissions } from '../domain/replies/servers';
 import type { OpError } from '../domain/session/access/errors';
 import type { AccountLogin } from '../domain/session/access/identity';

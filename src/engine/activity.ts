@@ -1,9 +1,9 @@
+import type { EvacuationRun, RunState } from '../domain/actions/evacuation/model';
 import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import type { ActivityRow } from '../domain/cluster/model/activity';
 import type { ClusterModel, Presence } from '../domain/cluster/model/model';
 import type { Leadership } from '../domain/cluster/raft/leadership';
-import type { EvacuationRun, RunState } from '../domain/evacuate/model';
 import type { Advisory, Observation } from '../domain/replies/observation';
 
 /** Entries kept of the time line. */

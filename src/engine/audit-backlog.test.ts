@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
 import { at } from '../testing/builders';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { AuditBacklog } from './audit-backlog';

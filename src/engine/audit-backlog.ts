@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import type { AuditStore } from './audit-store';

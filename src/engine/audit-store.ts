@@ -1,4 +1,4 @@
-import { auditSurplus, type AuditEntry } from '../domain/audit/entry';
+import { auditSurplus, type AuditEntry } from '../domain/actions/audit/entry';
 import { deleteMany, openDatabase, putMany, readRange } from './indexed-db';
 
 /** Where the audit of a cluster outlives the page. */

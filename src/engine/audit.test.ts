@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { auditEntry, auditLines, type AuditEntry } from '../domain/audit/entry';
+import { auditEntry, auditLines, type AuditEntry } from '../domain/actions/audit/entry';
+import type { Plan } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
-import type { Plan } from '../domain/command/command';
 import { at } from '../testing/builders';
 import { Audit } from './audit';
 import { memoryAuditStore, type AuditStore } from './audit-store';

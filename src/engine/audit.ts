@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { AuditStore } from './audit-store';
 
 export interface AuditDeps {

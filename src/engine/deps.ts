@@ -1,9 +1,9 @@
 import type { CommandDeps } from '../commands/deps';
+import type { ClientList } from '../domain/actions/commands/clients';
+import type { CommandPort, Plan } from '../domain/actions/commands/command';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/model';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ServerId } from '../domain/base/ids';
-import type { ClientList } from '../domain/command/clients';
-import type { CommandPort, Plan } from '../domain/command/command';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import type { OpError } from '../domain/session/access/errors';
 import type { AccountLogin } from '../domain/session/access/identity';

@@ -1,4 +1,7 @@
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
+import type { ClientList } from '../domain/actions/commands/clients';
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/model';
 import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
@@ -16,9 +19,6 @@ import type {
 import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/model';
 import type { TopologyModel } from '../domain/cluster/topology/model';
-import type { ClientList } from '../domain/command/clients';
-import type { Command, Outcome, Plan } from '../domain/command/command';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/evacuate/model';
 import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import type { LinkState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';

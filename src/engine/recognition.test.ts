@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
 import { domainName } from '../domain/base/ids';
 import type { LinkState } from '../domain/replies/observation';
 import { aCluster, at, live, type TestCluster } from '../testing/builders';

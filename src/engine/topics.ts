@@ -1,4 +1,5 @@
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
+import type { EvacuationRun } from '../domain/actions/evacuation/model';
 import type { DomainName, StreamKey } from '../domain/base/ids';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
 import type { Leaderships } from '../domain/cluster/meta/leaderships';
@@ -7,7 +8,6 @@ import type { ClusterModel } from '../domain/cluster/model/model';
 import { wholeMembers } from '../domain/cluster/model/whole-name';
 import type { RaftLog } from '../domain/cluster/raft-log/model';
 import type { TopologyModel } from '../domain/cluster/topology/model';
-import type { EvacuationRun } from '../domain/evacuate/model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 
 /** Everything that topics show, as of one moment. */

@@ -1,8 +1,8 @@
 import { lazy, Suspense } from 'react';
+import type { GivenUp } from '../domain/actions/commands/command';
+import { isChanging } from '../domain/actions/preconditions/group';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
 import { isStuck } from '../domain/cluster/raft/leadership';
-import type { GivenUp } from '../domain/command/command';
-import { isChanging } from '../domain/permit/group';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { literal } from '../widgets/literal';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import type { AssetCommand } from '../domain/actions/commands/asset-commands';
+import type { Plan } from '../domain/actions/commands/command';
 import { count, type Count } from '../domain/base/count';
 import { serverMs } from '../domain/base/time';
-import type { AssetCommand } from '../domain/command/asset-commands';
-import type { Plan } from '../domain/command/command';
 import { Select, TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 

@@ -1,5 +1,5 @@
-import type { AssetEffect } from '../domain/command/asset-commands';
-import type { Command, Effect } from '../domain/command/command';
+import type { AssetEffect } from '../domain/actions/commands/asset-commands';
+import type { Command, Effect } from '../domain/actions/commands/command';
 import type { ConfigChange, ConfigProblem } from '../domain/config/schema/hold';
 import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';

@@ -1,4 +1,4 @@
-import type { Command } from '../domain/command/command';
+import type { Command } from '../domain/actions/commands/command';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { wordOf } from '../widgets/command-words';

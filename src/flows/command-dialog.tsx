@@ -1,4 +1,4 @@
-import type { Command } from '../domain/command/command';
+import type { Command } from '../domain/actions/commands/command';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { useTranslation } from '../ui/translate';

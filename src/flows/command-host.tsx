@@ -1,6 +1,6 @@
 import { useLocation } from '@tanstack/react-router';
 import { createContext, lazy, Suspense, useContext, useState, type PropsWithChildren } from 'react';
-import type { Command } from '../domain/command/command';
+import type { Command } from '../domain/actions/commands/command';
 import type { Target } from './target-choice';
 
 const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));

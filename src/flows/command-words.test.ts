@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Command, Effect } from '../domain/actions/commands/command';
 import {
   accountId,
   consumerKey,
@@ -9,7 +10,6 @@ import {
   streamName,
 } from '../domain/base/ids';
 import { localMs, serverMs } from '../domain/base/time';
-import type { Command, Effect } from '../domain/command/command';
 import { englishWords } from '../testing/words';
 import { effectWords } from './command-words';
 

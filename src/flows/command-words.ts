@@ -1,7 +1,7 @@
+import { isLeafNode } from '../domain/actions/commands/clients';
+import { notLoaded, type Outcome, type Plan } from '../domain/actions/commands/command';
+import { subjectOf } from '../domain/actions/commands/subject';
 import { streamPlace, type ServerName } from '../domain/base/ids';
-import { isLeafNode } from '../domain/command/clients';
-import { notLoaded, type Outcome, type Plan } from '../domain/command/command';
-import { subjectOf } from '../domain/command/subject';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { formatList } from '../ui/locale';

@@ -1,8 +1,8 @@
+import { pauseSince, resetSince } from '../domain/actions/preconditions/since';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
 import type { ConsumerModel } from '../domain/cluster/model/model';
-import { pauseSince, resetSince } from '../domain/permit/since';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';
 import { useServers } from '../state/use-rows';

@@ -1,6 +1,6 @@
+import { isChanging } from '../domain/actions/preconditions/group';
 import type { ServerName } from '../domain/base/ids';
 import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
-import { isChanging } from '../domain/permit/group';
 import { CommandButton } from './command-button';
 import { useTargets } from './copy-targets';
 

@@ -1,5 +1,5 @@
-import type { LeaderMove } from '../domain/balance/leaders';
-import type { SequenceStep, StepState, StopReason } from '../domain/balance/run-steps';
+import type { LeaderMove } from '../domain/actions/balance/leaders';
+import type { SequenceStep, StepState, StopReason } from '../domain/actions/balance/run-steps';
 import type { Mark } from '../domain/cluster/model/model';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { LeaderLoad, LeaderPlan } from '../domain/balance/leaders';
-import { runSteps, type SequenceStep, type StepState, type StopReason } from '../domain/balance/run-steps';
+import type { LeaderLoad, LeaderPlan } from '../domain/actions/balance/leaders';
+import { runSteps, type SequenceStep, type StepState, type StopReason } from '../domain/actions/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { isSilent } from '../domain/cluster/model/presence';

@@ -1,6 +1,6 @@
-import { accountOf } from '../domain/command/account-of';
-import type { Command, LostStream, Plan } from '../domain/command/command';
-import type { RefusalReason } from '../domain/command/refusal';
+import { accountOf } from '../domain/actions/commands/account-of';
+import type { Command, LostStream, Plan } from '../domain/actions/commands/command';
+import type { RefusalReason } from '../domain/actions/commands/refusal';
 import { paths } from '../state/paths';
 import { useAccountNames } from '../state/use-account-names';
 import { useClusterKey } from '../state/use-page-search';

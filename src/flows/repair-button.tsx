@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from 'react';
+import { isShort } from '../domain/actions/preconditions/group';
 import type { StreamModel } from '../domain/cluster/model/model';
-import { isShort } from '../domain/permit/group';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import type { RepairDialogProps } from './repair-dialog';

@@ -1,4 +1,4 @@
-import { rescueChecks, type Command } from '../domain/command/command';
+import { rescueChecks, type Command } from '../domain/actions/commands/command';
 import { useTranslation } from '../ui/translate';
 
 type MetaRescue = Extract<Command, { kind: 'metaRescue' }>;

@@ -1,5 +1,5 @@
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import { deepEqual } from '../domain/base/same';
-import type { Command, Outcome, Plan } from '../domain/command/command';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useStatus } from '../state/use-engine-state';

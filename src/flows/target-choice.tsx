@@ -1,5 +1,11 @@
+import {
+  mostReplicas,
+  type Command,
+  type PeerTarget,
+  type Plan,
+  type Within,
+} from '../domain/actions/commands/command';
 import type { ServerName } from '../domain/base/ids';
-import { mostReplicas, type Command, type PeerTarget, type Plan, type Within } from '../domain/command/command';
 import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-words';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Command, Plan } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
-import type { Command, Plan } from '../domain/command/command';
 import { withGivenUp } from './typed-words';
 
 const target = { kind: 'server', name: serverName('n5') } as const;

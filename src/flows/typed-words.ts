@@ -1,4 +1,4 @@
-import type { Command, Plan } from '../domain/command/command';
+import type { Command, Plan } from '../domain/actions/commands/command';
 import { mustBeTyped } from './command-words';
 
 /** What was typed to confirm. */

@@ -1,4 +1,4 @@
-import type { Plan } from '../domain/command/command';
+import type { Plan } from '../domain/actions/commands/command';
 import { TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 import { literal } from '../widgets/literal';

@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
-import { leadersAway, leadersBalanced, stepOf, type LeaderPlan } from '../domain/balance/leaders';
-import type { SequenceStep } from '../domain/balance/run-steps';
+import { leadersAway, leadersBalanced, stepOf, type LeaderPlan } from '../domain/actions/balance/leaders';
+import type { SequenceStep } from '../domain/actions/balance/run-steps';
+import { preferredSince } from '../domain/actions/preconditions/since';
 import type { ServerName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { compareVersions, lowestVersion } from '../domain/base/version';
 import type { ServerModel, StreamModel } from '../domain/cluster/model/model';
 import { rateAt, readRates, type Readings } from '../domain/cluster/placement/rates';
-import { preferredSince } from '../domain/permit/since';
 import { useReached } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
 

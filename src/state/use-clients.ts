@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import type { ClientList } from '../domain/actions/commands/clients';
 import type { ServerId } from '../domain/base/ids';
-import type { ClientList } from '../domain/command/clients';
 import { useEngine } from './engine-context';
 import { queries } from './queries';
 

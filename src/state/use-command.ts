@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { Command, Outcome, Plan } from '../domain/command/command';
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import type { OpError } from '../domain/session/access/errors';
 import { ok, type Result } from '../lib/result';
 import { useEngine } from './engine-context';

@@ -1,6 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react';
+import { nameIn } from '../domain/actions/commands/name-in';
 import { streamPlace } from '../domain/base/ids';
-import { nameIn } from '../domain/command/name-in';
 import type { JobOrder, JobReport } from '../domain/inside/client-ops';
 import type { EngineClient } from './engine-client';
 import { useEngine } from './engine-context';

@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
+import type { EvacuationRun } from '../domain/actions/evacuation/model';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
 import { unheardLagBoard } from '../domain/cluster/lag/unheard';
@@ -11,7 +12,6 @@ import type { RaftLog } from '../domain/cluster/raft-log/model';
 import { unheardRaftLog } from '../domain/cluster/raft-log/unheard';
 import type { TopologyModel } from '../domain/cluster/topology/model';
 import { unheardTopology } from '../domain/cluster/topology/unheard';
-import type { EvacuationRun } from '../domain/evacuate/model';
 import type { ClusterRow, TopicName, Topics } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import type { Listing } from './row-store';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command, Outcome } from '../domain/command/command';
+import type { Command, Outcome } from '../domain/actions/commands/command';
 import type { CommandFactory } from '../engine/deps';
 import type { TransportError } from '../transport/transport';
 import { commandSession, failing, replyOf } from './command-session';

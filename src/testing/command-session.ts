@@ -1,11 +1,11 @@
 import { Collector } from '../collect/collector';
 import { Recording } from '../collect/recording';
-import type { AuditLog } from '../domain/audit/log';
+import type { AuditLog } from '../domain/actions/audit/log';
+import type { Command, Plan } from '../domain/actions/commands/command';
 import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';
-import type { Command, Plan } from '../domain/command/command';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { CommandFactory } from '../engine/deps';
 import { exclusiveRunner } from '../engine/exclusive';

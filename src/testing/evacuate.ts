@@ -1,7 +1,12 @@
+import {
+  clusterOf,
+  type Evacuation,
+  type EvacuationCluster,
+  type EvacuationRun,
+} from '../domain/actions/evacuation/model';
+import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName } from '../domain/base/ids';
 import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model/model';
-import { clusterOf, type Evacuation, type EvacuationCluster, type EvacuationRun } from '../domain/evacuate/model';
-import { evacuation } from '../domain/evacuate/plan';
 import { at, type TestCluster } from './builders';
 import { modelOf } from './replay';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openBackup, readBackup } from '../commands/inside/backup-file';
-import { auditLines } from '../domain/audit/entry';
-import { auditRecord } from '../domain/audit/record';
+import { auditLines } from '../domain/actions/audit/entry';
+import { auditRecord } from '../domain/actions/audit/record';
 import { ArchiveCheck } from '../domain/backup/archive-check';
 import { localMs } from '../domain/base/time';
 import { assemble } from '../domain/cluster/assembly/assemble';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { AuditEntry } from '../domain/audit/entry';
+import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { isRecord } from '../lib/is-record';
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import type { Command } from '../domain/actions/commands/command';
 import { backupCommands } from '../domain/backup/commands';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import type { Command } from '../domain/command/command';
 import { startWorld, type World } from './asset-config/cluster';
 import { hostileNames } from './asset-config/hostile-texts';
 import { cliFor, type NatsCli } from './asset-config/nats-cli';

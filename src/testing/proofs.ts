@@ -1,6 +1,6 @@
 import { TestRunner } from 'vitest';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
-import type { CommandKind, Outcome } from '../domain/command/command';
+import type { CommandKind, Outcome } from '../domain/actions/commands/command';
 
 /** What an action came to on real servers: `docs/actions.md` is made of these, by `npm run docs:actions`. */
 interface Proof {

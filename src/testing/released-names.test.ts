@@ -1,12 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { Actor, AuditEnd, AuditEntry } from '../domain/audit/entry';
-import type { StepState } from '../domain/balance/run-steps';
-import type { RestartState, StepState as CheckState } from '../domain/check-list/model';
-import type { RememberedStream } from '../domain/cluster/inventory/inventory';
-import type { FeedState } from '../domain/cluster/model/feeds';
-import type { CellState } from '../domain/cluster/placement/cell';
+import type { Actor, AuditEnd, AuditEntry } from '../domain/actions/audit/entry';
+import type { StepState } from '../domain/actions/balance/run-steps';
+import type { RestartState, StepState as CheckState } from '../domain/actions/checklists/model';
 import type {
   Basis,
   Command,
@@ -17,13 +14,16 @@ import type {
   RescueCheck,
   VerifiedResult,
   Within,
-} from '../domain/command/command';
-import type { RefusalReason } from '../domain/command/refusal';
+} from '../domain/actions/commands/command';
+import type { RefusalReason } from '../domain/actions/commands/refusal';
+import type { Phase, RunState, Verdict } from '../domain/actions/evacuation/model';
+import type { RememberedStream } from '../domain/cluster/inventory/inventory';
+import type { FeedState } from '../domain/cluster/model/feeds';
+import type { CellState } from '../domain/cluster/placement/cell';
 import { consumerFields } from '../domain/config/consumer/fields';
 import type { Shapes } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
-import type { Phase, RunState, Verdict } from '../domain/evacuate/model';
 import type { JobEnd } from '../domain/inside/client-ops';
 import type { StreamState } from '../domain/replies/jsz';
 import type { KeptDraft } from '../state/kept-drafts';

@@ -1,7 +1,7 @@
 import type { Msg, NatsConnection } from 'nats.ws';
+import type { Command, Plan } from '../domain/actions/commands/command';
 import { dataFile, descriptionFile, type ChosenFile, type RestoreReport } from '../domain/backup/backup';
 import { accountId, domainName } from '../domain/base/ids';
-import type { Command, Plan } from '../domain/command/command';
 import type { JobEnd } from '../domain/inside/client-ops';
 import type { CommandFactory } from '../engine/deps';
 import { err, type Result } from '../lib/result';

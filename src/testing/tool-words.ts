@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import type { Command } from '../domain/command/command';
-import { planCommand } from '../domain/permit/actions';
-import { defaultMaxAge } from '../domain/permit/context';
+import { defaultMaxAge } from '../domain/actions/commands/action';
+import type { Command } from '../domain/actions/commands/command';
+import { planCommand } from '../domain/actions/rules/actions';
 import { aCluster, at } from './builders';
 import { modelOf } from './replay';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { VerifiedResult } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import type { VerifiedResult } from '../domain/command/command';
 import { englishWords } from '../testing/words';
 import { objectText, outcomeWords } from './command-words';
 

@@ -1,5 +1,5 @@
-import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/command/command';
-import { subjectOf } from '../domain/command/subject';
+import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/actions/commands/command';
+import { subjectOf } from '../domain/actions/commands/subject';
 import { formatList, formatMoment, joinSentences } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';

@@ -1,6 +1,6 @@
+import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { AccountId, DomainName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import { withoutPaths } from '../../domain/command/without-paths';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';

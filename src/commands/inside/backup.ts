@@ -1,3 +1,4 @@
+import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { ArchiveCheck } from '../../domain/backup/archive-check';
 import {
   backupName,
@@ -11,7 +12,6 @@ import {
 import { tarBlock, tarHead, tarPadding } from '../../domain/backup/tar';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import { withoutPaths } from '../../domain/command/without-paths';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { receiveSnapshot, type SnapshotFault } from '../../transport/account-snapshot';

@@ -1,5 +1,5 @@
+import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
-import { withoutPaths } from '../../domain/command/without-paths';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import type { BucketPlace, StoreFault } from '../../transport/account-stores';

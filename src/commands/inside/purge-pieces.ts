@@ -1,6 +1,6 @@
+import type { Command } from '../../domain/actions/commands/command';
+import { mayPass, type RefusalReason } from '../../domain/actions/commands/refusal';
 import type { DurationMs } from '../../domain/base/time';
-import type { Command } from '../../domain/command/command';
-import { mayPass, type RefusalReason } from '../../domain/command/refusal';
 import type { PiecesLeft } from '../../domain/inside/buckets';
 import { ok } from '../../lib/result';
 import type { Transport } from '../../transport/transport';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEntry } from '../../domain/audit/entry';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { serverMs } from '../../domain/base/time';
 import { replyOf, type SessionOptions } from '../../testing/command-session';
 import { lost, newest, refusal, restoreOf, restoreSession } from '../../testing/restore-session';

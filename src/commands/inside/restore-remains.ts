@@ -1,8 +1,8 @@
+import type { Command, Outcome } from '../../domain/actions/commands/command';
 import type { RestoreReport } from '../../domain/backup/backup';
 import { isRest, remainsIn, restoredStream, type RestoreRemains } from '../../domain/backup/remains';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs, ServerMs } from '../../domain/base/time';
-import type { Command, Outcome } from '../../domain/command/command';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { successReply } from '../../wire/ops/change';

@@ -1,11 +1,11 @@
+import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
+import type { StreamHolding } from '../../domain/actions/commands/holding';
+import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { ArchiveContents } from '../../domain/backup/archive-reader';
 import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/backup/backup';
 import { restoredStream } from '../../domain/backup/remains';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { Command, Outcome, Plan } from '../../domain/command/command';
-import type { StreamHolding } from '../../domain/command/holding';
-import { withoutPaths } from '../../domain/command/without-paths';
 import type { InsideFailure } from '../../domain/inside/ops';
 import { ok } from '../../lib/result';
 import { deliver, type DeliveryFault } from '../../transport/account-delivery';

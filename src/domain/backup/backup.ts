@@ -1,7 +1,7 @@
+import type { Command, Outcome, Plan } from '../actions/commands/command';
+import type { StreamHolding } from '../actions/commands/holding';
 import type { StreamKey } from '../base/ids';
 import type { ServerMs } from '../base/time';
-import type { Command, Outcome, Plan } from '../command/command';
-import type { StreamHolding } from '../command/holding';
 import type { Unknown } from '../config/schema/read';
 import type { StreamConfig } from '../config/stream/fields';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';

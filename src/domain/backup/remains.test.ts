@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { AuditEnd, AuditEntry } from '../audit/entry';
+import type { AuditEnd, AuditEntry } from '../actions/audit/entry';
+import type { Command, Outcome } from '../actions/commands/command';
+import type { StreamContent } from '../actions/commands/looked';
 import { accountId, domainName, streamKey, streamName } from '../base/ids';
 import { localMs, serverMs } from '../base/time';
-import type { Command, Outcome } from '../command/command';
-import type { StreamContent } from '../command/looked';
 import { openRestores, remainsIn } from './remains';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;

@@ -1,11 +1,11 @@
-import type { AuditEntry } from '../audit/entry';
+import type { AuditEntry } from '../actions/audit/entry';
+import type { Command } from '../actions/commands/command';
+import { holdsAll, isPartOf, type StreamHolding } from '../actions/commands/holding';
+import type { StreamContent } from '../actions/commands/looked';
+import { nameIn } from '../actions/commands/name-in';
 import { compare } from '../base/count';
 import { streamKey, streamName, type StreamKey } from '../base/ids';
 import type { DurationMs, ServerMs } from '../base/time';
-import type { Command } from '../command/command';
-import { holdsAll, isPartOf, type StreamHolding } from '../command/holding';
-import type { StreamContent } from '../command/looked';
-import { nameIn } from '../command/name-in';
 import type { HeldConfig } from '../config/schema/hold';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;

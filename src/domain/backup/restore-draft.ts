@@ -1,6 +1,6 @@
+import type { Command } from '../actions/commands/command';
 import type { AccountId, DomainName } from '../base/ids';
 import { compareVersions, type Version } from '../base/version';
-import type { Command } from '../command/command';
 import { jsonText } from '../config/schema/json-text';
 import { readStreamConfig, streamRequest } from '../config/stream/wire';
 import type { BackupFacts } from './backup';

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { useMemo } from 'react';
+import type { RestartRow, RestartState, RollingRestart } from '../../domain/actions/checklists/model';
+import { newestStart, rollingRestart } from '../../domain/actions/checklists/rolling-restart';
 import { domainName } from '../../domain/base/ids';
 import { serverMs, type ServerMs } from '../../domain/base/time';
-import type { RestartRow, RestartState, RollingRestart } from '../../domain/check-list/model';
-import { newestStart, rollingRestart } from '../../domain/check-list/rolling-restart';
 import { paths } from '../../state/paths';
 import { useReached } from '../../state/use-access';
 import { useEvacuationCluster } from '../../state/use-evacuation';

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
+import type { CheckStep } from '../../domain/actions/checklists/model';
 import type { ServerName } from '../../domain/base/ids';
-import type { CheckStep } from '../../domain/check-list/model';
 import { CodeBlock } from '../../ui/code-block';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';

@@ -1,5 +1,5 @@
+import type { CheckStep, Hindrance, OwnWord, StepState } from '../../domain/actions/checklists/model';
 import type { ServerName } from '../../domain/base/ids';
-import type { CheckStep, Hindrance, OwnWord, StepState } from '../../domain/check-list/model';
 import type { Leaving, Presence, StreamModel } from '../../domain/cluster/model/model';
 import { withLabel } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
+import type { CheckStep } from '../../domain/actions/checklists/model';
+import { takeOut } from '../../domain/actions/checklists/take-out';
 import type { DomainName, ServerName } from '../../domain/base/ids';
-import type { CheckStep } from '../../domain/check-list/model';
-import { takeOut } from '../../domain/check-list/take-out';
 import type { ServerModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
 import { useReached } from '../../state/use-access';

@@ -1,5 +1,10 @@
-import { alarmIn } from '../../domain/evacuate/next';
-import type { Evacuation, EvacuationCluster, EvacuationRequest, EvacuationRun } from '../../domain/evacuate/model';
+import type {
+  Evacuation,
+  EvacuationCluster,
+  EvacuationRequest,
+  EvacuationRun,
+} from '../../domain/actions/evacuation/model';
+import { alarmIn } from '../../domain/actions/evacuation/next';
 import { useAccountNames } from '../../state/use-account-names';
 import { Button } from '../../ui/button';
 import { useTranslation, type Translate } from '../../ui/translate';

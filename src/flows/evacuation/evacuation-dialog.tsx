@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
+import type { EvacuationRequest, Pace } from '../../domain/actions/evacuation/model';
+import { evacuation } from '../../domain/actions/evacuation/plan';
 import type { DomainName, ServerName } from '../../domain/base/ids';
-import type { EvacuationRequest, Pace } from '../../domain/evacuate/model';
-import { evacuation } from '../../domain/evacuate/plan';
 import { useAccountNames } from '../../state/use-account-names';
 import { useEvacuate, useEvacuationCluster, type EvacuationAnswer } from '../../state/use-evacuation';
 import { useEvacuationRun } from '../../state/use-rows';

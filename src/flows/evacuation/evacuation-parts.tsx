@@ -1,8 +1,8 @@
+import type { Evacuation, EvacuationCluster, EvacuationRun, Pace } from '../../domain/actions/evacuation/model';
+import { mostAtOnce } from '../../domain/actions/evacuation/next';
+import { evacuateSince } from '../../domain/actions/preconditions/since';
 import type { ServerName } from '../../domain/base/ids';
 import { isAtLeast } from '../../domain/base/version';
-import type { Evacuation, EvacuationCluster, EvacuationRun, Pace } from '../../domain/evacuate/model';
-import { mostAtOnce } from '../../domain/evacuate/next';
-import { evacuateSince } from '../../domain/permit/since';
 import { useAccountNames } from '../../state/use-account-names';
 import { Bar } from '../../ui/bar';
 import { Notice } from '../../ui/notice';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import type { EvacuationRow } from '../../domain/actions/evacuation/model';
 import type { ServerName } from '../../domain/base/ids';
-import type { EvacuationRow } from '../../domain/evacuate/model';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';

@@ -1,5 +1,5 @@
+import type { Alarm, EvacuationRow, Phase, Verdict } from '../../domain/actions/evacuation/model';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { Alarm, EvacuationRow, Phase, Verdict } from '../../domain/evacuate/model';
 import type { EvacuationAnswer } from '../../state/use-evacuation';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';

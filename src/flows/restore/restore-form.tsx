@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { mostReplicas, type Plan } from '../../domain/actions/commands/command';
 import type { BackupFacts } from '../../domain/backup/backup';
 import {
   draftOf,
@@ -8,7 +9,6 @@ import {
   type RestoreCommand,
   type RestoreDraft,
 } from '../../domain/backup/restore-draft';
-import { mostReplicas, type Plan } from '../../domain/command/command';
 import { streamFields } from '../../domain/config/stream/fields';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';

@@ -1,6 +1,6 @@
+import type { StreamHolding } from '../../domain/actions/commands/holding';
 import type { RestoreReport } from '../../domain/backup/backup';
 import { streamPlace } from '../../domain/base/ids';
-import type { StreamHolding } from '../../domain/command/holding';
 import { ok } from '../../lib/result';
 import { failureOf } from '../../state/follow-job';
 import { paths } from '../../state/paths';

@@ -3,7 +3,7 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { startI18n } from '../../app/i18n/start';
-import type { AuditEntry } from '../../domain/audit/entry';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { RestoreRemains } from '../../domain/backup/remains';
 import { accountId, domainName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';

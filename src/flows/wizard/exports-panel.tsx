@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { placeOf } from '../../domain/actions/commands/account-of';
+import type { Command } from '../../domain/actions/commands/command';
 import { commandIn } from '../../domain/base/shell';
-import { placeOf } from '../../domain/command/account-of';
-import type { Command } from '../../domain/command/command';
 import { CodeBlock } from '../../ui/code-block';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { Command, Outcome } from '../../domain/command/command';
+import type { Command, Outcome } from '../../domain/actions/commands/command';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { Button } from '../../ui/button';

@@ -1,9 +1,9 @@
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
-import { auditLines } from '../../domain/audit/entry';
+import { auditLines } from '../../domain/actions/audit/entry';
 import { paths } from '../../state/paths';
-import { useClusterKey } from '../../state/use-page-search';
 import { useStatus } from '../../state/use-engine-state';
+import { useClusterKey } from '../../state/use-page-search';
 import { useActivity, useAudit, useIsRecognised } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { Page } from '../../ui/page';

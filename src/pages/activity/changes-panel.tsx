@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import type { AuditEntry } from '../../domain/audit/entry';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { useAccountNames } from '../../state/use-account-names';
-import { DataTable } from '../../ui/data-table/data-table';
 import type { Column } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { formatMoment, formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';

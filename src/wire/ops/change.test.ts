@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandKind } from '../../domain/command/command';
-import { replyKindOf } from '../../domain/permit/actions';
+import type { CommandKind } from '../../domain/actions/commands/command';
+import { replyKindOf } from '../../domain/actions/rules/actions';
 import { bytes } from '../fixtures/fixtures';
 import { changeReplies, serverReply, streamReply, successReply } from './change';
 

@@ -1,5 +1,5 @@
+import type { ReplyKind } from '../../domain/actions/commands/action';
 import { serverName, type ServerName } from '../../domain/base/ids';
-import type { ReplyKind } from '../../domain/permit/context';
 import { field, fields, flag, Mismatch, named } from '../decode';
 import type { Family } from '../decoded';
 import { apiFamily, refusable } from '../family';

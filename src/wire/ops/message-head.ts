@@ -1,5 +1,5 @@
+import type { MessageHead } from '../../domain/actions/commands/asset-commands';
 import type { Count } from '../../domain/base/count';
-import type { MessageHead } from '../../domain/command/asset-commands';
 import { counter, field, fields, Mismatch, name, optional, text, type Decoder } from '../decode';
 import { apiFamily } from '../family';
 

@@ -1,4 +1,4 @@
-import type { Looked } from '../../domain/command/looked';
+import type { Looked } from '../../domain/actions/commands/looked';
 import { isServerMetadata } from '../../domain/config/schema/server-metadata';
 import { field, fields, optional, size, type Fields } from '../decode';
 import { apiFamily } from '../family';

@@ -1,5 +1,5 @@
+import type { StreamContent } from '../../domain/actions/commands/looked';
 import { add, type Count } from '../../domain/base/count';
-import type { StreamContent } from '../../domain/command/looked';
 import type { Stored } from '../../domain/config/stream/stored';
 import { counter, entries, field, fields, flag, optional, size, text, type Fields } from '../decode';
 import { exact } from '../exact';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
+import { rollingRestart } from '../../actions/checklists/rolling-restart';
+import { clusterOf } from '../../actions/evacuation/model';
+import { successors } from '../../actions/preconditions/group';
 import { domainName, serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import { rollingRestart } from '../../check-list/rolling-restart';
-import { clusterOf } from '../../evacuate/model';
-import { successors } from '../../permit/group';
 import { fitContext, obstacles, wishesOf } from '../placement/fit';
 
 const hub = domainName('');

@@ -1,5 +1,5 @@
+import type { Command } from '../../../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import type { Command } from '../../../domain/command/command';
 import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import { consumerChanges } from '../../../domain/config/consumer/diff';
 import { effectiveConsumer } from '../../../domain/config/consumer/effective';

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
+import type { Command } from '../../../domain/actions/commands/command';
 import type { StreamKey } from '../../../domain/base/ids';
-import type { Command } from '../../../domain/command/command';
 import { effectiveConsumer } from '../../../domain/config/consumer/effective';
 import { consumerConfig, consumerFields, isPush, type ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { validateConsumer } from '../../../domain/config/consumer/validate';

@@ -1,4 +1,4 @@
-import type { Command } from '../../../domain/command/command';
+import type { Command } from '../../../domain/actions/commands/command';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
 import { jsonText } from '../../../domain/config/schema/json-text';

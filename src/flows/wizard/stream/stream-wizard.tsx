@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
+import type { Command } from '../../../domain/actions/commands/command';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
-import type { Command } from '../../../domain/command/command';
 import { locksOf } from '../../../domain/config/form/lock';
 import type { Edited } from '../../../domain/config/stream/context';
 import { effectiveIn } from '../../../domain/config/stream/effective';

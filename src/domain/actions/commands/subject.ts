@@ -1,0 +1,30 @@
+import { consumerPlace, streamPlace, type AccountId } from '../../base/ids';
+import type { Command } from './command';
+import { nameIn } from './name-in';
+
+/** What a command acts on. */
+export interface CommandSubject {
+  /** `null` for a server, a client or a meta group. */
+  readonly account: AccountId | null;
+  /** From the outside in: stream and consumer, server and client, or a single name. */
+  readonly names: readonly string[];
+}
+
+/** Follows from the fields of a command, so a new kind that uses the same fields needs nothing here. */
+export function subjectOf(command: Command): CommandSubject {
+  if ('consumer' in command) {
+    const { stream, name: consumer } = consumerPlace(command.consumer);
+    const { account, name } = streamPlace(stream);
+    return { account, names: [name, consumer] };
+  }
+  if ('stream' in command) {
+    const { account, name } = streamPlace(command.stream);
+    const created = command.kind === 'consumerCreate' ? [nameIn(command.config, 'name', 'durable_name')] : [];
+    return { account, names: [name, ...created] };
+  }
+  if ('account' in command) return { account: command.account, names: [nameIn(command.config, 'name')] };
+  if ('cid' in command) return { account: null, names: [command.server, `#${String(command.cid)}`] };
+  if ('server' in command) return { account: null, names: [command.server] };
+  if (!('target' in command)) return { account: null, names: [command.domain] };
+  return { account: null, names: [command.target.kind === 'server' ? command.target.name : command.target.id] };
+}

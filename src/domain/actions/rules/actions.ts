@@ -1,0 +1,126 @@
+import { commandIn } from '../../base/shell';
+import type { DurationMs } from '../../base/time';
+import type { ClusterModel } from '../../cluster/model/model';
+import { placeOf } from '../commands/account-of';
+import type { Action, PermitContext, ReplyKind, Verdict } from '../commands/action';
+import type { Command, CommandKind, Effect, Plan } from '../commands/command';
+import { noLook, nothingLooked, type Look, type Looked } from '../commands/looked';
+import { sameBasis } from '../preconditions/group';
+import { consumerCreate, consumerUpdate } from './consumer-config';
+import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
+import { metaRescue } from './meta-rescue';
+import { metaStepDown } from './meta-step-down';
+import { clientClose, clientNudge, serverReload } from './server-calls';
+import { serverEvacuate } from './server-evacuate';
+import { serverRemove } from './server-remove';
+import { streamCreate, streamUpdate } from './stream-config';
+import { messageDelete, streamPurge } from './stream-content';
+import { streamCancelMove, streamPeerRemove } from './stream-copies';
+import { streamDelete } from './stream-delete';
+import { streamMove } from './stream-move';
+import { streamRestore } from './stream-restore';
+import { streamScale } from './stream-scale';
+import { consumerStepDown, streamStepDown } from './stream-step-down';
+
+type CommandOf<Kind extends CommandKind> = Extract<Command, { readonly kind: Kind }>;
+type Actions = { readonly [Kind in CommandKind]: Action<CommandOf<Kind>> };
+
+/** What each kind of command needs, does and leads to. */
+const actions: Actions = {
+  metaStepDown,
+  streamStepDown,
+  consumerStepDown,
+  streamPeerRemove,
+  streamMove,
+  streamCancelMove,
+  streamDelete,
+  streamScale,
+  clientNudge,
+  clientClose,
+  serverReload,
+  metaRescue,
+  serverRemove,
+  serverEvacuate,
+  streamCreate,
+  streamRestore,
+  streamUpdate,
+  streamPurge,
+  messageDelete,
+  consumerCreate,
+  consumerUpdate,
+  consumerDelete,
+  consumerPause,
+  consumerReset,
+  consumerUnpin,
+};
+
+/** What would happen, by what is known now. */
+export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
+  const plan = planOf(model, command.kind, command, context);
+  const place = placeOf(command);
+  if (place === null) return plan;
+  const { cli, olderCli } = plan;
+  const older = olderCli === undefined ? {} : { olderCli: commandIn(place.domain, olderCli) };
+  return { ...plan, cli: commandIn(place.domain, cli), ...older };
+}
+
+/** Has it come about, by what was read after the request? */
+export function verdictOf(model: ClusterModel, plan: Plan, looked: Looked = nothingLooked): Verdict {
+  return verdictOn(model, plan, plan.command.kind, plan.command, looked);
+}
+
+/** What has to be asked for this command alone. */
+export function lookOf(model: ClusterModel, command: Command): Look {
+  return lookFor(model, command.kind, command);
+}
+
+/** Whether it changes the members of a group: one such change at a time. `effect`: of its plan, which tells for some. */
+export function changesMembers({ kind }: Command, effect: Effect | null = null): boolean {
+  const { changesMembers: changes } = actions[kind];
+  return typeof changes === 'boolean' ? changes : effect !== null && changes(effect);
+}
+
+export function replyKindOf(kind: CommandKind): ReplyKind {
+  return actions[kind].reply;
+}
+
+/** An election takes about 20 ms after a step-down, and up to 9 s after a leader has died. */
+const electionDeadline: DurationMs = 10_000;
+/** A few MB are replicated in 1 to 3 s. A larger stream continues after this, and its page shows the progress. */
+const replicationDeadline: DurationMs = 30_000;
+
+/** How long to keep reading for the outcome of a plan after its request was sent. */
+export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
+  return (
+    actions[command.kind].verifyWithin ?? (changesMembers(command, effect) ? replicationDeadline : electionDeadline)
+  );
+}
+
+/** Whether what a plan rests on is still so, by one that was made of it later. */
+export function stillHolds({ command, basis }: Plan, later: Plan): boolean {
+  return actions[command.kind].isForAnyGroup ? basis.asked === later.basis.asked : sameBasis(basis, later.basis);
+}
+
+// Kind and command are told apart, so that the compiler sees that an action gets a command of its own kind.
+function planOf<Kind extends CommandKind>(
+  model: ClusterModel,
+  kind: Kind,
+  command: CommandOf<Kind>,
+  context: PermitContext,
+): Plan {
+  return actions[kind].plan(model, command, context);
+}
+
+function verdictOn<Kind extends CommandKind>(
+  model: ClusterModel,
+  plan: Plan,
+  kind: Kind,
+  command: CommandOf<Kind>,
+  looked: Looked,
+): Verdict {
+  return actions[kind].verdict(model, plan, command, looked);
+}
+
+function lookFor<Kind extends CommandKind>(model: ClusterModel, kind: Kind, command: CommandOf<Kind>): Look {
+  return actions[kind].look?.(model, command) ?? noLook;
+}

@@ -1,0 +1,72 @@
+import { inDomain, natsCommand, natsRequest } from '../../base/shell';
+import type { ClusterModel } from '../../cluster/model/model';
+import { commonRefusal, inToolWords, isTooOld, knows, type Action, type PermitContext } from '../commands/action';
+import type { Command, Plan } from '../commands/command';
+import type { RefusalReason } from '../commands/refusal';
+import { clusterOf } from '../evacuation/model';
+import { alarmIn } from '../evacuation/next';
+import { evacuation } from '../evacuation/plan';
+import { isChanging } from '../preconditions/group';
+import { evacuateSince } from '../preconditions/since';
+
+type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
+
+/**
+ * Moves all copies off a living server with one request. The server itself asks for nothing: where no other server fits, it
+ * drops copies (R3 to 2, R5 of five to 4) and leaves those that tags pin (2.15.1). So: only if every stream has a place to go.
+ */
+export const serverEvacuate: Action<ServerEvacuate> = {
+  reply: 'success',
+  changesMembers: true,
+  plan: (model, command, context) => {
+    const meta = model.metas.get(command.domain);
+    const reason = refusal(model, command, context);
+    const subject = ['$JS', ...(command.domain === '' ? [] : [command.domain]), 'API', 'SERVER', 'EVACUATE'];
+    const body = JSON.stringify({ peer: command.server });
+    return {
+      command,
+      permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
+      basis: {
+        leader: meta?.leadership.kind === 'led' ? meta.leadership.by : null,
+        members: (meta?.peers ?? []).flatMap(({ server }) => (server === null ? [] : [server])).sort(),
+      },
+      effect: { kind: 'serverEmpties', server: command.server, streams: rowsOf(model, command).length },
+      request: { subject, body },
+      ...inToolWords(
+        natsCommand('server cluster evacuate', [command.server], inDomain(command.domain)),
+        natsRequest(subject, body),
+      ),
+      madeAt: context.now,
+    };
+  },
+  verdict: (model, _plan: Plan, { server }) => {
+    const totals = model.servers.get(server)?.totals;
+    if (totals?.streams === 0 && totals.consumers === 0) return { kind: 'done', result: { kind: 'emptied', server } };
+    return { kind: 'open', reason: [...model.streams.values()].some(isChanging) ? 'running' : 'timeout' };
+  },
+};
+
+function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitContext): RefusalReason | null {
+  const { domain, server: name } = command;
+  const common = commonRefusal(model, context);
+  if (common !== null) return common;
+  if (!knows(model, evacuateSince)) return 'versionTooOld';
+  const meta = model.metas.get(domain);
+  if (meta?.leadership.kind !== 'led') return 'noMetaLeader';
+  if (meta.asOf === null || isTooOld(meta.asOf, context)) return 'dataTooOld';
+  const server = model.servers.get(name);
+  if (!meta.peers.some((peer) => peer.server === name)) return 'notAMember';
+  if (server?.presence.kind !== 'answering') return 'copySilent';
+  if (alarmIn(clusterOf(model), domain, new Set()) !== null) return 'othersIncomplete';
+  for (const stream of model.streams.values()) if (stream.domain === domain && isChanging(stream)) return 'changing';
+  const phases = rowsOf(model, command).map(({ phase }) => phase);
+  // It holds more than was read.
+  if (server.totals === null || server.totals.streams > phases.length) return 'dataTooOld';
+  if (phases.some(({ kind }) => kind === 'stays')) return 'streamsStay';
+  if (phases.some((phase) => phase.kind === 'waits' && phase.why === 'unread')) return 'dataTooOld';
+  return phases.every((phase) => phase.kind === 'waits' && phase.why === 'turn') ? null : 'othersIncomplete';
+}
+
+function rowsOf(model: ClusterModel, { server, domain }: ServerEvacuate) {
+  return evacuation(clusterOf(model), server, domain, null).rows;
+}

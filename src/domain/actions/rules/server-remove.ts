@@ -1,0 +1,125 @@
+import type { DomainName, ServerName } from '../../base/ids';
+import { natsCommand } from '../../base/shell';
+import { isHeardElsewhere } from '../../cluster/model/heard-elsewhere';
+import type { ClusterModel, MetaGroup, MetaPeer } from '../../cluster/model/model';
+import { isGone, isSilent } from '../../cluster/model/presence';
+import { commonRefusal, isTooOld, type Action, type PermitContext } from '../commands/action';
+import { notLoaded, type Command, type Effect, type GroupSize, type PeerTarget, type Plan } from '../commands/command';
+import type { RefusalReason } from '../commands/refusal';
+import { isChanging } from '../preconditions/group';
+import { involves, serverLoss, type Member } from './server-loss';
+import { mayHoldUnloaded } from './unloaded';
+
+type ServerRemove = Extract<Command, { kind: 'serverRemove' }>;
+
+/**
+ * Takes a member out of the meta group. Of a server that lives it would switch JetStream off and leave its data out of
+ * reach; of a dead one, replicated streams get a new copy elsewhere and streams with their only copy there are made anew,
+ * empty (measured on 2.10.27 and 2.15.1). So: only dead ones, and only with what is lost confirmed.
+ */
+export const serverRemove: Action<ServerRemove> = {
+  reply: 'success',
+  changesMembers: true,
+  plan: (model, command, context) => {
+    const meta = model.metas.get(command.domain);
+    const effect = effectOf(model, meta, command);
+    const reason = refusal(model, meta, command, effect, context);
+    const target = requestTarget(meta && peerOf(meta, command.target), command.target);
+    return {
+      command,
+      permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
+      basis: { leader: leaderOf(meta), members: membersOf(meta) },
+      effect,
+      request: { subject: removeSubject(command.domain), body: bodyOf(target) },
+      cli: natsCommand('server cluster peer-remove', [target.kind === 'server' ? target.name : target.id]),
+      madeAt: context.now,
+    };
+  },
+  verdict: (model, _plan: Plan, { domain, target }) => {
+    const meta = model.metas.get(domain);
+    if (meta?.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
+    return peerOf(meta, target) === undefined
+      ? { kind: 'done', result: { kind: 'removed', of: meta.quorum.of } }
+      : { kind: 'open', reason: 'timeout' };
+  },
+};
+
+function refusal(
+  model: ClusterModel,
+  meta: MetaGroup | undefined,
+  { target, domain, givenUp }: ServerRemove,
+  effect: ServerGoes,
+  context: PermitContext,
+): RefusalReason | null {
+  const common = commonRefusal(model, context);
+  if (common !== null) return common;
+  if (meta?.leadership.kind !== 'led') return 'noMetaLeader';
+  if (meta.asOf === null || isTooOld(meta.asOf, context) || meta.quorum.have === null) return 'dataTooOld';
+  const peer = peerOf(meta, target);
+  if (!peer) return 'notAMember';
+  const presence = peer.server === null ? undefined : model.servers.get(peer.server)?.presence;
+  if (presence !== undefined && !isGone(presence)) return 'serverAnswers';
+  if (presence !== undefined && !isSilent(presence)) return 'dataTooOld';
+  if (isHeardElsewhere(peer, meta.asOf)) return 'heardElsewhere';
+  if (meta.quorum.have < Math.max(effect.before.need, effect.after.need)) return 'noQuorum';
+  for (const stream of model.streams.values())
+    if (stream.domain === domain && isChanging(stream) && involves(stream, peer)) return 'changing';
+  if (effect.lost.length !== givenUp.streams) return 'streamsLost';
+  return effect.unknownAccounts.every((name) => givenUp.accounts.includes(name)) ? null : 'streamsUnknown';
+}
+
+type ServerGoes = Extract<Effect, { kind: 'serverGoes' }>;
+
+function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { target, domain }: ServerRemove): ServerGoes {
+  const member = (meta && peerOf(meta, target)) ?? memberOf(target);
+  const before = { of: meta?.quorum.of ?? 0, need: meta?.quorum.need ?? 0 };
+  return {
+    kind: 'serverGoes',
+    target,
+    ...serverLoss(model, domain, member),
+    unknownAccounts: unknownAccounts(model, member),
+    before,
+    after: meta?.rescue === true ? { ...sizeAfter(before), need: before.need } : sizeAfter(before),
+  };
+}
+
+function unknownAccounts({ accounts, streams, servers }: ClusterModel, member: Member): readonly string[] {
+  const unread = [...accounts.values()].filter(({ streams: of }) => of === 'unknown').map(({ name }) => name);
+  const totals = member.server === null ? null : (servers.get(member.server)?.totals ?? null);
+  const isMore = mayHoldUnloaded({ accounts: accounts.values(), streams: streams.values() }, member, totals);
+  return isMore ? [...unread, notLoaded] : unread;
+}
+
+function memberOf(target: PeerTarget): Member {
+  return target.kind === 'server' ? { server: target.name, peer: null } : { server: null, peer: target.id };
+}
+
+function sizeAfter({ of }: GroupSize): GroupSize {
+  return { of: of - 1, need: Math.floor((of - 1) / 2) + 1 };
+}
+
+function peerOf({ peers }: MetaGroup, target: PeerTarget): MetaPeer | undefined {
+  return peers.find(({ server, peer }) => (target.kind === 'server' ? server === target.name : peer === target.id));
+}
+
+function leaderOf(meta: MetaGroup | undefined): ServerName | null {
+  return meta?.leadership.kind === 'led' ? meta.leadership.by : null;
+}
+
+function membersOf(meta: MetaGroup | undefined): readonly ServerName[] {
+  return (meta?.peers ?? []).flatMap(({ server }) => (server === null ? [] : [server])).sort();
+}
+
+/** As the leader knows it: one that has only its id refuses the name, with error 10044. */
+function requestTarget(peer: MetaPeer | undefined, target: PeerTarget): PeerTarget {
+  return peer?.byId && peer.peer !== null ? { kind: 'peer', id: peer.peer } : target;
+}
+
+function bodyOf(target: PeerTarget): string {
+  return JSON.stringify(target.kind === 'server' ? { peer: target.name } : { peer_id: target.id });
+}
+
+/** Leaf nodes with a domain of their own are reached through it. */
+function removeSubject(domain: DomainName): readonly string[] {
+  return ['$JS', ...(domain === '' ? [] : [domain]), 'API', 'SERVER', 'REMOVE'];
+}

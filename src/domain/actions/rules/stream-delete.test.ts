@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at } from '../../../testing/builders';
+import { modelOf } from '../../../testing/replay';
+import { accountId, domainName, streamKey, streamName } from '../../base/ids';
+import { defaultMaxAge, type PermitContext } from '../commands/action';
+import type { Looked } from '../commands/looked';
+import { changesMembers, lookOf, planCommand, stillHolds, verdictOf } from './actions';
+
+const command = {
+  kind: 'streamDelete',
+  stream: streamKey(domainName(''), accountId('APP'), streamName('S')),
+} as const;
+const cluster = aCluster()
+  .withServers('n1', 'n2', 'n3')
+  .withStream('S', ['n1', 'n2', 'n3'], { config: true, lastSeq: 500 });
+const model = modelOf(cluster.poll(0), 200);
+const context: PermitContext = {
+  readOnly: false,
+  now: at(200),
+  maxAge: defaultMaxAge,
+  apiPrefix: (account) => [account, '$JS', 'API'],
+};
+const plan = (change: Partial<PermitContext> = {}) => planCommand(model, command, { ...context, ...change });
+const refused = (reason: string) => ({ kind: 'refused', reason });
+const gone: Looked = { kind: 'streamGone' };
+
+describe('the deletion of a stream', () => {
+  it('counts what goes, and sends one request without a body', () => {
+    expect(plan()).toMatchObject({
+      permit: { kind: 'allowed' },
+      basis: { leader: 'n1', members: ['n1', 'n2', 'n3'] },
+      effect: { kind: 'streamGoes', unseen: false },
+      request: { subject: ['APP', '$JS', 'API', 'STREAM', 'DELETE', 'S'], body: '' },
+      cli: 'nats stream rm S --force',
+    });
+    expect(changesMembers(command)).toBe(false);
+  });
+
+  it('says that there may be more consumers than its copies that were read have named', () => {
+    expect(plan().effect).toMatchObject({ consumers: 0 });
+    const counted = modelOf(cluster.changeStream('S', { consumerCount: 2 }).poll(0), 200);
+    expect(planCommand(counted, command, context).effect).toMatchObject({ consumers: 2, moreConsumers: true });
+  });
+
+  it('is refused of a stream that nobody knows, or that is gone by now', () => {
+    const stream = streamKey(domainName(''), accountId('APP'), streamName('T'));
+    expect(planCommand(model, { ...command, stream }, context).permit).toEqual(refused('notReported'));
+    expect(plan({ looked: gone }).permit).toEqual(refused('notReported'));
+  });
+
+  it('is refused where the account is not reached, and for a login that only reads', () => {
+    expect(plan({ apiPrefix: () => null })).toMatchObject({ permit: refused('noAccess'), request: null });
+    expect(plan({ readOnly: true }).permit).toEqual(refused('readOnly'));
+  });
+
+  it('is of that very stream: another one of the same name has another basis', () => {
+    const later = aCluster()
+      .withServers('n1', 'n2', 'n3')
+      .withStream('S', ['n1', 'n2', 'n3'], { config: true, created: at(100) });
+    const other = planCommand(modelOf(later.poll(0), 200), command, context);
+    expect(other.basis.asked).not.toBe(plan().basis.asked);
+  });
+
+  it('goes on when another leads, which the journal tells of, and not when it is another stream', () => {
+    const later = (change: Parameters<typeof cluster.changeStream>[1]) =>
+      planCommand(modelOf(cluster.changeStream('S', change).poll(0), 200), command, context);
+    expect(later({ leader: 'n2' }).basis.leader).toBe('n2');
+    expect(stillHolds(plan(), later({ leader: 'n2' }))).toBe(true);
+    expect(stillHolds(plan(), later({ created: at(100) }))).toBe(false);
+  });
+
+  it('has come about when the account says that there is no such stream, and by nothing else', () => {
+    expect(lookOf(model, command)).toEqual({ kind: 'streamConfig', account: 'APP', domain: '', stream: 'S' });
+    expect(verdictOf(model, plan(), gone)).toEqual({ kind: 'done', result: { kind: 'deleted' } });
+    expect(verdictOf(model, plan())).toEqual({ kind: 'open', reason: 'timeout' });
+  });
+});

@@ -1,0 +1,62 @@
+import { streamPlace } from '../../base/ids';
+import { natsCommand } from '../../base/shell';
+import type { ClusterModel, StreamModel } from '../../cluster/model/model';
+import { commonRefusal, type Action, type PermitContext } from '../commands/action';
+import type { Command, Effect } from '../commands/command';
+import { nothingLooked } from '../commands/looked';
+import type { RefusalReason } from '../commands/refusal';
+import { basisOf } from '../preconditions/group';
+import { administrationRefusal } from './administration';
+
+type StreamDelete = Extract<Command, { kind: 'streamDelete' }>;
+
+/**
+ * Deletes a stream for good. Of one whose servers are all dead the request runs into its deadline and is carried out all
+ * the same (2.10, 2.15): only reading tells.
+ */
+export const streamDelete: Action<StreamDelete> = {
+  reply: 'success',
+  changesMembers: false,
+  isForAnyGroup: true,
+  look: (_model, { stream: key }) => {
+    const { account, domain, name } = streamPlace(key);
+    return { kind: 'streamConfig', account, domain, stream: name };
+  },
+  plan: (model, command, context) => {
+    const stream = model.streams.get(command.stream);
+    const { account, domain, name } = streamPlace(command.stream);
+    const reason = refusal(model, stream, context);
+    const prefix = context.apiPrefix(account, domain);
+    return {
+      command,
+      permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
+      // Another one of the same name is not the one that was to go.
+      basis: { ...(stream ? basisOf(stream) : { leader: null, members: [] }), asked: String(stream?.created ?? '') },
+      effect: effectOf(stream),
+      request: prefix === null ? null : { subject: [...prefix, 'STREAM', 'DELETE', name], body: '' },
+      cli: natsCommand('stream rm', [name], ['--force']),
+      madeAt: context.now,
+    };
+  },
+  verdict: (_model, _plan, _command, looked) =>
+    looked.kind === 'streamGone' ? { kind: 'done', result: { kind: 'deleted' } } : { kind: 'open', reason: 'timeout' },
+};
+
+function refusal(model: ClusterModel, stream: StreamModel | undefined, context: PermitContext): RefusalReason | null {
+  const common = commonRefusal(model, context);
+  if (common !== null) return common;
+  if (!stream || (context.looked ?? nothingLooked).kind === 'streamGone') return 'notReported';
+  if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
+  return administrationRefusal(model, stream.domain);
+}
+
+function effectOf(stream: StreamModel | undefined): Effect {
+  return {
+    kind: 'streamGoes',
+    messages: stream?.state?.messages ?? null,
+    bytes: stream?.state?.bytes ?? null,
+    consumers: stream?.consumers?.count ?? null,
+    ...(stream?.consumers?.complete === false ? { moreConsumers: true } : {}),
+    unseen: stream?.source !== 'reported',
+  };
+}

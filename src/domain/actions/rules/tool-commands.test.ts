@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { hostileNames } from '../../../testing/asset-config/hostile-texts';
+import { readByTool, toolCommand, toolWords } from '../../../testing/tool-words';
+import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
+import { serverMs } from '../../base/time';
+import type { Command } from '../commands/command';
+
+const domain = domainName('');
+
+/** Each command that names something, with the names that the tool has to read. */
+function commandsOf(name: string): readonly (readonly [Command, readonly string[]])[] {
+  const stream = streamKey(domain, accountId('APP'), streamName(name));
+  const consumer = consumerKey(stream, consumerName(name));
+  const server = serverName(name);
+  const givenUp = { streams: 0, accounts: [] };
+  return [
+    [{ kind: 'streamStepDown', stream, preferred: server }, [name]],
+    [{ kind: 'streamPeerRemove', stream, server }, [name, name]],
+    [{ kind: 'streamScale', stream, replicas: 3 }, [name]],
+    [{ kind: 'streamDelete', stream }, [name]],
+    [{ kind: 'streamPurge', stream, filter: name, upToSequence: null, keep: 5 }, [name]],
+    [{ kind: 'messageDelete', stream, sequence: 7, erase: true }, [name, '7']],
+    [{ kind: 'consumerDelete', consumer }, [name, name]],
+    [{ kind: 'consumerPause', consumer, until: serverMs(0) }, [name, name, '1970-01-01 00:00:00']],
+    [{ kind: 'consumerReset', consumer, sequence: 5 }, [name, name]],
+    [{ kind: 'consumerUnpin', consumer, group: name }, [name, name, name]],
+    [{ kind: 'streamMove', stream, from: server }, [name, name]],
+    [{ kind: 'streamCancelMove', stream }, [name]],
+    [{ kind: 'serverEvacuate', domain, server }, [name]],
+    [{ kind: 'serverRemove', domain, target: { kind: 'server', name: server }, givenUp }, [name]],
+    [{ kind: 'metaStepDown', domain, preferred: server }, []],
+    [{ kind: 'metaStepDown', domain, preferred: null, within: { kind: 'tag', tag: name } }, []],
+    [{ kind: 'messageDelete', stream, sequence: 7, erase: false }, [`$JS.API.STREAM.MSG.DELETE.${name}`]],
+  ];
+}
+
+describe('the command for the nats tool reaches it with its names, and nothing else runs', () => {
+  it.each(hostileNames)('%j', (name) => {
+    for (const [command, names] of commandsOf(name)) {
+      const text = toolCommand(name, command);
+      // Pasted, a control character acts on the terminal before a shell reads it.
+      expect(text).not.toMatch(/\p{Cc}/u);
+      for (const shell of ['sh', 'bash'] as const)
+        expect(readByTool(toolWords(text, shell)).names, text).toEqual(expect.arrayContaining([...names]));
+    }
+  });
+
+  it('names the domain, where a stream of the same name in another one would be meant without', () => {
+    const stream = streamKey(domainName('hub'), accountId('APP'), streamName('S'));
+    const consumer = consumerKey(stream, consumerName('C'));
+    expect(toolCommand('S', { kind: 'streamDelete', stream })).toBe('nats --js-domain=hub stream rm S --force');
+    expect(toolCommand('S', { kind: 'consumerDelete', consumer })).toBe('nats --js-domain=hub consumer rm S C --force');
+    expect(toolCommand('S', { kind: 'messageDelete', stream, sequence: 7, erase: false })).toContain(
+      `nats request '$JS.hub.API.STREAM.MSG.DELETE.S' `,
+    );
+  });
+
+  it('is none where no argument can hold a name', () => {
+    for (const [command] of commandsOf('a\0b')) expect(toolCommand('a\0b', command)).toBe('');
+  });
+});

@@ -1,0 +1,19 @@
+import type { AccountModel, StreamModel } from '../../cluster/model/model';
+import type { JszTotals } from '../../replies/jsz';
+import { isPublicKey } from '../../session/access/route';
+import { isOn, type Member } from './server-loss';
+
+/**
+ * May it hold streams of accounts that nobody names? In operator mode a server loads an account when a client of it comes, and
+ * those that have a directory on its disk (2.15): one whose clients and copies were all on a dead server is not heard of. What
+ * that server said last tells whether it held more than is known.
+ */
+export function mayHoldUnloaded(
+  { accounts, streams }: { readonly accounts: Iterable<AccountModel>; readonly streams: Iterable<StreamModel> },
+  member: Member,
+  totals: JszTotals | null,
+): boolean {
+  if (![...accounts].some(({ id }) => isPublicKey(id))) return false;
+  const known = [...streams].filter(({ copies }) => copies.some((copy) => isOn(copy, member) && copy.state !== null));
+  return totals === null || totals.streams > known.length;
+}
