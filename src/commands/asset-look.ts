@@ -1,3 +1,4 @@
+import type { InsideFailure } from '../domain/account/queries/ops';
 import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/actions/commands/looked';
 import { membersOf } from '../domain/actions/preconditions/group';
 import { subtract } from '../domain/base/count';
@@ -20,7 +21,6 @@ import { existingStreams } from '../domain/config/stream/existing';
 import { holdStream, type StreamWorld } from '../domain/config/stream/hold';
 import { lostBy, oldestKept, type Stored } from '../domain/config/stream/stored';
 import { readStreamConfig } from '../domain/config/stream/wire';
-import type { InsideFailure } from '../domain/inside/ops';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
 import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';

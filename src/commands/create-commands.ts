@@ -1,9 +1,9 @@
+import type { InsideFailure, InsideRequest } from '../domain/account/queries/ops';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRun } from '../domain/actions/evacuation/model';
 import { changesMembers } from '../domain/actions/rules/actions';
 import type { ServerId } from '../domain/base/ids';
-import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import { err, ok, type Result } from '../lib/result';
 import { runAudited } from './audited';
 import type { CommandDeps } from './deps';

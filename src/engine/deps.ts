@@ -1,10 +1,10 @@
 import type { CommandDeps } from '../commands/deps';
+import type { InsideFailure, InsideRequest } from '../domain/account/queries/ops';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/model';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ServerId } from '../domain/base/ids';
-import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import type { OpError } from '../domain/session/access/errors';
 import type { AccountLogin } from '../domain/session/access/identity';
 import type { OwnConnection } from '../domain/session/access/route';

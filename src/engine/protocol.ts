@@ -1,3 +1,4 @@
+import type { InsideFailure, InsideRequest } from '../domain/account/queries/ops';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
@@ -19,7 +20,6 @@ import type {
 import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/model';
 import type { TopologyModel } from '../domain/cluster/topology/model';
-import type { InsideFailure, InsideRequest } from '../domain/inside/ops';
 import type { LinkState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';

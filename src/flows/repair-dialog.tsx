@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { backupCommands } from '../domain/backup/commands';
+import { backupCommands } from '../domain/account/backup/commands';
 import { streamPlace, type StreamKey } from '../domain/base/ids';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobNews } from '../domain/inside/client-ops';
+import type { JobNews } from '../domain/account/queries/client-ops';
 import { err, ok } from '../lib/result';
 import { followJob, type JobView } from './follow-job';
 import type { AskInside } from './use-inside';

@@ -1,5 +1,5 @@
-import type { JobEnd, JobId, JobNews, JobOrder, JobReport } from '../domain/inside/client-ops';
-import type { InsideFailure } from '../domain/inside/ops';
+import type { JobEnd, JobId, JobNews, JobOrder, JobReport } from '../domain/account/queries/client-ops';
+import type { InsideFailure } from '../domain/account/queries/ops';
 import type { OpError } from '../domain/session/access/errors';
 import type { AskInside } from './use-inside';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { KeyRow } from '../domain/account/queries/buckets';
 import { serverMs } from '../domain/base/time';
-import type { KeyRow } from '../domain/inside/buckets';
 import { GatheredKeys, type KnownKeys } from './gathered-keys';
 
 const row = (key: string, revision = 1): KeyRow => ({ key, revision, operation: 'put', at: serverMs(0), size: 1 });

@@ -1,5 +1,5 @@
-import type { KeyRow, KeysReport } from '../domain/inside/buckets';
-import { mergeKeys } from '../domain/inside/key-list';
+import type { KeyRow, KeysReport } from '../domain/account/queries/buckets';
+import { mergeKeys } from '../domain/account/queries/key-list';
 
 export interface KnownKeys {
   readonly rows: readonly KeyRow[];

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { InsideFailure } from '../domain/account/queries/ops';
 import type { StreamKey } from '../domain/base/ids';
-import type { InsideFailure } from '../domain/inside/ops';
 import { err, ok, type Result } from '../lib/result';
 import type { EngineClient } from './engine-client';
 import { EngineProvider } from './engine-context';

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import type { InsideFailure, InsideName, InsideOps } from '../domain/inside/ops';
+import type { InsideFailure, InsideName, InsideOps } from '../domain/account/queries/ops';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
 import { useEngine } from './engine-context';

@@ -1,7 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
+import type { JobOrder, JobReport } from '../domain/account/queries/client-ops';
 import { nameIn } from '../domain/actions/commands/name-in';
 import { streamPlace } from '../domain/base/ids';
-import type { JobOrder, JobReport } from '../domain/inside/client-ops';
 import type { EngineClient } from './engine-client';
 import { useEngine } from './engine-context';
 import { followJob, type Followed, type JobView } from './follow-job';

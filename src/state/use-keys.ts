@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { KeyRow } from '../domain/account/queries/buckets';
 import type { StreamKey } from '../domain/base/ids';
-import type { KeyRow } from '../domain/inside/buckets';
 import { followJob, type JobView } from './follow-job';
 import { GatheredKeys } from './gathered-keys';
 import { useAskInside } from './use-inside';

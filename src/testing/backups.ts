@@ -1,5 +1,5 @@
-import { tarHead, tarPadding } from '../domain/backup/tar';
-import { crc32c } from '../domain/backup/crc32c';
+import { crc32c } from '../domain/account/backup/crc32c';
+import { tarHead, tarPadding } from '../domain/account/backup/tar';
 import recorded from './recorded-backups.json' with { type: 'json' };
 
 /** A backup that a real server made: ten messages of twelve, and one consumer. */

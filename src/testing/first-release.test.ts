@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { openBackup, readBackup } from '../commands/inside/backup-file';
+import { ArchiveCheck } from '../domain/account/backup/archive-check';
 import { auditLines } from '../domain/actions/audit/entry';
 import { auditRecord } from '../domain/actions/audit/record';
-import { ArchiveCheck } from '../domain/backup/archive-check';
 import { localMs } from '../domain/base/time';
 import { assemble } from '../domain/cluster/assembly/assemble';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';

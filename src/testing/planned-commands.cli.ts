@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import { backupCommands } from '../domain/account/backup/commands';
 import type { Command } from '../domain/actions/commands/command';
-import { backupCommands } from '../domain/backup/commands';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { startWorld, type World } from './asset-config/cluster';
 import { hostileNames } from './asset-config/hostile-texts';

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
+import type { JobEnd } from '../domain/account/queries/client-ops';
 import type { Actor, AuditEnd, AuditEntry } from '../domain/actions/audit/entry';
 import type { StepState } from '../domain/actions/balance/run-steps';
 import type { RestartState, StepState as CheckState } from '../domain/actions/checklists/model';
@@ -24,7 +25,6 @@ import { consumerFields } from '../domain/config/consumer/fields';
 import type { Shapes } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
-import type { JobEnd } from '../domain/inside/client-ops';
 import type { StreamState } from '../domain/replies/jsz';
 import type { KeptDraft } from '../state/kept-drafts';
 import type { Tone } from '../ui/tone';

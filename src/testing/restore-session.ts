@@ -1,8 +1,8 @@
 import type { Msg, NatsConnection } from 'nats.ws';
+import { dataFile, descriptionFile, type ChosenFile, type RestoreReport } from '../domain/account/backup/backup';
+import type { JobEnd } from '../domain/account/queries/client-ops';
 import type { Command, Plan } from '../domain/actions/commands/command';
-import { dataFile, descriptionFile, type ChosenFile, type RestoreReport } from '../domain/backup/backup';
 import { accountId, domainName } from '../domain/base/ids';
-import type { JobEnd } from '../domain/inside/client-ops';
 import type { CommandFactory } from '../engine/deps';
 import { err, type Result } from '../lib/result';
 import type { Reply, Transport, TransportError } from '../transport/transport';

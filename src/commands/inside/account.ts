@@ -1,7 +1,7 @@
+import type { AccountOps } from '../../domain/account/queries/account';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { AccountOps } from '../../domain/inside/account';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import type { Family } from '../../wire/decoded';
 import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '../../wire/ops/account';

@@ -5,8 +5,8 @@ import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { Result } from '../../lib/result';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';

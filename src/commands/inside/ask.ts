@@ -1,7 +1,7 @@
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { AccountId, DomainName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { TransportError } from '../../transport/transport';

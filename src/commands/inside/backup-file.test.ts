@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dataFile, descriptionFile, mostBackup, type ChosenFile } from '../../domain/backup/backup';
+import { dataFile, descriptionFile, mostBackup, type ChosenFile } from '../../domain/account/backup/backup';
 import { recordedBackup, recordedVersions, tarOf } from '../../testing/backups';
 import { checkData, openBackup, readBackup } from './backup-file';
 

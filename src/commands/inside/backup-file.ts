@@ -1,5 +1,5 @@
-import { ArchiveCheck } from '../../domain/backup/archive-check';
-import type { ArchiveContents, ArchiveFormat } from '../../domain/backup/archive-reader';
+import { ArchiveCheck } from '../../domain/account/backup/archive-check';
+import type { ArchiveContents, ArchiveFormat } from '../../domain/account/backup/archive-reader';
 import {
   mostBackup,
   mostDescription,
@@ -7,7 +7,7 @@ import {
   type BackupFolder,
   type BackupOps,
   type ChosenFile,
-} from '../../domain/backup/backup';
+} from '../../domain/account/backup/backup';
 import { err, ok, type Result } from '../../lib/result';
 import { descriptionFamily, type Description } from '../../wire/ops/backup';
 import { backupsAmong, partsOf } from './backup-folders';

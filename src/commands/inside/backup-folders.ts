@@ -1,5 +1,5 @@
-import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/backup/backup';
-import { readTarHead, tarBlock, tarPadding } from '../../domain/backup/tar';
+import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/account/backup/backup';
+import { readTarHead, tarBlock, tarPadding } from '../../domain/account/backup/tar';
 import { err, ok, type Result } from '../../lib/result';
 
 /** Entries of a tar that are looked at: those of an account with some thousand streams. */

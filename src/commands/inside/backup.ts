@@ -1,5 +1,4 @@
-import { withoutPaths } from '../../domain/actions/commands/without-paths';
-import { ArchiveCheck } from '../../domain/backup/archive-check';
+import { ArchiveCheck } from '../../domain/account/backup/archive-check';
 import {
   backupName,
   dataFile,
@@ -8,11 +7,12 @@ import {
   type BackupArgs,
   type BackupFault,
   type BackupReport,
-} from '../../domain/backup/backup';
-import { tarBlock, tarHead, tarPadding } from '../../domain/backup/tar';
+} from '../../domain/account/backup/backup';
+import { tarBlock, tarHead, tarPadding } from '../../domain/account/backup/tar';
+import type { InsideFailure } from '../../domain/account/queries/ops';
+import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { receiveSnapshot, type SnapshotFault } from '../../transport/account-snapshot';
 import { isToken, subject as build, type Subject } from '../../transport/subject';

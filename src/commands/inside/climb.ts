@@ -1,7 +1,7 @@
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { add, compare, type Count } from '../../domain/base/count';
 import type { StreamPlace } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { Reply } from '../../transport/transport';

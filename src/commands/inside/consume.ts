@@ -1,5 +1,3 @@
-import { consumerPlace, streamPlace } from '../../domain/base/ids';
-import { serverMs, type DurationMs } from '../../domain/base/time';
 import {
   ackFacts,
   longestWait,
@@ -10,8 +8,10 @@ import {
   type Fetched,
   type FetchEnd,
   type SettleArgs,
-} from '../../domain/inside/consume';
-import type { InsideFailure } from '../../domain/inside/ops';
+} from '../../domain/account/queries/consume';
+import type { InsideFailure } from '../../domain/account/queries/ops';
+import { consumerPlace, streamPlace } from '../../domain/base/ids';
+import { serverMs, type DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
 import type { PipeDeps } from '../deps';

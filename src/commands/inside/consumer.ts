@@ -1,7 +1,7 @@
+import type { ConsumerDetail } from '../../domain/account/queries/consumer';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { ConsumerDetail } from '../../domain/inside/consumer';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { Result } from '../../lib/result';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
 import type { PipeDeps } from '../deps';

@@ -1,7 +1,7 @@
+import { binsOf, longest, mostListed, rangesOf, rangesShown } from '../../domain/account/queries/deleted';
+import type { DeletedMap } from '../../domain/account/queries/messages';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { binsOf, longest, mostListed, rangesOf, rangesShown } from '../../domain/inside/deleted';
-import type { DeletedMap } from '../../domain/inside/messages';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { ok, type Result } from '../../lib/result';
 import { deletedDetailsReply } from '../../wire/ops/stream-inside';
 import type { PipeDeps } from '../deps';

@@ -3,8 +3,8 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import type { AccountStreams } from '../../domain/account/queries/account';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { AccountStreams } from '../../domain/inside/account';
 import { operate } from '../../testing/engine/operate';
 import { createCommands } from '../create-commands';
 

@@ -1,5 +1,5 @@
+import type { InsideFailure, InsideName, InsideOps, InsideRequest } from '../../domain/account/queries/ops';
 import { streamPlace } from '../../domain/base/ids';
-import type { InsideFailure, InsideName, InsideOps, InsideRequest } from '../../domain/inside/ops';
 import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import type { PipeDeps } from '../deps';

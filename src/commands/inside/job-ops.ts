@@ -1,5 +1,5 @@
-import type { JobId, JobNews, JobOrder } from '../../domain/inside/client-ops';
-import type { InsideFailure } from '../../domain/inside/ops';
+import type { JobId, JobNews, JobOrder } from '../../domain/account/queries/client-ops';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { ok, type Result } from '../../lib/result';
 import type { PipeDeps } from '../deps';
 import { backupJob } from './backup';

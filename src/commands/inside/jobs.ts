@@ -1,6 +1,6 @@
+import type { JobEnd, JobId, JobNews, JobReport } from '../../domain/account/queries/client-ops';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { DurationMs } from '../../domain/base/time';
-import type { JobEnd, JobId, JobNews, JobReport } from '../../domain/inside/client-ops';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
 

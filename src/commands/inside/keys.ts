@@ -1,4 +1,3 @@
-import { serverMs } from '../../domain/base/time';
 import {
   isKey,
   isKeyFilter,
@@ -7,9 +6,10 @@ import {
   type KeyOperation,
   type KeyRow,
   type KeysReport,
-} from '../../domain/inside/buckets';
-import type { BucketArgs, ClientOps, KeyArgs, KeyWriteArgs } from '../../domain/inside/client-ops';
-import type { InsideFailure } from '../../domain/inside/ops';
+} from '../../domain/account/queries/buckets';
+import type { BucketArgs, ClientOps, KeyArgs, KeyWriteArgs } from '../../domain/account/queries/client-ops';
+import type { InsideFailure } from '../../domain/account/queries/ops';
+import { serverMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import {
   keyHistory as readHistory,

@@ -1,9 +1,9 @@
+import { previewOf } from '../../domain/account/bodies/preview';
+import type { MessageHead, MessagePage, PageRequest, StreamFacts } from '../../domain/account/queries/messages';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
-import { previewOf } from '../../domain/body/preview';
 import { isSubject } from '../../domain/config/schema/subjects';
-import type { MessageHead, MessagePage, PageRequest, StreamFacts } from '../../domain/inside/messages';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipeDeps } from '../deps';
 import { climbCopies, climbLeader, type Climb, type Climbed, type ClimbedMessage } from './climb';

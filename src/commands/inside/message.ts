@@ -1,8 +1,8 @@
+import type { Message, MessageAt } from '../../domain/account/queries/messages';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
-import type { Message, MessageAt } from '../../domain/inside/messages';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { readHeaderBlock, storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
 import type { PipeDeps } from '../deps';

@@ -1,8 +1,14 @@
-import type { ObjectList, ObjectRow, TransferReport } from '../../domain/inside/buckets';
-import { mostDownload, mostEntryBytes, mostObjects } from '../../domain/inside/buckets';
-import type { BucketArgs } from '../../domain/inside/client-ops';
-import { entryOf, isPlainToken } from '../../domain/inside/object-entry';
-import type { InsideFailure } from '../../domain/inside/ops';
+import {
+  mostDownload,
+  mostEntryBytes,
+  mostObjects,
+  type ObjectList,
+  type ObjectRow,
+  type TransferReport,
+} from '../../domain/account/queries/buckets';
+import type { BucketArgs } from '../../domain/account/queries/client-ops';
+import { entryOf, isPlainToken } from '../../domain/account/queries/object-entry';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { getObject } from '../../transport/account-objects';
 import type { BucketPlace } from '../../transport/account-stores';

@@ -1,6 +1,6 @@
-import { packingOf, type Packing } from '../../domain/body/packing';
-import { zstdFrame, zstdParts } from '../../domain/body/zstd';
-import type { Opened } from '../../domain/inside/messages';
+import { packingOf, type Packing } from '../../domain/account/bodies/packing';
+import { zstdFrame, zstdParts } from '../../domain/account/bodies/zstd';
+import type { Opened } from '../../domain/account/queries/messages';
 
 /** Bytes that are opened of one body: a small one may hold any number. */
 const mostOpened = 8 * 1024 * 1024;

@@ -1,6 +1,6 @@
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import type { BucketPlace, StoreFault } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';

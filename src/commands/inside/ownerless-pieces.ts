@@ -1,10 +1,17 @@
+import { mostEntryBytes, mostObjects } from '../../domain/account/queries/buckets';
+import type { BucketArgs } from '../../domain/account/queries/client-ops';
+import { isPlainToken } from '../../domain/account/queries/object-entry';
+import type { InsideFailure } from '../../domain/account/queries/ops';
+import {
+  hasRested,
+  restsFor,
+  sizeOfAll,
+  sumOf,
+  type OwnerlessPieces,
+  type Pieces,
+} from '../../domain/account/queries/pieces';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import { mostEntryBytes, mostObjects } from '../../domain/inside/buckets';
-import type { BucketArgs } from '../../domain/inside/client-ops';
-import { isPlainToken } from '../../domain/inside/object-entry';
-import type { InsideFailure } from '../../domain/inside/ops';
-import { hasRested, restsFor, sizeOfAll, sumOf, type OwnerlessPieces, type Pieces } from '../../domain/inside/pieces';
 import { err, ok, type Result } from '../../lib/result';
 import { piecesSubject } from '../../transport/account-objects';
 import { listEntries } from '../../transport/object-entries';

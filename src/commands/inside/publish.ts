@@ -1,6 +1,4 @@
-import { streamPlace } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import {
   fillTemplate,
   headerFault,
@@ -11,7 +9,9 @@ import {
   type PublishManyArgs,
   type PublishManyReport,
   type Stored,
-} from '../../domain/inside/publish';
+} from '../../domain/account/queries/publish';
+import { streamPlace } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import type { Transport } from '../../transport/transport';

@@ -1,7 +1,7 @@
+import type { PiecesLeft } from '../../domain/account/queries/buckets';
 import type { Command } from '../../domain/actions/commands/command';
 import { mayPass, type RefusalReason } from '../../domain/actions/commands/refusal';
 import type { DurationMs } from '../../domain/base/time';
-import type { PiecesLeft } from '../../domain/inside/buckets';
 import { ok } from '../../lib/result';
 import type { Transport } from '../../transport/transport';
 import { runAudited } from '../audited';

@@ -1,9 +1,9 @@
+import type { RestoreReport } from '../../domain/account/backup/backup';
+import { isRest, remainsIn, restoredStream, type RestoreRemains } from '../../domain/account/backup/remains';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { Command, Outcome } from '../../domain/actions/commands/command';
-import type { RestoreReport } from '../../domain/backup/backup';
-import { isRest, remainsIn, restoredStream, type RestoreRemains } from '../../domain/backup/remains';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs, ServerMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import { successReply } from '../../wire/ops/change';
 import { streamNamesPage } from '../../wire/stream-names';

@@ -1,12 +1,12 @@
+import type { ArchiveContents } from '../../domain/account/backup/archive-reader';
+import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
+import { restoredStream } from '../../domain/account/backup/remains';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { StreamHolding } from '../../domain/actions/commands/holding';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
-import type { ArchiveContents } from '../../domain/backup/archive-reader';
-import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/backup/backup';
-import { restoredStream } from '../../domain/backup/remains';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { ok } from '../../lib/result';
 import { deliver, type DeliveryFault } from '../../transport/account-delivery';
 import type { Transport } from '../../transport/transport';

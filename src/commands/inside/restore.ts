@@ -1,6 +1,6 @@
-import type { RestoreArgs } from '../../domain/backup/backup';
+import type { RestoreArgs } from '../../domain/account/backup/backup';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { err, ok, type Result } from '../../lib/result';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { PipeDeps } from '../deps';
 import type { Begin } from './jobs';
 import { ownConnection } from './own-connection';

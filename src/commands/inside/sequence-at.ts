@@ -1,7 +1,7 @@
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { add, compare, max, subtract, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipeDeps } from '../deps';
 import { getMessage } from './message';

@@ -1,6 +1,6 @@
+import type { StreamFacts } from '../../domain/account/queries/messages';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { StreamPlace } from '../../domain/base/ids';
-import type { StreamFacts } from '../../domain/inside/messages';
-import type { InsideFailure } from '../../domain/inside/ops';
 import { ok, type Result } from '../../lib/result';
 import { streamFactsReply } from '../../wire/ops/stream-inside';
 import type { PipeDeps } from '../deps';

@@ -1,9 +1,15 @@
+import type { InsideFailure } from '../../domain/account/queries/ops';
+import {
+  branchOf,
+  searchSubjects,
+  sortBranch,
+  subjectList,
+  type SubjectList,
+} from '../../domain/account/queries/subject-list';
+import { mostSubjects, type SubjectsPage, type SubjectsRequest } from '../../domain/account/queries/subjects';
 import { streamPlace, type StreamPlace } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
-import type { InsideFailure } from '../../domain/inside/ops';
-import { branchOf, searchSubjects, sortBranch, subjectList, type SubjectList } from '../../domain/inside/subject-list';
-import { mostSubjects, type SubjectsPage, type SubjectsRequest } from '../../domain/inside/subjects';
 import { err, ok, type Result } from '../../lib/result';
 import { subjectsReply } from '../../wire/ops/stream-inside';
 import type { PipeDeps } from '../deps';

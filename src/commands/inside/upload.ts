@@ -1,6 +1,6 @@
-import type { BucketArgs, UploadArgs } from '../../domain/inside/client-ops';
-import { entryOf } from '../../domain/inside/object-entry';
-import type { InsideFailure } from '../../domain/inside/ops';
+import type { BucketArgs, UploadArgs } from '../../domain/account/queries/client-ops';
+import { entryOf } from '../../domain/account/queries/object-entry';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { ok, type Result } from '../../lib/result';
 import { putObject } from '../../transport/account-objects';
 import type { BucketPlace } from '../../transport/account-stores';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { mostBackup } from '../../domain/backup/backup';
-import { backupCommands } from '../../domain/backup/commands';
-import { checksWhileSending, isUnkept } from '../../domain/backup/restore-draft';
+import { mostBackup } from '../../domain/account/backup/backup';
+import { backupCommands } from '../../domain/account/backup/commands';
+import { checksWhileSending, isUnkept } from '../../domain/account/backup/restore-draft';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/model';

@@ -1,5 +1,5 @@
-import type { BackupReport } from '../../domain/backup/backup';
-import { unpackCommand } from '../../domain/backup/commands';
+import type { BackupReport } from '../../domain/account/backup/backup';
+import { unpackCommand } from '../../domain/account/backup/commands';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { JobControl } from '../../state/use-job';

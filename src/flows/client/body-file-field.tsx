@@ -1,4 +1,4 @@
-import { maxBodyBytes, type BodyFile } from '../../domain/inside/body-file';
+import { maxBodyBytes, type BodyFile } from '../../domain/account/queries/body-file';
 import { err, ok } from '../../lib/result';
 import { Button } from '../../ui/button';
 import { FileField } from '../../ui/field';

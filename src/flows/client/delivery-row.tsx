@@ -1,7 +1,7 @@
 import { memo, useState } from 'react';
+import { previewOf } from '../../domain/account/bodies/preview';
+import type { Verdict } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
-import { previewOf } from '../../domain/body/preview';
-import type { Verdict } from '../../domain/inside/consume';
 import { Button } from '../../ui/button';
 import { formatExact, formatMoment } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';

@@ -1,5 +1,5 @@
-import { mostBackup, type BackupFault } from '../../domain/backup/backup';
-import type { InsideFailure } from '../../domain/inside/ops';
+import { mostBackup, type BackupFault } from '../../domain/account/backup/backup';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';

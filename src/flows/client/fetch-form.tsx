@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
+import { fetchLimits, longestWait, mostFetched } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
-import { fetchLimits, longestWait, mostFetched } from '../../domain/inside/consume';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
 import { formatNumber, joinSentences, withUnit } from '../../ui/locale';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { previewOf } from '../../domain/account/bodies/preview';
+import type { KeyEntry } from '../../domain/account/queries/buckets';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { previewOf } from '../../domain/body/preview';
-import type { KeyEntry } from '../../domain/inside/buckets';
 import { forgetInside, useInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';

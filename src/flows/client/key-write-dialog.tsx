@@ -1,10 +1,10 @@
 import { useId, useState } from 'react';
+import { textOf } from '../../domain/account/bodies/utf8';
+import { bodyOf, lacksContent, type BodyFile } from '../../domain/account/queries/body-file';
+import { isKey } from '../../domain/account/queries/buckets';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { textOf } from '../../domain/body/utf8';
-import { bodyOf, lacksContent, type BodyFile } from '../../domain/inside/body-file';
-import { isKey } from '../../domain/inside/buckets';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';

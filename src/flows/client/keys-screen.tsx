@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
+import { isKeyFilter, mostKeys, type KeyRow } from '../../domain/account/queries/buckets';
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
-import { isKeyFilter, mostKeys, type KeyRow } from '../../domain/inside/buckets';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
 import { useKeys } from '../../state/use-keys';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import type { ObjectRow } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
-import type { ObjectRow } from '../../domain/inside/buckets';
 import { useAskInside } from '../../state/use-inside';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
+import type { ObjectRow } from '../../domain/account/queries/buckets';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
-import type { ObjectRow } from '../../domain/inside/buckets';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
 import { useToldInside } from '../../state/use-inside';

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { emptyDraft, faultsOf } from '../../domain/inside/publish-draft';
+import { emptyDraft, faultsOf } from '../../domain/account/queries/publish-draft';
 import { speakEnglish } from '../../testing/words';
 import { PublishForm } from './publish-form';
 

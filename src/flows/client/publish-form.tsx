@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import { useId } from 'react';
+import { mostPublications } from '../../domain/account/queries/publish';
+import { isTaken, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
 import type { StreamModel } from '../../domain/cluster/model/model';
-import { mostPublications } from '../../domain/inside/publish';
-import { isTaken, type DraftFaults, type PublishDraft } from '../../domain/inside/publish-draft';
 import { Button, IconButton } from '../../ui/button';
 import { TextArea, TextField } from '../../ui/field';
 import { formatList } from '../../ui/locale';

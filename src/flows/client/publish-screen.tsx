@@ -1,8 +1,6 @@
 import { useState } from 'react';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/model';
-import type { InsideFailure } from '../../domain/inside/ops';
-import type { Stored } from '../../domain/inside/publish';
+import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { Stored } from '../../domain/account/queries/publish';
 import {
   emptyDraft,
   faultsOf,
@@ -11,7 +9,9 @@ import {
   publicationOf,
   type DraftFaults,
   type PublishDraft,
-} from '../../domain/inside/publish-draft';
+} from '../../domain/account/queries/publish-draft';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { StreamModel } from '../../domain/cluster/model/model';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { paths } from '../../state/paths';

@@ -1,5 +1,5 @@
+import type { TransferReport } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
-import type { TransferReport } from '../../domain/inside/buckets';
 import { failureOf, type JobView } from '../../state/follow-job';
 import { useJob, type JobControl } from '../../state/use-job';
 import { Bar } from '../../ui/bar';

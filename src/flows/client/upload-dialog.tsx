@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
+import { mostDownload } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
-import { mostDownload } from '../../domain/inside/buckets';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';

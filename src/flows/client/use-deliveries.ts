@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import type { Delivery, FetchEnd, Verdict } from '../../domain/account/queries/consume';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { compare } from '../../domain/base/count';
 import type { ConsumerKey } from '../../domain/base/ids';
-import type { Delivery, FetchEnd, Verdict } from '../../domain/inside/consume';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { useAskInside } from '../../state/use-inside';
 import type { FetchOrder } from './fetch-form';

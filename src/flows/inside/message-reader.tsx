@@ -1,8 +1,8 @@
 import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
 import { useCallback, useEffect, useRef } from 'react';
+import type { Message as StoredMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { Message as StoredMessage } from '../../domain/inside/messages';
 import { forgetInside, useInside } from '../../state/use-inside';
 import { Button, IconButton } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';

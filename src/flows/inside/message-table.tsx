@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import type { StreamFacts } from '../../domain/account/queries/messages';
 import { add, subtract, type Count } from '../../domain/base/count';
-import type { StreamFacts } from '../../domain/inside/messages';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';

@@ -1,9 +1,9 @@
 import { useCallback, useState, type UIEvent } from 'react';
+import type { MessagePage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
-import type { MessagePage } from '../../domain/inside/messages';
 import { paths, streamHrefs } from '../../state/paths';
 import { useInside } from '../../state/use-inside';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';

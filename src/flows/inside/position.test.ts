@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { MessageHead } from '../../domain/account/queries/messages';
 import { serverMs } from '../../domain/base/time';
-import type { MessageHead } from '../../domain/inside/messages';
 import { positionOf } from './position';
 import { rowsOf } from './rows';
 

@@ -1,5 +1,5 @@
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { AccountId } from '../../domain/base/ids';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { paths } from '../../state/paths';
 import { noLeader } from '../../state/use-inside';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { lengthOf } from '../../domain/account/queries/deleted';
+import type { DeletedMap, StreamFacts } from '../../domain/account/queries/messages';
 import { add, approximate, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { lengthOf } from '../../domain/inside/deleted';
-import type { DeletedMap, StreamFacts } from '../../domain/inside/messages';
 import { useInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';

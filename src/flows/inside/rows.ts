@@ -1,5 +1,5 @@
+import type { MessageHead, Order } from '../../domain/account/queries/messages';
 import { add, compare, subtract, type Count } from '../../domain/base/count';
-import type { MessageHead, Order } from '../../domain/inside/messages';
 
 /** What a list of messages is made of. */
 export type Row =

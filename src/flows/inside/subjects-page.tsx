@@ -1,9 +1,9 @@
 import { RefreshCw } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
+import type { SubjectRow } from '../../domain/account/queries/subjects';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
-import type { SubjectRow } from '../../domain/inside/subjects';
 import { paths, streamHrefs } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Bar } from '../../ui/bar';

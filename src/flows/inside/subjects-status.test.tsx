@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import type { SubjectsPage } from '../../domain/account/queries/subjects';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
-import type { SubjectsPage } from '../../domain/inside/subjects';
 import { ok } from '../../lib/result';
 import type { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { mostSubjects, type SubjectsPage } from '../../domain/account/queries/subjects';
 import type { AccountId } from '../../domain/base/ids';
-import { mostSubjects, type SubjectsPage } from '../../domain/inside/subjects';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { InsideFailure } from '../../domain/inside/ops';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { passes, patience } from '../../state/use-inside';

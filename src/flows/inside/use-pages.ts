@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from 'react';
+import type { MessagePage, Order } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import type { MessagePage, Order } from '../../domain/inside/messages';
 import { useAskInside } from '../../state/use-inside';
 import { rowsOf, type Row } from './rows';
 import { usePaged, type Problem } from './use-paged';

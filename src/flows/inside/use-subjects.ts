@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react';
-import type { SubjectRow, SubjectsPage, SubjectsRequest } from '../../domain/inside/subjects';
+import type { SubjectRow, SubjectsPage, SubjectsRequest } from '../../domain/account/queries/subjects';
 import { useAskInside } from '../../state/use-inside';
 import { usePaged, type Problem } from './use-paged';
 

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
+import type { MessagePage, Order } from '../../domain/account/queries/messages';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { add, approximate, compare, max, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import type { MessagePage, Order } from '../../domain/inside/messages';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { useAskInside, type AskInside, type Inside } from '../../state/use-inside';
 import { rowsOf, type Row } from './rows';

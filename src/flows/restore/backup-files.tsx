@@ -1,5 +1,5 @@
 import { useState, type DragEvent } from 'react';
-import { mostBackup, type BackupFault, type ChosenFile } from '../../domain/backup/backup';
+import { mostBackup, type BackupFault, type ChosenFile } from '../../domain/account/backup/backup';
 import { droppedFiles, namedFiles } from '../../ui/dropped-files';
 import { formatList, formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';

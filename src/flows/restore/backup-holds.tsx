@@ -1,4 +1,4 @@
-import type { BackupFacts } from '../../domain/backup/backup';
+import type { BackupFacts } from '../../domain/account/backup/backup';
 import { KeyValues } from '../../ui/key-values';
 import { formatExact, formatList, formatNumber, joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';

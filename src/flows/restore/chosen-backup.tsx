@@ -1,6 +1,12 @@
 import { useRef, useState } from 'react';
-import type { BackupFacts, BackupFault, BackupFolder, ChosenFile, RestoreArgs } from '../../domain/backup/backup';
-import { isBackupOf, type RestoreCommand } from '../../domain/backup/restore-draft';
+import type {
+  BackupFacts,
+  BackupFault,
+  BackupFolder,
+  ChosenFile,
+  RestoreArgs,
+} from '../../domain/account/backup/backup';
+import { isBackupOf, type RestoreCommand } from '../../domain/account/backup/restore-draft';
 import type { AccountId, DomainName } from '../../domain/base/ids';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';

@@ -1,6 +1,5 @@
 import { useState } from 'react';
-import { mostReplicas, type Plan } from '../../domain/actions/commands/command';
-import type { BackupFacts } from '../../domain/backup/backup';
+import type { BackupFacts } from '../../domain/account/backup/backup';
 import {
   draftOf,
   isTooNew,
@@ -8,7 +7,8 @@ import {
   restoreCommand,
   type RestoreCommand,
   type RestoreDraft,
-} from '../../domain/backup/restore-draft';
+} from '../../domain/account/backup/restore-draft';
+import { mostReplicas, type Plan } from '../../domain/actions/commands/command';
 import { streamFields } from '../../domain/config/stream/fields';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';

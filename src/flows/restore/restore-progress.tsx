@@ -1,5 +1,5 @@
+import type { RestoreReport } from '../../domain/account/backup/backup';
 import type { StreamHolding } from '../../domain/actions/commands/holding';
-import type { RestoreReport } from '../../domain/backup/backup';
 import { streamPlace } from '../../domain/base/ids';
 import { ok } from '../../lib/result';
 import { failureOf } from '../../state/follow-job';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { openRestores, restoredStream } from '../../domain/backup/remains';
+import { openRestores, restoredStream } from '../../domain/account/backup/remains';
 import { accountId, domainName } from '../../domain/base/ids';
 import { useOwnConnection } from '../../state/use-access';
 import { useJob } from '../../state/use-job';

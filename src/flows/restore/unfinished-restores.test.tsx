@@ -3,11 +3,11 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { startI18n } from '../../app/i18n/start';
+import type { RestoreRemains } from '../../domain/account/backup/remains';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { RestoreRemains } from '../../domain/backup/remains';
 import { accountId, domainName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { err, ok, type Result } from '../../lib/result';
 import type { EngineClient } from '../../state/engine-client';

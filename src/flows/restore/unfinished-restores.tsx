@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { openRestores, restoredStream, type RestoreEntry } from '../../domain/backup/remains';
+import { openRestores, restoredStream, type RestoreEntry } from '../../domain/account/backup/remains';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useDismissed } from '../../state/dismissed';
 import { paths } from '../../state/paths';

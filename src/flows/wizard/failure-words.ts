@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/inside/ops';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';

@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import type { InsideName, InsideOps } from '../../domain/account/queries/ops';
 import type { AccountId } from '../../domain/base/ids';
-import type { InsideName, InsideOps } from '../../domain/inside/ops';
 import { paths } from '../../state/paths';
 import { useInside } from '../../state/use-inside';
 import { useClusterKey } from '../../state/use-page-search';

@@ -1,10 +1,10 @@
+import type { ConsumerDetail } from '../../domain/account/queries/consumer';
+import type { InsideFailure } from '../../domain/account/queries/ops';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/model';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import { consumerSettings } from '../../domain/config/consumer/wire';
 import { jsonText } from '../../domain/config/schema/json-text';
-import type { ConsumerDetail } from '../../domain/inside/consumer';
-import type { InsideFailure } from '../../domain/inside/ops';
 import type { OpError } from '../../domain/session/access/errors';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

@@ -1,7 +1,7 @@
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import type { JobId, JobNews } from '../../domain/account/queries/client-ops';
+import type { InsideFailure, InsideName, InsideOps } from '../../domain/account/queries/ops';
 import { accountId } from '../../domain/base/ids';
-import type { JobId, JobNews } from '../../domain/inside/client-ops';
-import type { InsideFailure, InsideName, InsideOps } from '../../domain/inside/ops';
 import type { Result } from '../../lib/result';
 import type { TestPage } from './test-page';
 

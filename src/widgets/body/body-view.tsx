@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
-import { likelyForms, type Form } from '../../domain/body/form';
-import type { Line } from '../../domain/body/lines';
-import { useTranslation } from '../../ui/translate';
+import { likelyForms, type Form } from '../../domain/account/bodies/form';
+import type { Line } from '../../domain/account/bodies/lines';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
 import { HexView } from './hex-view';
 import { linesOf } from './read-form';
 import { TextView } from './text-view';

@@ -1,4 +1,4 @@
-import { hexRow, hexRows } from '../../domain/body/hex';
+import { hexRow, hexRows } from '../../domain/account/bodies/hex';
 import { useTranslation } from '../../ui/translate';
 import { VirtualLines } from '../../ui/virtual-lines';
 

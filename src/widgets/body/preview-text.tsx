@@ -1,4 +1,4 @@
-import type { Preview } from '../../domain/body/preview';
+import type { Preview } from '../../domain/account/bodies/preview';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 

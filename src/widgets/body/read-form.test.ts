@@ -1,8 +1,8 @@
 import { encode as encodePack } from '@msgpack/msgpack';
 import { encode as encodeCbor } from 'cborg';
 import { describe, expect, it } from 'vitest';
-import type { Line } from '../../domain/body/lines';
-import { holdsMessagePack } from '../../domain/body/message-pack';
+import type { Line } from '../../domain/account/bodies/lines';
+import { holdsMessagePack } from '../../domain/account/bodies/message-pack';
 import { fc } from '../../testing/property';
 import { linesOf } from './read-form';
 

@@ -1,9 +1,9 @@
-import { mostPacked, mostText } from '../../domain/body/form';
-import { jsonLines } from '../../domain/body/json-lines';
-import type { Line } from '../../domain/body/lines';
-import { holdsMessagePack } from '../../domain/body/message-pack';
-import { textOf } from '../../domain/body/utf8';
-import { valueLines } from '../../domain/body/value-lines';
+import { mostPacked, mostText } from '../../domain/account/bodies/form';
+import { jsonLines } from '../../domain/account/bodies/json-lines';
+import type { Line } from '../../domain/account/bodies/lines';
+import { holdsMessagePack } from '../../domain/account/bodies/message-pack';
+import { textOf } from '../../domain/account/bodies/utf8';
+import { valueLines } from '../../domain/account/bodies/value-lines';
 
 /** The lines of bytes of a form with a structure; `null`: they do not have it, or are more than is taken apart. */
 export async function linesOf(form: 'json' | 'msgpack' | 'cbor', body: Uint8Array): Promise<readonly Line[] | null> {

@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react';
-import { mostText } from '../../domain/body/form';
-import { wrapText } from '../../domain/body/text-lines';
-import { textOf } from '../../domain/body/utf8';
+import { mostText } from '../../domain/account/bodies/form';
+import { wrapText } from '../../domain/account/bodies/text-lines';
+import { textOf } from '../../domain/account/bodies/utf8';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { VirtualLines } from '../../ui/virtual-lines';

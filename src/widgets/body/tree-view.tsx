@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { firstFolds, visibleLines, type Line } from '../../domain/body/lines';
+import { firstFolds, visibleLines, type Line } from '../../domain/account/bodies/lines';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { VirtualLines } from '../../ui/virtual-lines';

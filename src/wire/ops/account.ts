@@ -1,9 +1,9 @@
+import type { StreamConsumers } from '../../domain/account/queries/account';
 import type { Limit } from '../../domain/base/count';
 import { consumerName, streamName } from '../../domain/base/ids';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
 import type { AccountLimits, ExistingStream, Limits } from '../../domain/config/stream/context';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import type { StreamConsumers } from '../../domain/inside/account';
 import { entries, field, fields, flag, limit, named, optional, rows, size, text, type Fields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';

@@ -1,5 +1,5 @@
+import type { BackupFacts } from '../../domain/account/backup/backup';
 import type { StreamHolding } from '../../domain/actions/commands/holding';
-import type { BackupFacts } from '../../domain/backup/backup';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { counter, field, fields, optional, size, text, timeOrNull, type Fields } from '../decode';
 import { exact } from '../exact';

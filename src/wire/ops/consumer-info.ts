@@ -1,7 +1,7 @@
+import type { ConsumerDetail } from '../../domain/account/queries/consumer';
 import { serverName } from '../../domain/base/ids';
 import type { ConsumerFacts, PriorityGroup } from '../../domain/config/consumer/info';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
-import type { ConsumerDetail } from '../../domain/inside/consumer';
 import {
   counter,
   field,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mostDetails } from '../../domain/inside/buckets';
+import { mostDetails } from '../../domain/account/queries/buckets';
 import { objectInfo } from './object-info';
 
 const decode = (value: unknown) => {

@@ -1,5 +1,5 @@
-import { mostDetails, type ObjectRow } from '../../domain/inside/buckets';
-import { isPlainToken } from '../../domain/inside/object-entry';
+import { mostDetails, type ObjectRow } from '../../domain/account/queries/buckets';
+import { isPlainToken } from '../../domain/account/queries/object-entry';
 import { field, fields, flag, Mismatch, optional, size, text, type Decoder } from '../decode';
 import { family } from '../family';
 

@@ -1,6 +1,6 @@
+import type { MessageHeaders } from '../../domain/account/queries/messages';
 import { count, type Count } from '../../domain/base/count';
 import { serverMs, type ServerMs } from '../../domain/base/time';
-import type { MessageHeaders } from '../../domain/inside/messages';
 import { counter, field, fields, Mismatch, optional, time } from '../decode';
 import { apiFamily } from '../family';
 import { isMarked } from '../json';

@@ -1,5 +1,5 @@
+import type { StreamDetail } from '../../domain/account/queries/ops';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import type { StreamDetail } from '../../domain/inside/ops';
 import { field, fields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';

@@ -1,6 +1,6 @@
+import type { StreamFacts } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import type { ServerMs } from '../../domain/base/time';
-import type { StreamFacts } from '../../domain/inside/messages';
 import {
   counter,
   entries,

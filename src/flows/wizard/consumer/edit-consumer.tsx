@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
+import type { ConsumerDetail } from '../../../domain/account/queries/consumer';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/base/ids';
 import { consumerFields } from '../../../domain/config/consumer/fields';
 import { consumerSettings } from '../../../domain/config/consumer/wire';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
-import type { ConsumerDetail } from '../../../domain/inside/consumer';
 import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';

@@ -1,5 +1,5 @@
 import { useLayoutEffect, type ReactNode } from 'react';
-import type { InsideName, InsideOps } from '../../../domain/inside/ops';
+import type { InsideName, InsideOps } from '../../../domain/account/queries/ops';
 import { useToldInside } from '../../../state/use-inside';
 import { formatClock } from '../../../ui/locale';
 import { Notice } from '../../../ui/notice';

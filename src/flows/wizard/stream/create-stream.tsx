@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
+import type { StreamDetail } from '../../../domain/account/queries/ops';
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import { defaults } from '../../../domain/config/schema/config';
 import { streamFields } from '../../../domain/config/stream/fields';
-import type { StreamDetail } from '../../../domain/inside/ops';
 import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
 import { usePageSearch } from '../../../state/use-page-search';

@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
+import type { StreamDetail } from '../../../domain/account/queries/ops';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import type { StreamModel } from '../../../domain/cluster/model/model';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import type { Edited } from '../../../domain/config/stream/context';
 import { streamFields } from '../../../domain/config/stream/fields';
 import { streamRequest } from '../../../domain/config/stream/wire';
-import type { StreamDetail } from '../../../domain/inside/ops';
 import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
 import { useInside } from '../../../state/use-inside';

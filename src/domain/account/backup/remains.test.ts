@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest';
+import type { AuditEnd, AuditEntry } from '../../actions/audit/entry';
+import type { Command, Outcome } from '../../actions/commands/command';
+import type { StreamContent } from '../../actions/commands/looked';
+import { accountId, domainName, streamKey, streamName } from '../../base/ids';
+import { localMs, serverMs } from '../../base/time';
+import { openRestores, remainsIn } from './remains';
+
+type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
+
+const begun = serverMs(Date.parse('2026-12-18T23:52:24Z'));
+const newest = serverMs(Date.parse('2026-12-18T20:00:00Z'));
+/** As the first release wrote it down. */
+const old: RestoreCommand = {
+  ...{ kind: 'streamRestore', account: accountId('APP'), domain: domainName(''), original: 'BIG', state: '{}' },
+  config: '{"name":"BIG"}',
+  holding: { messages: 8144, bytes: 1_000_000, firstSeq: 1, lastSeq: 8144, consumers: 2 },
+};
+const command: RestoreCommand = { ...old, begun, newest };
+const content: StreamContent = {
+  ...{ messages: 238, firstSeq: 1, lastSeq: 238, deleted: 0, consumers: 0, matching: 238, firstMatching: null },
+  ...{ sealed: false, denyDelete: false, denyPurge: false },
+  created: '2026-12-18T23:52:27.560001317Z',
+  lastTime: serverMs(newest - 1000),
+};
+const asWanted = { differing: [] };
+const whole = { messages: 8144, lastSeq: 8144, consumers: 2, lastTime: newest };
+
+describe('what is there under the name of a restore without an end', () => {
+  it('is a part of its backup, and so is a stream whose leader has nothing of it', () => {
+    const found = { messages: 238, firstSeq: 1, lastSeq: 238, consumers: 0 };
+    expect(remainsIn(command, asWanted, content)).toEqual({ kind: 'part', found, isSure: true });
+    const empty = { ...content, messages: 0, firstSeq: 0, lastSeq: 0, lastTime: null };
+    expect(remainsIn(command, asWanted, empty)).toMatchObject({ kind: 'part', found: { messages: 0 } });
+    // Of one that never had a message only the consumers tell.
+    const ofNone = { ...command, holding: { ...command.holding, messages: 0, firstSeq: 0, lastSeq: 0 } };
+    expect(remainsIn(ofNone, asWanted, empty)).toMatchObject({ kind: 'part', found: { consumers: 0 } });
+    expect(remainsIn(ofNone, asWanted, { ...empty, consumers: 2 })).toEqual({ kind: 'settled' });
+  });
+
+  it.each<[string, Partial<StreamContent>, readonly string[]]>([
+    ['came back whole', whole, []],
+    ['came back whole, and was worked off since', { ...whole, messages: 12, firstSeq: 8133 }, []],
+    ['came back whole, and is empty by its limits', { ...whole, messages: 0, firstSeq: 8145, consumers: 0 }, []],
+    ['has taken a message since', { lastTime: serverMs(newest + 1) }, []],
+    ['holds more than the backup', { lastSeq: 9000 }, []],
+    ['was made later, of the same messages', { created: '2026-12-19T00:10:00Z' }, []],
+    ['is configured otherwise', {}, ['subjects']],
+  ])('is no concern any more where it %s', (_, change, differing) => {
+    expect(remainsIn(command, { differing }, { ...content, ...change })).toEqual({ kind: 'settled' });
+  });
+
+  it('may be that of somebody else where its beginning was not written down', () => {
+    expect(remainsIn(old, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
+    expect(remainsIn({ ...command, begun: null }, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
+  });
+});
+
+describe('restores that were written down', () => {
+  const basis = { leader: null, members: [] };
+  const entry = (id: string, outcome: Outcome | null, name = 'BIG'): AuditEntry => {
+    const end: AuditEnd | null = outcome && { at: localMs(1), outcome, after: basis };
+    const of = { ...command, config: JSON.stringify({ name }) };
+    return { id, at: localMs(1), actor: { user: null, account: null }, command: of, request: null, before: basis, end };
+  };
+  const openOf = (...entries: readonly AuditEntry[]) => openRestores(entries).map(({ id }) => id);
+  const done: Outcome = { kind: 'verified', result: { kind: 'restored', messages: 1 }, tookMs: 1 };
+
+  it('are open without an end, and with one that nobody could read', () => {
+    expect(openOf(entry('1', null), entry('2', null, 'OTHER'))).toEqual(['2', '1']);
+    expect(openOf(entry('1', { kind: 'notVerified', reason: 'connectionLost' }))).toEqual(['1']);
+    expect(openOf(entry('1', { kind: 'failed', code: null, description: '' }))).toEqual(['1']);
+  });
+
+  it('are settled by their end, or by that of a later one', () => {
+    expect(openOf(entry('1', done))).toEqual([]);
+    expect(openOf(entry('1', { kind: 'notVerified', reason: 'holdsLess' }))).toEqual([]);
+    expect(openOf(entry('2', done), entry('1', null))).toEqual([]);
+    // Nothing was sent of the later one.
+    expect(openOf(entry('1', null), entry('2', { kind: 'aborted', reason: 'nameInUse' }))).toEqual(['1']);
+  });
+
+  it('are told apart from other changes', () => {
+    const key = streamKey(domainName(''), accountId('APP'), streamName('BIG'));
+    expect(openOf({ ...entry('1', null), command: { kind: 'streamDelete', stream: key } })).toEqual([]);
+  });
+});
