@@ -24,9 +24,9 @@ import { readStreamConfig } from '../domain/config/stream/wire';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
 import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';
+import { askApi } from './account/ask';
+import { askConsumer, consumerNotFound } from './account/consumer';
 import type { PipeDeps } from './deps';
-import { askApi } from './inside/ask';
-import { askConsumer, consumerNotFound } from './inside/consumer';
 
 /** `JSStreamNotFoundErr`, `JSNoMessageFoundErr` */
 const streamNotFound = 10059;

@@ -46,7 +46,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     connections: () => senders.connections(),
     clients: (server) => clientsOf(deps, server),
     // Loaded by the first question: most sessions look at the picture alone.
-    inside: async (request, signal) => (await import('./inside/inside')).inside(deps, request, signal),
+    inside: async (request, signal) => (await import('./account/inside')).inside(deps, request, signal),
     stop: () => {
       state.stopped = true;
       state.driver?.stop();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openBackup, readBackup } from '../commands/inside/backup-file';
+import { openBackup, readBackup } from '../commands/account/backup-file';
 import { ArchiveCheck } from '../domain/account/backup/archive-check';
 import { auditLines } from '../domain/actions/audit/entry';
 import { auditRecord } from '../domain/actions/audit/record';
