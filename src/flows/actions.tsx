@@ -6,15 +6,15 @@ import { isStuck } from '../domain/cluster/raft/leadership';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { literal } from '../widgets/literal';
-import { TakeOutLink } from './check-lists/screens';
+import { TakeOutLink } from './checklists/screens';
 import { ConsumerLinks, StreamLinks } from './client/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';
 import { targetOf, useTargets } from './copy-targets';
 import { ServerEvacuation } from './evacuation/evacuation-button';
-import { SealButton } from './inside/seal-button';
 import { LeadersButton } from './leaders-button';
 import { RepairButton } from './repair-button';
+import { SealButton } from './stream-content/seal-button';
 import type { Target } from './target-choice';
 
 /** Nothing is given up until it is typed. */

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode } from 'react';
 import engineUrl from '../../engine/full.ts?worker&url';
-import { FleetActions, RestartScreen, TakeOutScreen } from '../../flows/check-lists/screens';
+import { FleetActions, RestartScreen, TakeOutScreen } from '../../flows/checklists/screens';
 import {
   ConsumerFetch,
   ConsumerFetchScreen,
@@ -22,10 +22,10 @@ import {
   StreamActions,
   UnpinAction,
 } from '../../flows/controls';
-import { StreamMessages, StreamSubjects } from '../../flows/inside/stream-inside';
+import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-inside';
 import { FlowsProvider } from '../../state/flows';
-import { ConsoleShell } from '../shell/console-shell';
 import { loadScreenWords, loadWizardWords } from '../i18n/start';
+import { ConsoleShell } from '../shell/console-shell';
 import { start } from '../start';
 
 /** A wizard comes with its words. */
