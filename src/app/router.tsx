@@ -34,7 +34,7 @@ const ServersPage = screen(async () => (await import('../pages/servers/servers-p
 const ServerPage = screen(async () => (await import('../pages/servers/server-page')).ServerPage);
 const PlacementPage = screen(async () => (await import('../pages/placement/placement-page')).PlacementPage);
 const TopologyPage = screen(async () => (await import('../pages/topology/topology-page')).TopologyPage);
-const WhatIfPage = screen(async () => (await import('../pages/what-if/what-if-page')).WhatIfPage);
+const WhatIfPage = screen(async () => (await import('../pages/failure-impact/what-if-page')).WhatIfPage);
 const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
 const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
 const StreamInside = screen(async () => (await import('../pages/streams/stream-inside')).StreamInside);

@@ -7,9 +7,9 @@ import { Dialog } from '../ui/dialog';
 import { Select, TextArea, TextField } from '../ui/field';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
+import { credentialsOf, emptyLogin, loginKinds, withoutLogin } from '../widgets/credentials/login';
+import { LoginInputs } from '../widgets/credentials/login-fields';
 import { literal, shorten } from '../widgets/literal';
-import { credentialsOf, emptyLogin, loginKinds, withoutLogin } from '../widgets/login/login';
-import { LoginInputs } from '../widgets/login/login-fields';
 
 export interface AccountDialogProps {
   readonly account: AccountId;

@@ -8,10 +8,10 @@ import { useClusterKey } from '../../state/use-page-search';
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { WhatIfLink } from '../../widgets/failure-impact/what-if-link';
 import { ExplanationPanel } from '../../widgets/placement/explanation-panel';
 import type { Expanded } from '../../widgets/placement/matrix-lines';
 import type { Pointing, Spot } from '../../widgets/placement/spot';
-import { WhatIfLink } from '../../widgets/what-if/what-if-link';
 import type { Placement } from './use-placement';
 
 interface CellPanelProps {

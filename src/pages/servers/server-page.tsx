@@ -15,6 +15,7 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
+import { WhatIfLink } from '../../widgets/failure-impact/what-if-link';
 import { formatCount, readBytes, readRate, unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { serverMarks } from '../../widgets/marks';
@@ -23,7 +24,6 @@ import { Name } from '../../widgets/name';
 import { PresenceWord } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
 import { StreamTable } from '../../widgets/stream-table';
-import { WhatIfLink } from '../../widgets/what-if/what-if-link';
 import { HealthReasons, HealthWord } from './own-health';
 import { Usage } from './usage';
 
