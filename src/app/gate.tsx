@@ -11,7 +11,7 @@ export function Gate({ connect, children }: { readonly connect: ReactNode; reado
   const { status } = useEngineState();
   const cluster = useCluster();
   const asked = useLocation({ select: (location) => location.pathname === '/connect' });
-  const loggedIn = (status?.identity ?? null) !== null;
-  const pictured = cluster !== null && status !== null && status.link !== 'closed';
-  return asked || !(loggedIn || pictured) ? connect : children;
+  const isSignedIn = (status?.identity ?? null) !== null;
+  const hasModel = cluster !== null && status !== null && status.link !== 'closed';
+  return asked || !(isSignedIn || hasModel) ? connect : children;
 }

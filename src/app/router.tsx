@@ -34,15 +34,15 @@ const ServersPage = screen(async () => (await import('../pages/servers/servers-p
 const ServerPage = screen(async () => (await import('../pages/servers/server-page')).ServerPage);
 const PlacementPage = screen(async () => (await import('../pages/placement/placement-page')).PlacementPage);
 const TopologyPage = screen(async () => (await import('../pages/topology/topology-page')).TopologyPage);
-const WhatIfPage = screen(async () => (await import('../pages/failure-impact/what-if-page')).WhatIfPage);
+const FailureImpactPage = screen(async () => (await import('../pages/failure-impact/what-if-page')).WhatIfPage);
 const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
 const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
-const StreamInside = screen(async () => (await import('../pages/streams/stream-inside')).StreamInside);
+const StreamContentPage = screen(async () => (await import('../pages/streams/stream-inside')).StreamInside);
 const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
 
 /** For screens that come from elsewhere. */
-const Worded = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
+const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
 
 /** A screen comes with its words. */
 function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
@@ -68,13 +68,13 @@ export function makeRouter(root: () => ReactNode) {
     at('/c/$cluster/meta', () => <MetaPage />),
     at('/c/$cluster/servers', () => <ServersPage />),
     at('/c/$cluster/servers/$server', Server),
-    at('/c/$cluster/servers/$server/take-out', TakeOut),
+    at('/c/$cluster/servers/$server/take-out', Decommission),
     at('/c/$cluster/rolling-restart', RollingRestart),
     at('/c/$cluster/placement', () => <PlacementPage />),
     at('/c/$cluster/access', () => <AccessPage />),
     at('/c/$cluster/activity', () => <ActivityPage />),
     at('/c/$cluster/topology', () => <TopologyPage />),
-    at('/c/$cluster/what-if', () => <WhatIfPage />),
+    at('/c/$cluster/what-if', () => <FailureImpactPage />),
     at('/c/$cluster/lag', () => <LagPage />),
     at('/c/$cluster/streams', () => <StreamsPage />),
     at('/c/$cluster/streams/$account/$stream', Stream),
@@ -125,15 +125,15 @@ function Server() {
 }
 
 /** Only where a document changes anything. */
-function TakeOut() {
+function Decommission() {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { TakeOutScreen } = useFlows();
   return TakeOutScreen === undefined ? (
     <NotFound />
   ) : (
-    <Worded>
+    <WithTranslations>
       <TakeOutScreen key={params['server']} server={serverName(params['server'] ?? '')} />
-    </Worded>
+    </WithTranslations>
   );
 }
 
@@ -142,9 +142,9 @@ function RollingRestart() {
   return RestartScreen === undefined ? (
     <NotFound />
   ) : (
-    <Worded>
+    <WithTranslations>
       <RestartScreen />
-    </Worded>
+    </WithTranslations>
   );
 }
 
@@ -164,19 +164,23 @@ function Consumer() {
 function Publish() {
   const stream = useStreamKey();
   const { StreamPublish } = useFlows();
-  return StreamPublish === undefined ? <NotFound /> : worded(<StreamPublish stream={stream} />);
+  return StreamPublish === undefined ? <NotFound /> : withTranslations(<StreamPublish stream={stream} />);
 }
 
 function KeyValue() {
   const stream = useBucketKey('keyValue');
   const { KeyValueBucket } = useFlows();
-  return KeyValueBucket === undefined ? <NotFound /> : worded(<KeyValueBucket key={stream} stream={stream} />);
+  return KeyValueBucket === undefined ? (
+    <NotFound />
+  ) : (
+    withTranslations(<KeyValueBucket key={stream} stream={stream} />)
+  );
 }
 
 function Objects() {
   const stream = useBucketKey('objects');
   const { ObjectStore } = useFlows();
-  return ObjectStore === undefined ? <NotFound /> : worded(<ObjectStore key={stream} stream={stream} />);
+  return ObjectStore === undefined ? <NotFound /> : withTranslations(<ObjectStore key={stream} stream={stream} />);
 }
 
 /** The stream of the bucket that the address names. */
@@ -191,20 +195,20 @@ function Fetch() {
   const { consumer = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { ConsumerFetchScreen } = useFlows();
   if (ConsumerFetchScreen === undefined) return <NotFound />;
-  return worded(<ConsumerFetchScreen consumer={consumerKey(stream, consumerName(consumer))} />);
+  return withTranslations(<ConsumerFetchScreen consumer={consumerKey(stream, consumerName(consumer))} />);
 }
 
 /** What flows give comes without the words of the screens. */
-function worded(screen: ReactNode) {
-  return <Worded>{screen}</Worded>;
+function withTranslations(screen: ReactNode) {
+  return <WithTranslations>{screen}</WithTranslations>;
 }
 
 function Messages() {
-  return <StreamInside stream={useStreamKey()} part="StreamMessages" />;
+  return <StreamContentPage stream={useStreamKey()} part="StreamMessages" />;
 }
 
 function Subjects() {
-  return <StreamInside stream={useStreamKey()} part="StreamSubjects" />;
+  return <StreamContentPage stream={useStreamKey()} part="StreamSubjects" />;
 }
 
 /** The stream that an address names. */

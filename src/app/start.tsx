@@ -14,7 +14,7 @@ import { showLanguage, startI18n } from './i18n/start';
 import { makeRouter } from './router';
 import { ConfigBanner } from './shell/config-banner';
 import { LanguageSwitch } from './shell/language-switch';
-import { Leaving } from './shell/leaving';
+import { LeaveGuard } from './shell/leave-guard';
 import { Brand } from './shell/logo';
 
 declare const __BUILD__: string;
@@ -32,7 +32,7 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   const router = makeRouter(() => (
     <>
       <Gate connect={connect}>{shell}</Gate>
-      <Leaving />
+      <LeaveGuard />
     </>
   ));
   createRoot(root).render(

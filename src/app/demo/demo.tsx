@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import * as v from 'valibot';
 import type { EngineClient } from '../../state/engine-client';
 import { tabShelf } from '../../state/storage';
-import { DemoOffer, DemoFailed } from './demo-offer';
+import { DemoFailed, DemoOffer } from './demo-offer';
 import { connectRequest, type DemoRole } from './demo-request';
 
 const offerSchema = v.object({
@@ -24,10 +24,10 @@ const roleSchema = v.fallback(v.nullable(v.picklist(['admin', 'observer'])), nul
  * as the one last chosen. `null`: this page was opened without a code.
  */
 export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
-  addEventListener('popstate', startAgain);
+  addEventListener('popstate', reloadOnNewCode);
   const code = takeCode();
   if (code === null) return null;
-  const cluster = await askLogins(code);
+  const cluster = await fetchDemoCredentials(code);
   if (typeof cluster === 'string') return <DemoFailed reason={cluster} />;
   const last = v.parse(roleSchema, tabShelf.get(roleKey));
   if (last !== null) void client.request('connect', connectRequest(cluster, last));
@@ -38,7 +38,7 @@ export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
 }
 
 /** The printed address pasted into this tab changes nothing but the fragment: no document is loaded for that alone. */
-function startAgain(event: PopStateEvent) {
+function reloadOnNewCode(event: PopStateEvent) {
   if (codeInAddress() === null) return;
   // Not for the router, which would look for a screen of that name.
   event.stopImmediatePropagation();
@@ -60,7 +60,7 @@ function codeInAddress(): string | null {
   return /^#demo=([\w-]+)$/u.exec(location.hash)?.[1] ?? null;
 }
 
-async function askLogins(code: string): Promise<DemoCluster | string> {
+async function fetchDemoCredentials(code: string): Promise<DemoCluster | string> {
   try {
     const reply = await fetch('demo/credentials', {
       method: 'POST',

@@ -32,7 +32,7 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
   const asOf = useHeardAt();
   const now = useNow();
   const age = asOf === null ? '—' : formatAge(Math.max(now - asOf, 0));
-  const login = controls ? <ButtonLink href={paths.connect()}>{t('shell:banner.login')}</ButtonLink> : null;
+  const signInLink = controls ? <ButtonLink href={paths.connect()}>{t('shell:banner.login')}</ButtonLink> : null;
 
   if (wrongBuild) {
     const reload = <Button onClick={() => location.reload()}>{t('shell:banner.reload')}</Button>;
@@ -79,11 +79,16 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
   }
   if (loginLost) {
     return (
-      <Banner tone="warn" title={t('shell:banner.loginLost')} body={t('shell:banner.loginLostBody')} action={login} />
+      <Banner
+        tone="warn"
+        title={t('shell:banner.loginLost')}
+        body={t('shell:banner.loginLostBody')}
+        action={signInLink}
+      />
     );
   }
   if (status?.link === 'live' && status.identity?.readOnly === true && controls) {
-    return <ReadOnlyBanner login={login} />;
+    return <ReadOnlyBanner login={signInLink} />;
   }
   if (status?.link === 'live' && status.journal && controls) {
     const { unwritten } = status.journal;
@@ -97,7 +102,7 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
         tone="crit"
         title={t('shell:banner.refused')}
         body={t('shell:banner.refusedBody', { age })}
-        action={login}
+        action={signInLink}
       />
     );
   }
@@ -113,12 +118,12 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
 }
 
 /** Why nobody can change anything, although the login may. */
-function ReadOnlyBanner({ login }: { readonly login: ReactNode }) {
+function ReadOnlyBanner({ login: signInLink }: { readonly login: ReactNode }) {
   const { t } = useTranslation();
   const reading = useInstallation();
   if (mayHideAudit(reading)) return <ConfigBanner />;
   if (installationSettings().readOnly === true) {
     return <Banner tone="warn" title={t('shell:banner.readOnly')} body={t('shell:banner.readOnlyBody')} />;
   }
-  return <Banner tone="warn" title={t('config:changed')} body={t('config:changedBody')} action={login} />;
+  return <Banner tone="warn" title={t('config:changed')} body={t('config:changedBody')} action={signInLink} />;
 }

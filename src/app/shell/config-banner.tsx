@@ -7,24 +7,31 @@ import { literal } from '../../widgets/literal';
 import { Banner } from './banner';
 
 /** As many faults are told at once: with the next reading others come up. */
-const most = 3;
+const maxFaultsShown = 3;
 
 /** What is wrong with `config.json`: which field, what it has to be, and what follows from it. */
 export function ConfigBanner() {
   const { t } = useTranslation();
   const reading = useInstallation();
   const hiding = hidingFaults(reading);
-  const words = (faults: readonly ConfigFault[]) => faults.slice(0, most).map((fault) => faultWords(t, fault));
+  const describeFaults = (faults: readonly ConfigFault[]) =>
+    faults.slice(0, maxFaultsShown).map((fault) => describeConfigFault(t, fault));
   if (hiding.length > 0) {
     return (
-      <Banner tone="warn" title={t('config:locked')} body={joinSentences([...words(hiding), t('config:lockedBody')])} />
+      <Banner
+        tone="warn"
+        title={t('config:locked')}
+        body={joinSentences([...describeFaults(hiding), t('config:lockedBody')])}
+      />
     );
   }
   if (reading.faults.length === 0) return null;
-  return <Banner tone="unknown" title={t('config:unknownFields')} body={joinSentences(words(reading.faults))} />;
+  return (
+    <Banner tone="unknown" title={t('config:unknownFields')} body={joinSentences(describeFaults(reading.faults))} />
+  );
 }
 
-function faultWords(t: Translate, fault: ConfigFault): string {
+function describeConfigFault(t: Translate, fault: ConfigFault): string {
   switch (fault.kind) {
     case 'wrong':
     case 'missing': {

@@ -1,12 +1,12 @@
 import { lazy, Suspense, useCallback, useRef, useState } from 'react';
-import { useTranslation } from '../../ui/translate';
 import { useCluster } from '../../state/use-rows';
+import { useTranslation } from '../../ui/translate';
 import { Banners } from './banners';
 import { Content } from './content';
-import { useDocumentMark, useRouteAnnouncer } from './document-mark';
 import { BottomBar, Sidebar } from './navigation';
-import { usePlace } from './place';
+import { useRouteInfo } from './route-info';
 import { useShortcuts } from './shortcuts';
+import { useRouteAnnouncer, useTabStatus } from './tab-status';
 import { TopBar } from './top-bar';
 
 const Palette = lazy(async () => ({ default: (await import('./palette')).Palette }));
@@ -19,7 +19,7 @@ type Overlay = 'palette' | 'help' | 'menu' | null;
 export function ConsoleShell() {
   const { t } = useTranslation();
   const row = useCluster();
-  const wanted = usePlace().cluster;
+  const wanted = useRouteInfo().cluster;
   const cluster = row?.key ?? wanted ?? '';
   const [overlay, setOverlay] = useState<Overlay>(null);
   const typed = useRef('');
@@ -34,7 +34,7 @@ export function ConsoleShell() {
     setOverlay('help');
   }, []);
   useShortcuts({ cluster, onPalette, onHelp, typed });
-  useDocumentMark();
+  useTabStatus();
   useRouteAnnouncer();
   return (
     <div className="flex h-dvh">

@@ -1,21 +1,21 @@
 import { Outlet, useRouterState } from '@tanstack/react-router';
 import { Fragment, Suspense } from 'react';
-import { useTranslation } from '../../ui/translate';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useCluster } from '../../state/use-rows';
 import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { Skeleton } from '../../ui/skeleton';
-import { ErrorBoundary } from './error-boundary';
+import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
-import { usePlace } from './place';
+import { ErrorBoundary } from './error-boundary';
+import { useRouteInfo } from './route-info';
 
 /** The screen itself, once there is a picture of the cluster that the address names. */
 export function Content() {
   const { t } = useTranslation();
   const row = useCluster();
-  const wanted = usePlace().cluster;
+  const wanted = useRouteInfo().cluster;
   // The address changes before the screen does: a fault of the screen before would stand for the new one.
   const place = useRouterState({
     select: ({ location, resolvedLocation }) => `${location.pathname}\n${resolvedLocation?.pathname ?? ''}`,

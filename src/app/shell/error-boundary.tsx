@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from 'react';
-import { useTranslation } from '../../ui/translate';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
 
 interface Props {
   /** A new place forgets the fault of the old one. */
@@ -9,15 +9,15 @@ interface Props {
   readonly children: ReactNode;
 }
 
-interface State {
+interface ErrorBoundaryState {
   readonly failed: { readonly text: string } | null;
 }
 
 /** Keeps the frame standing when a screen throws. */
-export class ErrorBoundary extends Component<Props, State> {
-  override state: State = { failed: null };
+export class ErrorBoundary extends Component<Props, ErrorBoundaryState> {
+  override state: ErrorBoundaryState = { failed: null };
 
-  static getDerivedStateFromError(reason: unknown): State {
+  static getDerivedStateFromError(reason: unknown): ErrorBoundaryState {
     return { failed: { text: reason instanceof Error ? `${reason.name}: ${reason.message}` : 'unknown' } };
   }
 
@@ -32,12 +32,12 @@ export class ErrorBoundary extends Component<Props, State> {
 }
 
 /** What browsers say when code of the console is not there: Chromium, Firefox, WebKit. */
-const unloaded = /dynamically imported module|Importing a module script failed/;
+const chunkLoadError = /dynamically imported module|Importing a module script failed/;
 
 function Failure({ text, onRetry }: { readonly text: string; readonly onRetry: () => void }) {
   const { t } = useTranslation();
-  const isUnloaded = unloaded.test(text);
-  const kind = isUnloaded ? 'unloaded' : 'fault';
+  const isChunkLoadError = chunkLoadError.test(text);
+  const kind = isChunkLoadError ? 'unloaded' : 'fault';
   return (
     <div className="max-w-3xl p-5">
       <Notice
@@ -47,7 +47,7 @@ function Failure({ text, onRetry }: { readonly text: string; readonly onRetry: (
         code={{ text, label: t('shell:error.detail'), copy: t('ui:copy'), copied: t('ui:copied') }}
         actions={
           // Browsers and React keep that it could not be loaded until the page itself is loaded anew.
-          isUnloaded ? (
+          isChunkLoadError ? (
             <Button onClick={() => location.reload()}>{t('shell:banner.reload')}</Button>
           ) : (
             <Button onClick={onRetry}>{t('ui:retry')}</Button>

@@ -1,8 +1,8 @@
-import { formatExact } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
 import { useStaleness, useStatus } from '../../state/use-engine-state';
 import { useHeardAt } from '../../state/use-heard';
+import { formatExact } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatAge } from '../../widgets/format';
 
@@ -13,7 +13,7 @@ export function Freshness() {
   const link = useStatus()?.link ?? 'connecting';
   const now = useNow();
   const asOf = useHeardAt();
-  const word = staleness === 'engine' ? t('shell:link.engine') : t(`shell:link.${link}`);
+  const stateLabel = staleness === 'engine' ? t('shell:link.engine') : t(`shell:link.${link}`);
   const age = asOf === null ? t('shell:noData') : t('shell:updated', { age: formatAge(Math.max(now - asOf, 0)) });
   return (
     <p
@@ -23,7 +23,7 @@ export function Freshness() {
       title={asOf === null ? undefined : formatExact(asOf)}
     >
       <Mark tone={staleness === null && asOf !== null ? 'ok' : staleness === null ? 'busy' : 'unknown'} size={10} />
-      <span>{word}</span>
+      <span>{stateLabel}</span>
       <span className="text-text-3">{age}</span>
     </p>
   );

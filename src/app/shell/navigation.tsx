@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import { Menu } from 'lucide-react';
-import { useTranslation } from '../../ui/translate';
 import { useCluster } from '../../state/use-rows';
+import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 import { Brand } from './logo';
 import { navItems } from './nav';
-import { usePlace } from './place';
-import { Session } from './session';
+import { useRouteInfo } from './route-info';
+import { SessionPanel } from './session-panel';
 
 /** Left edge on screens wide enough for it. */
 export function Sidebar({ cluster }: { readonly cluster: string }) {
@@ -20,7 +20,7 @@ export function Sidebar({ cluster }: { readonly cluster: string }) {
       <nav aria-label={t('shell:navigation')} className="flex flex-col py-1">
         <NavLinks cluster={cluster} look="side" />
       </nav>
-      <Session className="mt-auto border-t border-line p-3" />
+      <SessionPanel className="mt-auto border-t border-line p-3" />
     </div>
   );
 }
@@ -61,7 +61,7 @@ function ClusterName({ cluster }: { readonly cluster: string }) {
 function NavLinks({ cluster, look }: { readonly cluster: string; readonly look: 'side' | 'bottom' }) {
   const { t } = useTranslation();
   const row = useCluster();
-  const here = usePlace().screen;
+  const here = useRouteInfo().screen;
   return navItems.map(({ screen, icon: Icon, href, count }) => {
     const current = screen === here;
     const reading = row === null ? null : count(row);

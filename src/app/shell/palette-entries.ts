@@ -45,15 +45,18 @@ export function paletteEntries(
 /** Names that begin with the wish first, then those that hold all its words; at most `most`. */
 export function matchEntries(
   entries: readonly PaletteEntry[],
-  wish: string,
-  most: number,
+  query: string,
+  maxResults: number,
 ): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
-  const text = wish.trim().toLowerCase();
+  const text = query.trim().toLowerCase();
   const words = text.split(/\s+/u);
   const found = entries.filter((entry) => {
     const hay = `${entry.text} ${entry.what.kind === 'stream' ? entry.what.account : ''}`.toLowerCase();
     return words.every((word) => hay.includes(word));
   });
   const rank = (entry: PaletteEntry) => (entry.text.toLowerCase().startsWith(text) ? 0 : 1);
-  return { shown: found.toSorted((a, b) => rank(a) - rank(b)).slice(0, most), more: Math.max(found.length - most, 0) };
+  return {
+    shown: found.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxResults),
+    more: Math.max(found.length - maxResults, 0),
+  };
 }

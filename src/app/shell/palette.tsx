@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
 import { useId, useMemo, useState, type KeyboardEvent } from 'react';
-import { useTranslation } from '../../ui/translate';
 import { useServers, useStreams } from '../../state/use-rows';
 import { Dialog } from '../../ui/dialog';
+import { useTranslation } from '../../ui/translate';
 import { matchEntries, paletteEntries, type PaletteEntry } from './palette-entries';
 
-const most = 12;
+const maxResults = 12;
 
 interface PaletteProps {
   readonly cluster: string;
@@ -18,7 +18,7 @@ interface PaletteProps {
 export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const { t } = useTranslation();
   const list = useId();
-  const [wish, setWish] = useState(() => typed.current);
+  const [query, setQuery] = useState(() => typed.current);
   const [at, setAt] = useState(0);
   const servers = useServers().rows;
   const streams = useStreams().rows;
@@ -26,7 +26,7 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
     () => paletteEntries(cluster, (screen) => t(`shell:nav.${screen}`), servers, streams),
     [cluster, t, servers, streams],
   );
-  const { shown, more } = useMemo(() => matchEntries(entries, wish, most), [entries, wish]);
+  const { shown, more } = useMemo(() => matchEntries(entries, query, maxResults), [entries, query]);
   const active = Math.min(at, shown.length - 1);
 
   const go = (entry: PaletteEntry | undefined) => {
@@ -53,11 +53,11 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
         aria-autocomplete="list"
         aria-activedescendant={shown[active] === undefined ? undefined : `${list}-${String(active)}`}
         placeholder={t('shell:palette.placeholder')}
-        value={wish}
+        value={query}
         spellCheck={false}
         onKeyDown={onKeys}
         onChange={(event) => {
-          setWish(event.target.value);
+          setQuery(event.target.value);
           setAt(0);
         }}
         className="type-lead h-11 w-full border-b border-line bg-panel px-4 outline-none placeholder:text-text-3"

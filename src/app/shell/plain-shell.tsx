@@ -1,10 +1,10 @@
-import { Answered } from './answered';
-import { Banners } from './banners';
-import { Content } from './content';
-import { useDocumentMark } from './document-mark';
-import { Freshness } from './freshness';
 import { useCluster } from '../../state/use-rows';
 import { Name } from '../../widgets/name';
+import { Banners } from './banners';
+import { Content } from './content';
+import { Freshness } from './freshness';
+import { RespondingServers } from './responding-servers';
+import { useTabStatus } from './tab-status';
 
 /** A frame of the same screens without navigation and without anything to press. */
 export function PlainShell({
@@ -13,7 +13,7 @@ export function PlainShell({
   /** A wall: a head with the cluster's name, everything half as large again. */ readonly head: boolean;
 }) {
   const name = useCluster()?.name;
-  useDocumentMark();
+  useTabStatus();
   return (
     <div className={head ? 'wall flex flex-col' : 'flex h-dvh flex-col'}>
       {head && (
@@ -21,7 +21,7 @@ export function PlainShell({
           <p className="type-title truncate">{name !== undefined && <Name text={name} />}</p>
           <div className="ml-auto flex items-center gap-4">
             <Freshness />
-            <Answered />
+            <RespondingServers />
           </div>
         </header>
       )}
@@ -32,7 +32,7 @@ export function PlainShell({
       {!head && (
         <footer className="flex shrink-0 items-center justify-between gap-4 border-t border-line px-3 py-1">
           <Freshness />
-          <Answered />
+          <RespondingServers />
         </footer>
       )}
     </div>

@@ -11,9 +11,9 @@ export interface ShortcutActions {
 }
 
 /** How long `g` waits for its letter, ms. */
-const patience = 1200;
+const chordTimeoutMs = 1200;
 /** How long letters are kept for the palette, ms. */
-const paletteWait = 3000;
+const paletteBufferMs = 3000;
 
 /** Keys of the whole console. None of them does anything to the cluster. */
 export function useShortcuts({ cluster, onPalette, onHelp, typed }: ShortcutActions): void {
@@ -30,14 +30,14 @@ export function useShortcuts({ cluster, onPalette, onHelp, typed }: ShortcutActi
       }
       if (event.defaultPrevented || isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return;
       if (document.querySelector('dialog[open]') !== null) return;
-      if (event.timeStamp - pressedK < paletteWait && event.key.length === 1) {
+      if (event.timeStamp - pressedK < paletteBufferMs && event.key.length === 1) {
         event.preventDefault();
         typed.current += event.key;
         return;
       }
       if (event.key === '?') onHelp();
       else if (event.key === 'g') pressedG = event.timeStamp;
-      else if (event.timeStamp - pressedG < patience) {
+      else if (event.timeStamp - pressedG < chordTimeoutMs) {
         pressedG = -Infinity;
         const item = navItems.find((known) => known.key === event.key);
         if (item === undefined) return;

@@ -6,7 +6,7 @@ export type Theme = 'dark' | 'light';
 const root = document.documentElement;
 
 /** What `<html>` is marked with: by `theme-init.js` before the first paint and with the system, here by choice. */
-const marked = (): Theme => (root.dataset['theme'] === 'light' ? 'light' : 'dark');
+const currentTheme = (): Theme => (root.dataset['theme'] === 'light' ? 'light' : 'dark');
 
 function subscribe(onChange: () => void): () => void {
   const observer = new MutationObserver(onChange);
@@ -21,5 +21,5 @@ function choose(theme: Theme): void {
 
 /** The theme that is shown, and what chooses one for good. */
 export function useTheme(): readonly [Theme, (theme: Theme) => void] {
-  return [useSyncExternalStore(subscribe, marked), choose];
+  return [useSyncExternalStore(subscribe, currentTheme), choose];
 }

@@ -1,11 +1,11 @@
 import { useSearch } from '@tanstack/react-router';
 import { Fragment } from 'react';
-import { useTranslation } from '../../ui/translate';
 import { useCluster } from '../../state/use-rows';
 import { Kbd } from '../../ui/kbd';
-import { Answered } from './answered';
+import { useTranslation } from '../../ui/translate';
 import { Freshness } from './freshness';
-import { crumbsOf, usePlace } from './place';
+import { RespondingServers } from './responding-servers';
+import { crumbsOf, useRouteInfo } from './route-info';
 
 /** Crumbs, how many servers answered, and the way to everything else. */
 export function TopBar({ onJump }: { readonly onJump: () => void }) {
@@ -18,7 +18,7 @@ export function TopBar({ onJump }: { readonly onJump: () => void }) {
         <div className="md:hidden">
           <Freshness />
         </div>
-        <Answered />
+        <RespondingServers />
         <button
           type="button"
           onClick={onJump}
@@ -35,7 +35,7 @@ export function TopBar({ onJump }: { readonly onJump: () => void }) {
 
 function Crumbs() {
   const { t } = useTranslation();
-  const place = usePlace();
+  const place = useRouteInfo();
   const row = useCluster();
   // What it is called, rather than how addresses write that.
   const name = row !== null && row.key === place.cluster ? row.name : null;

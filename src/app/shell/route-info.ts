@@ -6,19 +6,19 @@ import { literal } from '../../widgets/literal';
 import { navItems, type Screen } from './nav';
 
 /** Where the address leads, as far as the frame needs it. */
-export interface Place {
+export interface RouteInfo {
   readonly cluster: string | null;
   readonly screen: Screen | null;
   /** Names below the screen: a server, or an account, a stream and a consumer. */
   readonly rest: readonly string[];
   /** A screen below another one. */
-  readonly part: Part | null;
+  readonly part: SubScreen | null;
 }
 
 const streamParts = ['messages', 'subjects', 'publish', 'edit', 'create'] as const;
 const consumerParts = ['fetch', 'edit'] as const;
 
-type Part =
+type SubScreen =
   | 'take-out'
   | 'rolling-restart'
   | 'restore'
@@ -28,7 +28,7 @@ type Part =
   | (typeof consumerParts)[number];
 
 /** Path of an address: `/c/C1/streams/APP/ORDERS`. Parts that cannot be decoded stand as they are. */
-export function placeOf(pathname: string): Place {
+export function parseRoute(pathname: string): RouteInfo {
   const [mark, cluster = null, screen = '', ...rest] = pathname.split('/').slice(1).map(decoded);
   if (mark !== 'c') return { cluster: null, screen: null, rest: [], part: null };
   const known = navItems.find((item) => item.screen === screen)?.screen ?? null;
@@ -74,8 +74,8 @@ function decoded(part: string): string {
   }
 }
 
-export function usePlace(): Place {
-  return placeOf(useLocation({ select: (location) => location.pathname }));
+export function useRouteInfo(): RouteInfo {
+  return parseRoute(useLocation({ select: (location) => location.pathname }));
 }
 
 export interface Crumb {
@@ -85,8 +85,8 @@ export interface Crumb {
 
 /** The way to a place; the last crumb is the place itself. Its names are made literal here: titles take texts. */
 export function crumbsOf(
-  place: Place,
-  screenName: (screen: Screen | Part) => string,
+  place: RouteInfo,
+  screenName: (screen: Screen | SubScreen) => string,
   { clusterName = null, domain = '' }: { readonly clusterName?: string | null; readonly domain?: string } = {},
 ): readonly Crumb[] {
   const { cluster, screen, rest, part } = place;

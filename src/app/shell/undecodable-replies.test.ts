@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { localMs } from '../../domain/base/time';
 import type { RoundModel } from '../../domain/cluster/model/model';
-import { unreadIn } from './unread';
+import { recentUndecodable } from './undecodable-replies';
 
 const undecodable = [{ what: 'JSZ', reason: 'data: not an object', server: null }];
 const round = (request: RoundModel['request'], endedAt: number, unread = undecodable): RoundModel => ({
@@ -16,9 +16,9 @@ const round = (request: RoundModel['request'], endedAt: number, unread = undecod
 
 it('counts the unread replies of the latest round of every request', () => {
   const rounds = [round('summary', 900_000), round('placement', 880_000), round('liveness', 900_000, [])];
-  expect(unreadIn(rounds, localMs(900_000))).toEqual([...undecodable, ...undecodable]);
+  expect(recentUndecodable(rounds, localMs(900_000))).toEqual([...undecodable, ...undecodable]);
 });
 
 it('forgets those of a request that is no longer made', () => {
-  expect(unreadIn([round('account', 0)], localMs(120_000))).toEqual([]);
+  expect(recentUndecodable([round('account', 0)], localMs(120_000))).toEqual([]);
 });

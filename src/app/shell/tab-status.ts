@@ -5,20 +5,20 @@ import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { crumbsOf, usePlace } from './place';
+import { crumbsOf, useRouteInfo } from './route-info';
 
-const signs: Readonly<Record<Mark, string>> = { ok: '', busy: '◐ ', warn: '▲ ', crit: '⬣ ', unknown: '◌ ' };
+const titlePrefixes: Readonly<Record<Mark, string>> = { ok: '', busy: '◐ ', warn: '▲ ', crit: '⬣ ', unknown: '◌ ' };
 
 /** Title and icon of the tab carry the worst mark; a picture that is not live is unknown, never good. */
-export function useDocumentMark(): void {
+export function useTabStatus(): void {
   const { t } = useTranslation();
   const staleness = useStaleness();
   const mark = useCluster()?.summary.mark ?? 'unknown';
   const shown: Mark = staleness === null ? mark : 'unknown';
-  const crumbs = crumbsOf(usePlace(), (screen) => t(`shell:nav.${screen}`));
+  const crumbs = crumbsOf(useRouteInfo(), (screen) => t(`shell:nav.${screen}`));
   const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), t('shell:product')]);
   useEffect(() => {
-    document.title = `${signs[shown]}${title}`;
+    document.title = `${titlePrefixes[shown]}${title}`;
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
     if (icon !== null) icon.href = `./favicon-${shown}.svg`;
   }, [shown, title]);

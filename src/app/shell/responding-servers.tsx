@@ -7,32 +7,32 @@ import { formatList } from '../../ui/locale';
 import { Tooltip } from '../../ui/tooltip';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
-import { unreadIn } from './unread';
+import { recentUndecodable } from './undecodable-replies';
 
 /** Unreadable replies named in full. */
-const most = 3;
+const maxUndecodableShown = 3;
 
 /**
  * How much of the cluster the picture is of: "4 of 5 answered", with the names of those that did not, and how many
  * replies could not be read.
  */
-export function Answered() {
+export function RespondingServers() {
   const { t } = useTranslation();
   const cluster = useCluster();
   const staleness = useStaleness();
   const round = latest(cluster?.rounds ?? []);
   if (round === null) return null;
-  const unread = unreadIn(cluster?.rounds ?? [], round.endedAt);
+  const unread = recentUndecodable(cluster?.rounds ?? [], round.endedAt);
   const all = round.silent.length === 0 && round.answered.length >= round.expected;
   const unknown = staleness !== null || round.interrupted;
   const tone = unknown ? 'unknown' : all && unread.length === 0 ? 'ok' : 'warn';
   const names = formatList(round.silent.map(literal), 'comma');
-  const told = [
+  const tooltipLines = [
     all ? t('shell:allResponded') : t('shell:notResponding', { names }),
-    ...unread.slice(0, most).map((reply) => t('shell:unreadReply', wordsOf(reply))),
+    ...unread.slice(0, maxUndecodableShown).map((reply) => t('shell:unreadReply', undecodableParams(reply))),
   ];
   return (
-    <Tooltip text={told.join('\n')}>
+    <Tooltip text={tooltipLines.join('\n')}>
       <span
         data-testid="answered"
         data-state={tone}
@@ -52,7 +52,7 @@ export function Answered() {
   );
 }
 
-function wordsOf({ what, server, reason }: Undecodable) {
+function undecodableParams({ what, server, reason }: Undecodable) {
   return { what, server: literal(server ?? '?'), reason: shorten(literal(reason), 120) };
 }
 

@@ -6,7 +6,7 @@ import { loadScreenWords } from '../i18n/start';
 import { ErrorBoundary } from './error-boundary';
 
 const loadDialog = async () => {
-  const [{ LeavingDialog: component }] = await Promise.all([import('./leaving-dialog'), loadScreenWords()]);
+  const [{ LeavingDialog: component }] = await Promise.all([import('./leave-confirmation-dialog'), loadScreenWords()]);
   return { default: component };
 };
 const LeavingDialog = lazy(loadDialog);
@@ -14,7 +14,7 @@ const LeavingDialog = lazy(loadDialog);
 const ask = (event: BeforeUnloadEvent) => event.preventDefault();
 
 /** Asks before the page closes, or its login ends, while something is under way that would end with it. */
-export function Leaving() {
+export function LeaveGuard() {
   const { works, question } = useUnderWay();
   const isBusy = works.length > 0;
   useEffect(() => {

@@ -1,43 +1,43 @@
 import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
+import { useConnect } from '../../state/use-connect';
+import { useStatus } from '../../state/use-engine-state';
+import { IconButton } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { useConnect } from '../../state/use-connect';
-import { IconButton } from '../../ui/button';
 import { literal } from '../../widgets/literal';
 import { Freshness } from './freshness';
 import { LanguageSwitch } from './language-switch';
-import { useStatus } from '../../state/use-engine-state';
 import { useTheme } from './theme';
 
 /** How live the picture is, who we are and where; theme and leaving. */
-export function Session({ className }: { readonly className?: string }) {
+export function SessionPanel({ className }: { readonly className?: string }) {
   return (
     <div className={clsx('flex flex-col gap-1', className)}>
       <Freshness />
-      <Who />
+      <SignedInUser />
       <div className="mt-1 flex items-center gap-1">
         <ThemeSwitch />
         <LanguageSwitch />
-        <Leave />
+        <SignOutButton />
       </div>
     </div>
   );
 }
 
-function Who() {
+function SignedInUser() {
   const { t } = useTranslation();
   const status = useStatus();
   const identity = status?.identity ?? null;
-  const words = (who: string | undefined, account: string | null | undefined) =>
+  const describeUser = (who: string | undefined, account: string | null | undefined) =>
     who === undefined
       ? t('shell:unknownUser')
       : joinFacts([literal(who), account == null ? t('shell:unknownAccount') : literal(account)]);
   const who = identity?.user ?? identity?.role;
-  const text = words(identity?.userName ?? who, identity?.accountName ?? identity?.account);
+  const text = describeUser(identity?.userName ?? who, identity?.accountName ?? identity?.account);
   const via = status?.connectedTo ?? null;
   return (
-    <p className="type-small truncate text-text-2" title={words(who, identity?.account)}>
+    <p className="type-small truncate text-text-2" title={describeUser(who, identity?.account)}>
       {text}
       {via !== null && <span className="text-text-3"> · {t('shell:viaServer', { server: literal(via) })}</span>}
     </p>
@@ -60,7 +60,7 @@ function ThemeSwitch() {
   );
 }
 
-function Leave() {
+function SignOutButton() {
   const { t } = useTranslation();
   const { disconnect } = useConnect();
   return (
