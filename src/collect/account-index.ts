@@ -6,8 +6,8 @@ import type { Observation } from '../domain/replies/observation';
 /** The accounts with JetStream, and how many copies of streams each has: what requests are divided by. */
 export class AccountIndex {
   readonly #names = new Map<AccountId, string>();
-  readonly #copies = new Map<AccountId, Map<ServerName, number>>();
-  readonly #told = new Map<AccountId, Map<ServerName, ReadonlySet<StreamName>>>();
+  readonly #replicaCount = new Map<AccountId, Map<ServerName, number>>();
+  readonly #detailedStreams = new Map<AccountId, Map<ServerName, ReadonlySet<StreamName>>>();
   readonly #totals = new Map<ServerName, number>();
   #enabled = false;
 
@@ -22,7 +22,7 @@ export class AccountIndex {
   }
 
   /** Whether any server has said how much it holds, nothing included. */
-  heard(): boolean {
+  hasReports(): boolean {
     return this.#totals.size > 0;
   }
 
@@ -36,36 +36,36 @@ export class AccountIndex {
   }
 
   /** Copies of streams in the cluster, by the servers' own totals. */
-  copies(): number {
+  replicaCount(): number {
     return sum(this.#totals.values());
   }
 
-  copiesOf(account: AccountId): number {
-    return sum(this.#copies.get(account)?.values() ?? []);
+  replicaCountOf(account: AccountId): number {
+    return sum(this.#replicaCount.get(account)?.values() ?? []);
   }
 
   isRead(account: AccountId): boolean {
-    return this.#copies.has(account);
+    return this.#replicaCount.has(account);
   }
 
   /** Copies that its replies may hold: as many as it had, or as many as others have while it has not been read. */
   expected(account: AccountId): number {
-    return this.isRead(account) ? this.copiesOf(account) : this.copies() / Math.max(this.#names.size, 1);
+    return this.isRead(account) ? this.replicaCountOf(account) : this.replicaCount() / Math.max(this.#names.size, 1);
   }
 
   /** Which of the streams no server has said more of than their name. */
   untold(account: AccountId, names: readonly StreamName[]): readonly StreamName[] {
-    const told = [...(this.#told.get(account)?.values() ?? [])];
-    return names.filter((name) => !told.some((streams) => streams.has(name)));
+    const detailedStreams = [...(this.#detailedStreams.get(account)?.values() ?? [])];
+    return names.filter((name) => !detailedStreams.some((streams) => streams.has(name)));
   }
 
   #count(server: ServerName, account: AccountDetail): void {
     this.#names.set(account.id, account.name);
-    const counts = this.#copies.get(account.id) ?? new Map<ServerName, number>();
-    this.#copies.set(account.id, counts.set(server, account.streams.length));
-    const told = this.#told.get(account.id) ?? new Map<ServerName, ReadonlySet<StreamName>>();
+    const counts = this.#replicaCount.get(account.id) ?? new Map<ServerName, number>();
+    this.#replicaCount.set(account.id, counts.set(server, account.streams.length));
+    const detailedStreams = this.#detailedStreams.get(account.id) ?? new Map<ServerName, ReadonlySet<StreamName>>();
     const names = account.streams.filter((stream) => !isMereName(stream)).map(({ name }) => name);
-    this.#told.set(account.id, told.set(server, new Set(names)));
+    this.#detailedStreams.set(account.id, detailedStreams.set(server, new Set(names)));
   }
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { Cadence, type AfterPoll } from './cadence';
 import { Coalescer } from './coalescer';
-import { HeavyLane } from './heavy-lane';
+import { HeavyRequestQueue } from './heavy-request-queue';
 
 describe('a cadence', () => {
   it('polls at once and then every period', async () => {
@@ -101,7 +101,7 @@ describe('a coalescer', () => {
 
 describe('the lane of heavy requests', () => {
   it('lets one through at a time, the more urgent first', async () => {
-    const lane = new HeavyLane();
+    const lane = new HeavyRequestQueue();
     const order: string[] = [];
     const ends = new Map<string, () => void>();
     const task = (name: string) => () =>
@@ -121,7 +121,7 @@ describe('the lane of heavy requests', () => {
   });
 
   it('goes on after a failure', async () => {
-    const lane = new HeavyLane();
+    const lane = new HeavyRequestQueue();
     await expect(lane.run(1, () => Promise.reject(new Error('boom')))).rejects.toThrow('boom');
     await expect(lane.run(1, () => Promise.resolve(7))).resolves.toBe(7);
   });

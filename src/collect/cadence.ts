@@ -13,7 +13,7 @@ export interface CadenceOptions {
 }
 
 /** Share of its period that the cluster may work on a poll; above it the next one waits longer. */
-const share = 0.2;
+const maxWorkShare = 0.2;
 
 /**
  * Repeats a poll. The first wait is a random part of the period, so that many consoles do not poll in step. A poll on
@@ -73,7 +73,7 @@ export class Cadence {
   #wait(took: DurationMs, work: DurationMs): void {
     const period = this.#options.period();
     if (period === null) return;
-    const rest = Math.max(period, work / share) - took;
+    const rest = Math.max(period, work / maxWorkShare) - took;
     const delay = this.#jittered ? rest : rest * (0.5 + this.#clock.random() / 2);
     this.#jittered = true;
     this.#cancel = this.#clock.after(Math.max(delay, 0), () => this.kick());

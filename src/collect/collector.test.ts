@@ -21,7 +21,7 @@ import {
 } from '../testing/scripted-server/cluster';
 import { serverInfo, statsz } from '../testing/scripted-server/replies';
 import { Collector } from './collector';
-import { Recording } from './recording';
+import { IntakeRecording } from './recording';
 
 async function running(
   shape: Partial<ClusterShape> = {},
@@ -38,7 +38,7 @@ async function running(
   });
   before(cluster);
   const transport = fakeTransport(cluster, clock);
-  const recording = new Recording();
+  const recording = new IntakeRecording();
   const seen: { readonly observation: Observation; readonly urgent: boolean }[] = [];
   const missing: string[] = [];
   const collector = new Collector({
@@ -533,7 +533,7 @@ describe('the recording', () => {
   });
 
   it('forgets the oldest beyond its size', () => {
-    const recording = new Recording();
+    const recording = new IntakeRecording();
     const payload = new Uint8Array(1024 * 1024).fill(65);
     for (let at = 0; at < 20; at += 1) {
       recording.add({ kind: 'event', at: at as never, subject: `s${at}`, payload });
@@ -546,7 +546,7 @@ describe('the recording', () => {
   it('leaves what it forgets to the garbage collector', async () => {
     setFlagsFromString('--expose-gc');
     const collectGarbage = runInNewContext('gc') as () => void;
-    const recording = new Recording();
+    const recording = new IntakeRecording();
     const payloads = Array.from({ length: 24 }, (_, at) => {
       const payload = new Uint8Array(1024 * 1024);
       recording.add({ kind: 'event', at: at as never, subject: `s${at}`, payload });

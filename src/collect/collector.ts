@@ -4,25 +4,25 @@ import type { LinkState, Observation, Undecodable } from '../domain/replies/obse
 import type { Identity } from '../domain/session/access/identity';
 import { ok, type Result } from '../lib/result';
 import type { Transport, Unsubscribe } from '../transport/transport';
-import { AccountAccessProbe, type AccountName } from './access';
+import { AccountAccessProbe, type NamedAccount } from './account-access-probe';
 import { AccountIndex } from './account-index';
 import type { AfterPoll, Cadence } from './cadence';
+import { ConnectionMonitor } from './connection-monitor';
 import { discover } from './discover';
-import { askSelf, greetingOf, type GreetingProblem } from './greeting';
+import { subscribeToEvents } from './event-subscriptions';
 import { HealthPoll } from './health-poll';
-import { HeavyLane } from './heavy-lane';
-import { Link } from './link';
+import { HeavyRequestQueue } from './heavy-request-queue';
+import { requestSelfInfo, toIdentity, type DiscoveryProblem } from './identity';
+import { createIngest, type Ingest, type ObservationSink } from './ingest';
 import { LivenessPoll } from './liveness-poll';
-import { createPipe, type Sink, type Take } from './pipe';
-import { subscribePush } from './push';
 import { RaftPoll, type WatchedGroup } from './raft-poll';
-import type { Recording } from './recording';
+import type { IntakeRecording } from './recording';
 import { statsz, summary } from './requests';
 import { Roster } from './roster';
 import type { RoundResult, RoundSpec } from './round';
 import { Rounds } from './rounds';
 import { StreamRounds } from './stream-rounds';
-import { TargetedRefresh } from './targeted';
+import { TargetedRefresh } from './targeted-refresh';
 import { createTiers, type Tiers } from './tiers';
 import { TopologyPoll } from './topology-poll';
 import { UnreadConfigurations, type UnreadStream } from './unread-configurations';
@@ -30,8 +30,8 @@ import { UnreadConfigurations, type UnreadStream } from './unread-configurations
 export interface CollectorDeps {
   readonly transport: Transport;
   readonly clock: Clock;
-  readonly recording: Recording;
-  readonly sink: Sink;
+  readonly recording: IntakeRecording;
+  readonly sink: ObservationSink;
   /** Prefix pattern of `$JS.API` imports, for example `{account}.$JS.API`. */
   readonly accountPrefix: string;
   /** A subscription or request was refused; called with its short name, each once. */
@@ -43,12 +43,12 @@ export interface CollectorDeps {
 /** Keeps the picture fresh: decides what is asked, when, and of whom. */
 export class Collector {
   readonly #deps: CollectorDeps;
-  readonly #take: Take;
+  readonly #take: Ingest;
   readonly #abort = new AbortController();
   readonly #roster = new Roster();
   readonly #index = new AccountIndex();
-  readonly #lane = new HeavyLane();
-  readonly #link: Link;
+  readonly #lane = new HeavyRequestQueue();
+  readonly #link: ConnectionMonitor;
   readonly #access: AccountAccessProbe;
   readonly #targeted: TargetedRefresh;
   readonly #missing = new Set<string>();
@@ -73,7 +73,7 @@ export class Collector {
   constructor(deps: CollectorDeps) {
     const { transport, clock } = deps;
     this.#deps = deps;
-    const take = createPipe(deps.recording, (observations, urgent) => this.#observed(observations, urgent));
+    const take = createIngest(deps.recording, (observations, urgent) => this.#observed(observations, urgent));
     this.#take = (entry, urgent) => {
       const taken = take(entry, urgent);
       if (taken.problem?.kind === 'undecodable')
@@ -107,7 +107,7 @@ export class Collector {
         this.#topology.membershipChanged();
         this.#health.cadence.kick();
       },
-      onJoining: () => this.#targeted.memberExpected(),
+      onJoining: () => this.#targeted.peerExpected(),
       onRound: (result) => this.#link.round(result),
     });
     const ask = (spec: Omit<RoundSpec, 'expected'>) => this.#rounds.ask(spec);
@@ -134,9 +134,9 @@ export class Collector {
         onError: deps.onError,
         isVisible: () => this.#visible,
         isNew: () => this.#link.isNew,
-        copies: () => this.#index.copies(),
+        replicaCount: () => this.#index.replicaCount(),
         hasDetails: () => this.#details.size > 0,
-        hasSilentMember: () => this.#roster.hasSilentMember(),
+        hasUnresponsivePeer: () => this.#roster.hasUnresponsivePeer(),
         isAccessOpen: () => this.#access.isOpen,
       },
       {
@@ -156,7 +156,7 @@ export class Collector {
       onDenied: () => this.#miss('HEALTHZ'),
     });
     this.#whenVisible = [this.#topology.cadence, this.#raft.cadence, this.#health.cadence];
-    this.#link = new Link(transport, clock, this.#take, () => {
+    this.#link = new ConnectionMonitor(transport, clock, this.#take, () => {
       // The address may lead to other servers by now, which their ids and times of start tell.
       if (this.#started) this.#rounds.ask(statsz()).catch(deps.onError);
       this.#kickAll();
@@ -178,17 +178,17 @@ export class Collector {
   }
 
   /** Finds out who we are and whom there is to ask, and begins to poll. To be called once, on a live link. */
-  async start(): Promise<Result<Identity, GreetingProblem>> {
-    this.#endPush = subscribePush(this.#deps.transport, this.#take, (what) => this.#miss(what));
+  async start(): Promise<Result<Identity, DiscoveryProblem>> {
+    this.#endPush = subscribeToEvents(this.#deps.transport, this.#take, (what) => this.#miss(what));
     const [self, found] = await Promise.all([
-      askSelf(this.#deps.transport, () => this.#deps.clock.now(), this.#abort.signal),
+      requestSelfInfo(this.#deps.transport, () => this.#deps.clock.now(), this.#abort.signal),
       this.#discover(),
     ]);
     if (!found.ok) return found;
     self.missing.forEach((what) => this.#missing.add(what));
     this.#started = true;
     this.#kickAll();
-    return ok(greetingOf({ ...self, missing: this.missing }));
+    return ok(toIdentity({ ...self, missing: this.missing }));
   }
 
   stop(): void {
@@ -231,7 +231,7 @@ export class Collector {
 
   /** Nothing is known to be fresh any more: ask for everything. */
   wake(): void {
-    this.#link.doubt();
+    this.#link.markStale();
     this.#kickAll();
   }
 
@@ -260,7 +260,7 @@ export class Collector {
   }
 
   /** A connection of the account itself is there, or gone (`null`). */
-  attachAccount(account: AccountName, own: Transport | null): Promise<void> {
+  attachAccount(account: NamedAccount, own: Transport | null): Promise<void> {
     return this.#access.attach(this.#index.accounts().find(({ id }) => id === account.id) ?? account, own);
   }
 
@@ -271,7 +271,7 @@ export class Collector {
     return [...names].map(([id, name]) => ({ id, name, ...this.#access.tried(id) }));
   }
 
-  #discover(): Promise<Result<null, GreetingProblem>> {
+  #discover(): Promise<Result<null, DiscoveryProblem>> {
     return discover({
       round: (spec) => this.#rounds.run(spec),
       index: this.#index,
@@ -282,9 +282,9 @@ export class Collector {
   async #summary(): Promise<AfterPoll> {
     const before = this.#streamTotal;
     let { tookMs } = await this.#rounds.ask(summary());
-    this.#streamTotal = this.#index.copies();
+    this.#streamTotal = this.#index.replicaCount();
     // New streams may be of an account that is not known yet.
-    if (!this.#streams.whole && before !== 0 && before !== this.#streamTotal) {
+    if (!this.#streams.fitsOneRequest && before !== 0 && before !== this.#streamTotal) {
       tookMs += (await this.#rounds.ask(summary(true))).tookMs + (await this.#streams.unread());
     }
     return tookMs;
@@ -314,7 +314,7 @@ export class Collector {
   }
 
   async #refreshAccounts(accounts: ReadonlySet<AccountId>): Promise<void> {
-    if (accounts.size > 3 && this.#streams.whole) return this.#refreshEverything();
+    if (accounts.size > 3 && this.#streams.fitsOneRequest) return this.#refreshEverything();
     for (const account of accounts) await this.#streams.account(0, account, this.#details.has(account), true);
   }
 
@@ -324,13 +324,13 @@ export class Collector {
 
   #observed(observations: readonly Observation[], urgent: boolean): void {
     for (const observation of observations) {
-      this.#roster.heard(observation);
+      this.#roster.observe(observation);
       this.#index.note(observation);
-      this.#health.heard(observation);
+      this.#health.observe(observation);
       if (this.#started) this.#targeted.observe(observation);
       // Names are listed, and accounts answered for, by the meta leader: without one the last try brought nothing.
       const elected = observation.kind === 'advisory' && observation.advisory.kind === 'metaLeaderElected';
-      if (elected && (this.#roster.hasSilentMember() || this.#access.isOpen)) this.#tiers.names.kick();
+      if (elected && (this.#roster.hasUnresponsivePeer() || this.#access.isOpen)) this.#tiers.names.kick();
     }
     this.#deps.sink(observations, urgent);
   }

@@ -2,19 +2,19 @@ import type { Clock } from '../domain/base/clock';
 import type { Version } from '../domain/base/version';
 import type { Observation } from '../domain/replies/observation';
 import { Cadence, type AfterPoll } from './cadence';
-import type { HeavyLane } from './heavy-lane';
+import type { HeavyRequestQueue } from './heavy-request-queue';
 import { periods } from './periods';
 import { health } from './requests';
 import type { Roster } from './roster';
 import type { RoundResult, RoundSpec } from './round';
 
 /** Of the fix without which no server is asked. */
-const harmlessSince: Version = { major: 2, minor: 11, patch: 6, pre: '' };
+const minHealthzVersion: Version = { major: 2, minor: 11, patch: 6, pre: '' };
 
 export interface HealthPollDeps {
   readonly clock: Clock;
-  readonly lane: HeavyLane;
-  readonly roster: Pick<Roster, 'allKnow'>;
+  readonly lane: HeavyRequestQueue;
+  readonly roster: Pick<Roster, 'allAtLeast'>;
   readonly isVisible: () => boolean;
   /** Asks everybody who answers. */
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
@@ -42,13 +42,13 @@ export class HealthPoll {
     });
   }
 
-  heard(observation: Observation): void {
+  observe(observation: Observation): void {
     if (observation.kind === 'health' && observation.reply.status !== 'ok') this.#isWell = false;
   }
 
   async #poll(): Promise<AfterPoll> {
     const { lane, roster, round, isVisible, onDenied } = this.#deps;
-    this.#isWell = roster.allKnow(harmlessSince);
+    this.#isWell = roster.allAtLeast(minHealthzVersion);
     if (!this.#isWell || this.#isDenied || !isVisible()) return 'wait';
     const { failure, tookMs } = await lane.run(3, () => round(health()));
     if (failure?.code === 'denied') {

@@ -7,10 +7,10 @@ import { offlineReason } from '../wire/stream-names';
 import { decodeEvent } from './decode-event';
 import { decodeNames } from './decode-names';
 import { decodeReply } from './decode-reply';
-import type { Intake } from './intake';
+import type { IntakeEntry } from './intake';
 
 /** What one entry of the log says. */
-export interface Taken {
+export interface DecodedEntry {
   readonly observations: readonly Observation[];
   /** Who sent it, where that can be told. */
   readonly server: ServerName | null;
@@ -24,7 +24,7 @@ interface OpenRound {
   readonly undecodable: Undecodable[];
 }
 
-const nothing: Taken = { observations: [], server: null, problem: null };
+const nothing: DecodedEntry = { observations: [], server: null, problem: null };
 
 /** Undecodable replies kept per round; the rest is only counted by being one more of them. */
 const maxUndecodable = 100;
@@ -33,7 +33,7 @@ const maxUndecodable = 100;
 export class IntakeDecoder {
   readonly #open = new Map<number, OpenRound>();
 
-  take(entry: Intake): Taken {
+  take(entry: IntakeEntry): DecodedEntry {
     switch (entry.kind) {
       case 'link':
         return observed({ kind: 'link', at: entry.at, link: entry.link });
@@ -62,7 +62,7 @@ export class IntakeDecoder {
     }
   }
 
-  #reply(entry: Intake & { kind: 'reply' }): Taken {
+  #reply(entry: IntakeEntry & { kind: 'reply' }): DecodedEntry {
     const round = this.#open.get(entry.round);
     const decoded = decodeReply(entry.family, entry.payload, entry.at);
     if (decoded.ok) {
@@ -78,7 +78,7 @@ export class IntakeDecoder {
   }
 
   /** A round whose beginning was not recorded is left out: who answered it is not known in full. */
-  #end(entry: Intake & { kind: 'roundEnd' }): Taken {
+  #end(entry: IntakeEntry & { kind: 'roundEnd' }): DecodedEntry {
     const round = this.#open.get(entry.round);
     if (!round) return nothing;
     this.#open.delete(entry.round);
@@ -100,7 +100,7 @@ export class IntakeDecoder {
   }
 }
 
-function reasonsOf(infos: Extract<Intake, { kind: 'untold' }>['infos']): ReadonlyMap<StreamName, string> {
+function reasonsOf(infos: Extract<IntakeEntry, { kind: 'untold' }>['infos']): ReadonlyMap<StreamName, string> {
   const reasons = new Map<StreamName, string>();
   for (const { stream, payload } of infos) {
     const reason = offlineReason(payload);
@@ -113,11 +113,11 @@ function keep(round: OpenRound | undefined, undecodable: Undecodable): void {
   if (round && round.undecodable.length < maxUndecodable) round.undecodable.push(undecodable);
 }
 
-function observed(observation: Observation): Taken {
+function observed(observation: Observation): DecodedEntry {
   return { observations: [observation], server: null, problem: null };
 }
 
-function fromDecoded(decoded: Decoded<readonly Observation[]>): Taken {
+function fromDecoded(decoded: Decoded<readonly Observation[]>): DecodedEntry {
   return decoded.ok
     ? { observations: decoded.value, server: null, problem: null }
     : { observations: [], server: null, problem: decoded.error };

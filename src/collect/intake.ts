@@ -6,7 +6,7 @@ import type { AccountAccess, LinkState, RequestKind } from '../domain/replies/ob
  * One thing that came in. Everything the model ever learns passes as one of these, so that a recorded log gives the same
  * model again. Holds no login data: those never enter a reply or an event that is asked for here.
  */
-export type Intake =
+export type IntakeEntry =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: LinkState }
   | {
       readonly kind: 'roundBegin';

@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import type { AfterPoll } from './cadence';
-import { liveness, statsz, to } from './requests';
+import { liveness, statsz, withExpected } from './requests';
 import type { Roster } from './roster';
 import type { RoundResult } from './round';
 import type { Rounds } from './rounds';
@@ -29,7 +29,7 @@ export class LivenessPoll {
   async run(): Promise<AfterPoll> {
     const { clock, roster, rounds, isVisible, onChange, onJoining, onRound } = this.#deps;
     const byStatsz = this.#byStatsz || roster.hasOld();
-    const result = await rounds.run(to(roster.known(), liveness(byStatsz)));
+    const result = await rounds.run(withExpected(roster.known(), liveness(byStatsz)));
     if (!byStatsz && (result.failure?.code === 'noResponders' || result.failure?.code === 'denied')) {
       this.#byStatsz = true;
       return 'again';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ok } from '../lib/result';
 import type { GatherOptions, Reply } from '../transport/transport';
-import { askOwnUser } from './own-user';
+import { requestOwnUser } from './own-user';
 
 const wordOf = (id: string, deny: readonly string[]): Reply => {
   const server = {
@@ -26,7 +26,7 @@ function ask(...replies: readonly Reply[]) {
     return Promise.resolve(ok({ replies: replies.slice(0, end < 0 ? undefined : end + 1), damaged: [], ...times }));
   };
   const server = { url: 'ws://h', name: 'HUB', id: 'HUB', version: '2.15.1' };
-  return askOwnUser({ gather, server }, new AbortController().signal);
+  return requestOwnUser({ gather, server }, new AbortController().signal);
 }
 
 it('the rights of a leaf node are not taken for ours', async () => {

@@ -18,13 +18,13 @@ const quietMs: DurationMs = 300;
  * Who a login is taken for, and what it may do; answered in every account from 2.10 on. A leaf node that binds the account may
  * answer beside our server or in its place: it knows who asks, and tells the rights of its own connection.
  */
-export async function askOwnUser(
+export async function requestOwnUser(
   transport: Pick<Transport, 'gather' | 'server'>,
   signal: AbortSignal,
 ): Promise<Result<OwnUser, TransportError>> {
   const read = ({ payload, receivedAt }: Reply) => {
-    const told = userInfoReply.read(payload);
-    return told.ok ? [{ user: told.value, at: receivedAt }] : [];
+    const decoded = userInfoReply.read(payload);
+    return decoded.ok ? [{ user: decoded.value, at: receivedAt }] : [];
   };
   const isOwn = ({ user }: OwnUser) => user.server?.id === transport.server?.id;
   const expect = (reply: Reply) => read(reply).some(isOwn);
@@ -32,10 +32,10 @@ export async function askOwnUser(
     transport.gather(subject('$SYS', 'REQ', 'USER', 'INFO'), '', { deadlineMs, signal, quietMs, expect }),
   );
   if (!answer.ok) return answer;
-  const words = answer.value.replies.flatMap(read);
-  const own = words.find(isOwn);
+  const responses = answer.value.replies.flatMap(read);
+  const own = responses.find(isOwn);
   if (own !== undefined) return ok(own);
-  const [other] = words;
+  const [other] = responses;
   if (other === undefined) return err({ code: 'damaged' });
   return ok({ ...other, user: { ...other.user, permissions: null, expiresIn: null } });
 }

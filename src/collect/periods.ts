@@ -1,7 +1,7 @@
 import type { DurationMs } from '../domain/base/time';
 
 /** Above so many copies of streams (1,000 streams of three), the accounts are asked one by one. */
-export const wholeLimit = 3000;
+export const maxReplicasPerRequest = 3000;
 
 /** Times between two polls (ms). */
 export const periods = {
@@ -16,15 +16,15 @@ export const periods = {
 } as const satisfies Record<string, DurationMs>;
 
 /** A connection is new for as long as its streams may have to tell which cluster it is with (ms). */
-export const newConnection: DurationMs = 60_000;
+export const newConnectionMs: DurationMs = 60_000;
 
 /** With consumers, some ten times as large as placement: in a small cluster often enough to see what is wrong with them. */
-export function configurationPeriod(copies: number): DurationMs {
-  return copies <= wholeLimit / 10 ? 15_000 : 60_000;
+export function configurationPeriod(replicaCount: number): DurationMs {
+  return replicaCount <= maxReplicasPerRequest / 10 ? 15_000 : 60_000;
 }
 
 /** By the number of copies: the cost of a poll grows with them. */
-export function placementPeriod(copies: number): DurationMs {
-  if (copies <= wholeLimit) return 5000;
-  return copies <= 5 * wholeLimit ? 15_000 : 30_000;
+export function placementPeriod(replicaCount: number): DurationMs {
+  if (replicaCount <= maxReplicasPerRequest) return 5000;
+  return replicaCount <= 5 * maxReplicasPerRequest ? 15_000 : 30_000;
 }

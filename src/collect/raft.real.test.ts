@@ -11,9 +11,9 @@ import type { RaftNode } from '../domain/replies/raftz';
 import { systemClock } from '../engine/system-clock';
 import { connectTransport } from '../transport/connect';
 import type { Transport } from '../transport/transport';
-import { createPipe } from './pipe';
-import { Recording } from './recording';
-import { accountStreams, raftGroup, to } from './requests';
+import { createIngest } from './ingest';
+import { IntakeRecording } from './recording';
+import { accountStreams, raftGroup, withExpected } from './requests';
 import { runRound, type RoundSpec } from './round';
 
 const app = accountId('APP');
@@ -22,7 +22,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
   const knows = line !== '2.9';
   const taken: Observation[] = [];
   const clock = systemClock();
-  const take = createPipe(new Recording(), (observations) => taken.push(...observations));
+  const take = createIngest(new IntakeRecording(), (observations) => taken.push(...observations));
   const everybody = new Set(['n1', 'n2', 'n3', 'n4', 'n5'].map(serverName));
   let cluster: Cluster;
   let transport: Transport;
@@ -62,7 +62,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
   });
 
   function ask(spec: Omit<RoundSpec, 'expected'>) {
-    return runRound({ transport, clock, take, signal: new AbortController().signal }, to(everybody, spec));
+    return runRound({ transport, clock, take, signal: new AbortController().signal }, withExpected(everybody, spec));
   }
 
   /** The name of the stream's group, as its leader tells. */

@@ -1,4 +1,4 @@
-import type { Intake } from './intake';
+import type { IntakeEntry } from './intake';
 
 /** Bytes of payload kept; older entries are dropped first. */
 const maxBytes = 16 * 1024 * 1024;
@@ -8,13 +8,13 @@ const maxEntries = 50_000;
 const overhead = 200;
 
 /** The latest part of all that was taken in, bounded in memory. */
-export class Recording {
+export class IntakeRecording {
   /** `null`: dropped, and let go of at once. */
-  #entries: (Intake | null)[] = [];
+  #entries: (IntakeEntry | null)[] = [];
   #start = 0;
   #bytes = 0;
 
-  add(entry: Intake): void {
+  add(entry: IntakeEntry): void {
     this.#entries.push(entry);
     this.#bytes += sizeOf(entry);
     while (this.#bytes > maxBytes || this.#entries.length - this.#start > maxEntries) this.#drop();
@@ -40,7 +40,7 @@ export class Recording {
   }
 }
 
-function sizeOf(entry: Intake): number {
+function sizeOf(entry: IntakeEntry): number {
   switch (entry.kind) {
     case 'reply':
     case 'event':

@@ -94,6 +94,6 @@ export function accountPrefix(pattern: string, account: string): readonly string
 }
 
 /** A spec with whom to wait for. */
-export function to(expected: ReadonlySet<ServerName>, spec: Spec): RoundSpec {
+export function withExpected(expected: ReadonlySet<ServerName>, spec: Spec): RoundSpec {
   return { ...spec, expected };
 }

@@ -15,7 +15,7 @@ export interface RosterChange {
 const joiningRounds = 3;
 
 /** Servers broadcast their load every 10 s; after so long (ms) one is missing. */
-const loadKept: DurationMs = 15_000;
+const loadMaxAge: DurationMs = 15_000;
 
 /** Servers that have answered or spoken since this connection began, and which of them answered the latest round. */
 export class Roster {
@@ -25,17 +25,17 @@ export class Roster {
   /** Rounds left in which a new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
-  readonly #onSilent = new Set<(server: ServerName) => void>();
+  readonly #onUnresponsive = new Set<(server: ServerName) => void>();
 
   /** Tells of each server that falls silent; returns the end of it. */
-  onSilent(listener: (server: ServerName) => void): () => void {
-    this.#onSilent.add(listener);
-    return () => this.#onSilent.delete(listener);
+  onUnresponsive(listener: (server: ServerName) => void): () => void {
+    this.#onUnresponsive.add(listener);
+    return () => this.#onUnresponsive.delete(listener);
   }
 
   /** Takes note of a server that spoke; a departure is not a sign of life. */
-  heard(observation: Observation): void {
-    const info = speaker(observation);
+  observe(observation: Observation): void {
+    const info = senderOf(observation);
     if (!info) return;
     if (observation.kind === 'summary') this.#noteMembers(observation.reply);
     if (observation.kind === 'statsz') this.#loads.set(info.name, observation.at);
@@ -47,9 +47,9 @@ export class Roster {
 
   /** Whether a server that runs JetStream came and no leader lists it yet; asked once a round. */
   isJoining(): boolean {
-    const members = new Set(this.#named());
+    const listedPeers = new Set(this.#named());
     for (const [name, left] of this.#joining) {
-      if (members.has(name) || left === 0) this.#joining.delete(name);
+      if (listedPeers.has(name) || left === 0) this.#joining.delete(name);
       else this.#joining.set(name, left - 1);
     }
     return this.#joining.size > 0;
@@ -60,7 +60,7 @@ export class Roster {
    * just come may have missed the answer. Then all are to be asked, and this is not so again before that has had its time.
    */
   lacksLoad(now: LocalMs): boolean {
-    const late = [...this.answering()].filter((name) => now - (this.#loads.get(name) ?? 0) > loadKept);
+    const late = [...this.answering()].filter((name) => now - (this.#loads.get(name) ?? 0) > loadMaxAge);
     for (const name of late) this.#loads.set(name, now);
     return late.length > 0;
   }
@@ -75,7 +75,7 @@ export class Roster {
       if (!state.answering && answers) returned.push(name);
       state.answering = answers;
     }
-    for (const name of missing) this.#onSilent.forEach((listener) => listener(name));
+    for (const name of missing) this.#onUnresponsive.forEach((listener) => listener(name));
     return { missing, returned };
   }
 
@@ -91,7 +91,7 @@ export class Roster {
   }
 
   /** Whether a member of a meta group does not answer: what its streams are, only the accounts can tell. */
-  hasSilentMember(): boolean {
+  hasUnresponsivePeer(): boolean {
     return this.#named().some((name) => !this.#known.get(name)?.answering);
   }
 
@@ -111,7 +111,7 @@ export class Roster {
   }
 
   /** Whether every server that answers is known to be at least so new. */
-  allKnow(since: Version): boolean {
+  allAtLeast(since: Version): boolean {
     return [...this.#known.values()].every(({ answering, version }) => !answering || isAtLeast(version, since));
   }
 
@@ -121,7 +121,7 @@ export class Roster {
   }
 }
 
-function speaker(observation: Observation): ServerInfo | null {
+function senderOf(observation: Observation): ServerInfo | null {
   if (observation.kind === 'accountPlacement') return observation.server;
   return 'reply' in observation ? observation.reply.server : null;
 }

@@ -4,8 +4,8 @@ import type { DurationMs } from '../domain/base/time';
 import type { RequestKind } from '../domain/replies/observation';
 import type { Subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
+import type { Ingest } from './ingest';
 import type { ReplyFamily } from './intake';
-import type { Take } from './pipe';
 
 /** One scatter/gather: what to ask and whose answers to wait for. */
 export interface RoundSpec {
@@ -37,10 +37,10 @@ export interface RoundResult {
 export interface RoundDeps {
   readonly transport: Transport;
   readonly clock: Clock;
-  readonly take: Take;
+  readonly take: Ingest;
   readonly signal: AbortSignal;
   /** Tells of servers that fall silent meanwhile, who are waited for no longer. */
-  readonly onSilent?: (listener: (server: ServerName) => void) => () => void;
+  readonly onUnresponsive?: (listener: (server: ServerName) => void) => () => void;
 }
 
 /** Numbers rounds; unique in the life of the engine. */
@@ -58,7 +58,7 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const begun = clock.now();
   let latest = begun;
   let replies = 0;
-  const endSilent = deps.onSilent?.((server) => {
+  const stopListening = deps.onUnresponsive?.((server) => {
     if (waiting.delete(server) && waiting.size === 0) enough.abort();
   });
   take({ kind: 'roundBegin', at: begun, round, request: spec.request, subject: spec.subject, body: spec.body }, urgent);
@@ -81,7 +81,7 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
       return spec.expected.size > 0 && waiting.size === 0;
     },
   });
-  endSilent?.();
+  stopListening?.();
   const failure = gathered.ok ? null : gathered.error;
   const interrupted = !gathered.ok || gathered.value.interrupted || replies === 0;
   const damaged = gathered.ok ? gathered.value.damaged.length : 0;

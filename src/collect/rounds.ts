@@ -1,11 +1,11 @@
-import { to } from './requests';
+import { withExpected } from './requests';
 import type { Roster } from './roster';
 import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round';
 
 /** The rounds of a session. */
 export class Rounds {
   constructor(
-    private readonly deps: Omit<RoundDeps, 'onSilent'>,
+    private readonly deps: Omit<RoundDeps, 'onUnresponsive'>,
     private readonly roster: Roster,
   ) {}
 
@@ -16,7 +16,7 @@ export class Rounds {
 
   /** Asks everybody, and waits for those who answer for as long as they do: who falls silent holds nobody up. */
   ask(spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
-    const onSilent: RoundDeps['onSilent'] = (listener) => this.roster.onSilent(listener);
-    return runRound({ ...this.deps, onSilent }, to(this.roster.answering(), spec));
+    const onUnresponsive: RoundDeps['onUnresponsive'] = (listener) => this.roster.onUnresponsive(listener);
+    return runRound({ ...this.deps, onUnresponsive }, withExpected(this.roster.answering(), spec));
   }
 }

@@ -1,14 +1,14 @@
 import type { AccountId } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import type { AccountIndex } from './account-index';
-import type { HeavyLane, Priority } from './heavy-lane';
-import { wholeLimit } from './periods';
+import type { HeavyRequestQueue, Priority } from './heavy-request-queue';
+import { maxReplicasPerRequest } from './periods';
 import { accountStreams, configuration, placement, summary } from './requests';
 import type { RoundResult, RoundSpec } from './round';
 
 export interface StreamRoundsDeps {
-  readonly lane: HeavyLane;
-  readonly index: Pick<AccountIndex, 'accounts' | 'copies' | 'copiesOf' | 'expected' | 'isRead'>;
+  readonly lane: HeavyRequestQueue;
+  readonly index: Pick<AccountIndex, 'accounts' | 'replicaCounts' | 'replicaCountOf' | 'expected' | 'isRead'>;
   /** Asks everybody who answers. */
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
   /** The session has ended: no further account is asked. */
@@ -16,9 +16,9 @@ export interface StreamRoundsDeps {
 }
 
 /** A copy of a stream takes some 0.5 KB: below so many, an account's reply is no heavy one. */
-const lightLimit = 150;
+const lightReplicaLimit = 150;
 /** Heavy requests in a row that ended with the connection: the server may have cut us off for the size of the reply. */
-const maxBroken = 2;
+const maxInterrupted = 2;
 
 /** Asks for streams: all at once while they are few, else account by account, one heavy request at a time. */
 export class StreamRounds {
@@ -30,24 +30,24 @@ export class StreamRounds {
   }
 
   /** Whether one request for all streams is small enough. */
-  get whole(): boolean {
-    return this.#broken < maxBroken && this.#deps.index.copies() <= wholeLimit;
+  get fitsOneRequest(): boolean {
+    return this.#broken < maxInterrupted && this.#deps.index.replicaCount() <= maxReplicasPerRequest;
   }
 
   /** Like the others resolves with how long the cluster worked on it (ms). */
   placement(): Promise<DurationMs> {
-    return this.whole ? this.#all(1, placement()) : this.#each(2, this.#deps.index.accounts(), false);
+    return this.fitsOneRequest ? this.#all(1, placement()) : this.#each(2, this.#deps.index.accounts(), false);
   }
 
   /** All at once if that is small enough. Returns false where it is not: the turn of the polls has to do. */
   async everything(): Promise<boolean> {
-    if (!this.whole) return false;
+    if (!this.fitsOneRequest) return false;
     await this.#all(0, { ...placement(), urgent: true });
     return true;
   }
 
   async configuration(): Promise<DurationMs> {
-    if (this.whole) return this.#all(3, configuration());
+    if (this.fitsOneRequest) return this.#all(3, configuration());
     const { tookMs } = await this.#deps.round(summary(true));
     return tookMs + (await this.#each(3, this.#deps.index.accounts(), true));
   }
@@ -75,7 +75,7 @@ export class StreamRounds {
   ): Promise<Pick<RoundResult, 'answered' | 'tookMs'>> {
     if (this.#deps.ended()) return { answered: new Set(), tookMs: 0 };
     const ask = () => this.#deps.round({ ...accountStreams(account, full), urgent });
-    const light = urgent && this.#deps.index.copiesOf(account) < lightLimit;
+    const light = urgent && this.#deps.index.replicaCountOf(account) < lightReplicaLimit;
     return light ? ask() : this.#deps.lane.run(priority, ask);
   }
 
@@ -111,7 +111,7 @@ function batches<T>(all: readonly T[], sizeOf: (one: T) => number): readonly (re
     const last = made.at(-1);
     if (last === undefined || size > room || last.length === batchLimit) {
       made.push([one]);
-      room = wholeLimit - size;
+      room = maxReplicasPerRequest - size;
     } else {
       last.push(one);
       room -= size;

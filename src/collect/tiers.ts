@@ -14,10 +14,10 @@ export interface TierFacts {
   /** The streams have to tell which cluster the connection is with. */
   readonly isNew: () => boolean;
   /** Copies of streams that are known. */
-  readonly copies: () => number;
+  readonly replicaCount: () => number;
   /** Somebody looks at consumers. */
   readonly hasDetails: () => boolean;
-  readonly hasSilentMember: () => boolean;
+  readonly hasUnresponsivePeer: () => boolean;
   /** Of an account it is not known how it is reached. */
   readonly isAccessOpen: () => boolean;
 }
@@ -31,13 +31,15 @@ export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => P
   return {
     liveness: cadence('liveness', () => periods.liveness),
     summary: cadence('summary', () => (isVisible() ? periods.summary : periods.summaryHidden)),
-    placement: cadence('placement', () => (isVisible() || facts.isNew() ? placementPeriod(facts.copies()) : null)),
-    configuration: cadence('configuration', () => whileVisible(configurationPeriod(facts.copies()))),
+    placement: cadence('placement', () =>
+      isVisible() || facts.isNew() ? placementPeriod(facts.replicaCount()) : null,
+    ),
+    configuration: cadence('configuration', () => whileVisible(configurationPeriod(facts.replicaCount()))),
     details: cadence('details', () => (facts.hasDetails() ? whileVisible(periods.details) : null)),
     names: cadence('names', () => whileVisible(namesPeriod(facts))),
   };
 }
 
-function namesPeriod({ hasSilentMember, isAccessOpen }: TierFacts): DurationMs {
+function namesPeriod({ hasUnresponsivePeer: hasSilentMember, isAccessOpen }: TierFacts): DurationMs {
   return hasSilentMember() || isAccessOpen() ? periods.namesWhileSilent : periods.names;
 }

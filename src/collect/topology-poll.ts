@@ -2,7 +2,7 @@ import type { Clock } from '../domain/base/clock';
 import { localMs, type DurationMs, type LocalMs } from '../domain/base/time';
 import { fewServers, topologyPeriod } from '../domain/cluster/topology/period';
 import { Cadence, type AfterPoll } from './cadence';
-import type { HeavyLane } from './heavy-lane';
+import type { HeavyRequestQueue } from './heavy-request-queue';
 import { topologyRounds } from './requests';
 import type { RoundResult, RoundSpec } from './round';
 
@@ -13,7 +13,7 @@ const settlingPeriod: DurationMs = 1000;
 
 export interface TopologyPollDeps {
   readonly clock: Clock;
-  readonly lane: HeavyLane;
+  readonly lane: HeavyRequestQueue;
   readonly servers: () => number;
   readonly isVisible: () => boolean;
   /** Asks everybody who answers. */

@@ -8,13 +8,13 @@ import { replay } from '../testing/replay-recording';
 import { generateCluster, nodeOf } from '../testing/scripted-server/cluster';
 import { cutRoute } from '../testing/scripted-server/links';
 import { Collector } from './collector';
-import { Recording } from './recording';
+import { IntakeRecording } from './recording';
 
 async function running(servers = 5) {
   const clock = fakeClock();
   const cluster = generateCluster({ servers, streams: 3, accounts: ['APP'], now: () => clock.now() });
   const transport = fakeTransport(cluster, clock);
-  const recording = new Recording();
+  const recording = new IntakeRecording();
   const seen: Observation[] = [];
   const collector = new Collector({
     transport,

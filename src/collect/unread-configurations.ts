@@ -6,7 +6,7 @@ import { Coalescer } from './coalescer';
 /** Between two requests (ms). */
 const interval: DurationMs = 2000;
 /** A stream of which nobody tells it in so many tries has its turn with the ordinary polls. */
-const mostTries = 3;
+const maxTries = 3;
 
 /** A stream that is told of, but whose configuration was not read. */
 export interface UnreadStream {
@@ -36,8 +36,7 @@ export class UnreadConfigurations {
   /** Such streams, by the present picture. */
   seen(streams: Iterable<UnreadStream>): void {
     if (!this.#begun) return;
-    for (const { key, account } of streams)
-      if ((this.#tries.get(key) ?? 0) < mostTries) this.#waiting.set(key, account);
+    for (const { key, account } of streams) if ((this.#tries.get(key) ?? 0) < maxTries) this.#waiting.set(key, account);
     for (const account of new Set(this.#waiting.values())) this.#wanted.add(account);
   }
 

@@ -1,5 +1,5 @@
-import { isInboxRefused } from '../collect/greeting';
-import { askOwnUser } from '../collect/own-user';
+import { isInboxRefused } from '../collect/identity';
+import { requestOwnUser } from '../collect/own-user';
 import type { ChangeRequest } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { AccountId, ServerId } from '../domain/base/ids';
@@ -157,7 +157,7 @@ function senderOf(transport: Transport, permissions: () => UserPermissions | nul
 }
 
 async function whoIs(transport: Transport, signal: AbortSignal): Promise<Result<UserInfoReply, OpError>> {
-  const answer = await askOwnUser(transport, signal);
+  const answer = await requestOwnUser(transport, signal);
   if (answer.ok) return ok(answer.value.user);
   return err(
     isInboxRefused(answer.error)

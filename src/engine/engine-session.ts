@@ -1,5 +1,5 @@
 import { Collector } from '../collect/collector';
-import { Recording } from '../collect/recording';
+import { IntakeRecording } from '../collect/recording';
 import type { UnreadStream } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
@@ -45,7 +45,7 @@ const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 /** One login to one cluster: its transport, its polls, its model, its time line. */
 export class EngineSession {
   readonly #deps: SessionDeps;
-  readonly #recording = new Recording();
+  readonly #recording = new IntakeRecording();
   readonly #activity = new Activity();
   readonly #leaderships = new LeadershipView();
   readonly #collector: Collector;

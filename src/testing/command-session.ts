@@ -1,5 +1,5 @@
 import { Collector } from '../collect/collector';
-import { Recording } from '../collect/recording';
+import { IntakeRecording } from '../collect/recording';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
@@ -55,7 +55,7 @@ export async function commandSession(
   const collector = new Collector({
     transport,
     clock,
-    recording: new Recording(),
+    recording: new IntakeRecording(),
     accountPrefix: '{account}.$JS.API',
     sink: (observations) => {
       facts = observations.reduce(observe, facts);

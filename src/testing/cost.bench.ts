@@ -1,9 +1,9 @@
 import './engine/websocket';
 import { afterEach, expect, test } from 'vitest';
 import { report } from '../../e2e/bench/results';
-import { createPipe } from '../collect/pipe';
-import { Recording } from '../collect/recording';
-import { configuration, health, liveness, placement, statsz, summary, to } from '../collect/requests';
+import { createIngest } from '../collect/ingest';
+import { IntakeRecording } from '../collect/recording';
+import { configuration, health, liveness, placement, statsz, summary, withExpected } from '../collect/requests';
 import { runRound, type RoundSpec } from '../collect/round';
 import { serverName } from '../domain/base/ids';
 import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
@@ -44,7 +44,7 @@ test.each([1_000, 10_000])('bytes by tier and time of assembly at %i streams', a
   let facts = emptyFacts();
   let picture: Picture = newPicture(emptyInventory());
   let taken: Observation[] = [];
-  const take = createPipe(new Recording(), (observations) => taken.push(...observations));
+  const take = createIngest(new IntakeRecording(), (observations) => taken.push(...observations));
   take({ kind: 'link', at: clock.now(), link: 'live' }, true);
 
   const cluster = server.cluster;
@@ -70,7 +70,7 @@ test.each([1_000, 10_000])('bytes by tier and time of assembly at %i streams', a
       const expected = new Set(servers.map(serverName));
       const result = await runRound(
         { transport, clock, take, signal: new AbortController().signal },
-        to(expected, spec),
+        withExpected(expected, spec),
       );
       expect(result.answered.size).toBe(servers.length);
       bytes.push((transport.traffic().bytesIn - before) / 1024);

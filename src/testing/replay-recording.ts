@@ -1,9 +1,9 @@
-import type { Intake } from '../collect/intake';
+import type { ObservationSink } from '../collect/ingest';
+import type { IntakeEntry } from '../collect/intake';
 import { IntakeDecoder } from '../collect/intake-decoder';
-import type { Sink } from '../collect/pipe';
 
 /** Feeds an exported recording to a sink, as it once came in. Returns the number of lines that could not be read. */
-export function replay(lines: string, sink: Sink): number {
+export function replay(lines: string, sink: ObservationSink): number {
   const decoder = new IntakeDecoder();
   const { entries, unreadable } = parseRecording(lines);
   for (const entry of entries) {
@@ -14,8 +14,8 @@ export function replay(lines: string, sink: Sink): number {
 }
 
 /** Reads exported lines back; lines that are none of ours are left out and counted. */
-function parseRecording(lines: string): { readonly entries: readonly Intake[]; readonly unreadable: number } {
-  const entries: Intake[] = [];
+function parseRecording(lines: string): { readonly entries: readonly IntakeEntry[]; readonly unreadable: number } {
+  const entries: IntakeEntry[] = [];
   let unreadable = 0;
   for (const line of lines.split('\n')) {
     if (line === '') continue;
@@ -39,9 +39,9 @@ const kinds: readonly string[] = [
   'event',
   'access',
   'names',
-] satisfies readonly Intake['kind'][];
+] satisfies readonly IntakeEntry['kind'][];
 
-function parseLine(line: string): Intake | null {
+function parseLine(line: string): IntakeEntry | null {
   try {
     const value: unknown = JSON.parse(line, readBytes);
     return isIntake(value) ? value : null;
@@ -51,7 +51,7 @@ function parseLine(line: string): Intake | null {
 }
 
 /** As far as the decoders rely on it: they check every payload themselves. */
-function isIntake(value: unknown): value is Intake {
+function isIntake(value: unknown): value is IntakeEntry {
   if (typeof value !== 'object' || value === null || !('kind' in value) || !('at' in value)) return false;
   if (typeof value.kind !== 'string' || !kinds.includes(value.kind) || typeof value.at !== 'number') return false;
   if (value.kind === 'reply' || value.kind === 'event')

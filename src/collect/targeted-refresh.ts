@@ -16,7 +16,7 @@ export interface TargetedPolls {
 }
 
 /** A leader that an advisory named and that has not yet been seen to claim itself. */
-interface Election {
+interface UnconfirmedElection {
   readonly account: AccountId;
   readonly stream: StreamName;
   readonly leader: ServerName;
@@ -29,9 +29,9 @@ const everything = accountId('');
 /** Four a second: a loss of a server brings a burst of advisories. */
 const interval = 250;
 /** The elected one may take a moment to say so itself; after so many tries the ordinary polls have it. */
-const attempts = 8;
+const maxAttempts = 8;
 /** Of a meta leader one reply tells, so that it can be asked for soon again (ms after each try). */
-const patience = [15, 30, 60, 120, interval, interval, interval];
+const metaRetryDelays = [15, 30, 60, 120, interval, interval, interval];
 
 /** Turns events into one refresh of what they are about, at once. */
 export class TargetedRefresh {
@@ -40,7 +40,7 @@ export class TargetedRefresh {
   /** Apart from the others: a refresh that was sent just before an election cannot know of it. */
   readonly #metaElection: Coalescer<'meta'>;
   readonly #accounts: Coalescer<AccountId>;
-  readonly #elections = new Map<string, Election>();
+  readonly #elections = new Map<string, UnconfirmedElection>();
   #metaLeader: { readonly peer: PeerId; tries: number } | null = null;
   #cancelAgain: Cancel = () => undefined;
   readonly #clock: Clock;
@@ -60,7 +60,7 @@ export class TargetedRefresh {
   }
 
   /** A server came that may be about to join the meta group. */
-  memberExpected(): void {
+  peerExpected(): void {
     this.#meta.add('meta');
   }
 
@@ -100,7 +100,7 @@ export class TargetedRefresh {
           account: advisory.account,
           stream: advisory.stream,
           leader: advisory.leader,
-          left: attempts,
+          left: maxAttempts,
         });
         this.#accounts.add(advisory.account);
         return;
@@ -148,7 +148,7 @@ export class TargetedRefresh {
   async #refreshMeta(): Promise<void> {
     await this.#polls.meta();
     if (!this.#metaLeader) return;
-    const wait = patience[this.#metaLeader.tries];
+    const wait = metaRetryDelays[this.#metaLeader.tries];
     this.#metaLeader.tries += 1;
     this.#cancelAgain();
     if (wait === undefined) this.#metaLeader = null;

@@ -4,7 +4,7 @@ import { err } from '../lib/result';
 import { replyOf } from '../testing/command-session';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import type { Transport } from '../transport/transport';
-import { AccountAccessProbe } from './access';
+import { AccountAccessProbe } from './account-access-probe';
 
 const account = { id: accountId('APP'), name: 'APP' };
 const hub = domainName('');

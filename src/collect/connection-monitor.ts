@@ -2,25 +2,25 @@ import type { Clock } from '../domain/base/clock';
 import type { LocalMs } from '../domain/base/time';
 import type { LinkState } from '../domain/replies/observation';
 import type { Transport, Unsubscribe } from '../transport/transport';
-import { newConnection } from './periods';
-import type { Take } from './pipe';
+import type { Ingest } from './ingest';
+import { newConnectionMs } from './periods';
 import type { RoundResult } from './round';
 
 /** Rounds without any reply after which another server is dialled: ours answers PING and nothing else, or is frozen. */
-const emptyRounds = 2;
+const maxEmptyRounds = 2;
 
 /** The state of the link as requests show it: an open socket whose requests nobody answers is `stale`. */
-export class Link {
+export class ConnectionMonitor {
   readonly #transport: Transport;
   readonly #clock: Clock;
-  readonly #take: Take;
+  readonly #take: Ingest;
   readonly #onLive: () => void;
   readonly #end: Unsubscribe;
   #state: LinkState;
   #empty = 0;
   #since: LocalMs;
 
-  constructor(transport: Transport, clock: Clock, take: Take, onLive: () => void) {
+  constructor(transport: Transport, clock: Clock, take: Ingest, onLive: () => void) {
     this.#transport = transport;
     this.#clock = clock;
     this.#take = take;
@@ -42,7 +42,7 @@ export class Link {
 
   /** The address may have led to another cluster than before. */
   get isNew(): boolean {
-    return this.#clock.now() - this.#since < newConnection;
+    return this.#clock.now() - this.#since < newConnectionMs;
   }
 
   /** After a round of liveness. Returns whether to ask again at once. */
@@ -56,14 +56,14 @@ export class Link {
     if (result.failure?.code !== 'timeout') return 'wait';
     this.#empty += 1;
     this.#set('stale');
-    if (this.#empty < emptyRounds) return 'again';
+    if (this.#empty < maxEmptyRounds) return 'again';
     this.#empty = 0;
     this.#transport.redial();
     return 'wait';
   }
 
   /** Nothing is known to be fresh: this program was frozen, or the machine asleep. */
-  doubt(): void {
+  markStale(): void {
     if (this.#state === 'live') this.#set('stale');
   }
 

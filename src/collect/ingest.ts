@@ -1,16 +1,16 @@
 import type { Observation } from '../domain/replies/observation';
-import type { Intake } from './intake';
-import { IntakeDecoder, type Taken } from './intake-decoder';
-import type { Recording } from './recording';
+import type { IntakeEntry } from './intake';
+import { IntakeDecoder, type DecodedEntry } from './intake-decoder';
+import type { IntakeRecording } from './recording';
 
 /** Takes one entry in. `urgent`: what it says should be on the screen at once. */
-export type Take = (entry: Intake, urgent: boolean) => Taken;
+export type Ingest = (entry: IntakeEntry, urgent: boolean) => DecodedEntry;
 
 /** Where observations go. */
-export type Sink = (observations: readonly Observation[], urgent: boolean) => void;
+export type ObservationSink = (observations: readonly Observation[], urgent: boolean) => void;
 
 /** The one way in: each entry is recorded, decoded and handed on. */
-export function createPipe(recording: Recording, sink: Sink): Take {
+export function createIngest(recording: IntakeRecording, sink: ObservationSink): Ingest {
   const decoder = new IntakeDecoder();
   return (entry, urgent) => {
     recording.add(entry);

@@ -1,9 +1,9 @@
 import { anyTail, anyToken, subject, tokens, type Subject, type Wildcard } from '../transport/subject';
 import type { Transport, Unsubscribe } from '../transport/transport';
-import type { Take } from './pipe';
+import type { Ingest } from './ingest';
 
 /** What an observer may be allowed where `$JS.EVENT.ADVISORY.>` is not. */
-const narrow: readonly Subject[] = [
+const fallbackSubjects: readonly Subject[] = [
   advisory('DOMAIN', 'LEADER_ELECTED'),
   advisory('STREAM', 'LEADER_ELECTED', anyTail),
   advisory('CONSUMER', 'LEADER_ELECTED', anyTail),
@@ -40,7 +40,7 @@ const imported: readonly Subject[] = [
 ];
 
 /** Subscribes to everything that servers tell unasked. Refusals are reported, not fatal. */
-export function subscribePush(transport: Transport, take: Take, refused: (what: string) => void): Unsubscribe {
+export function subscribeToEvents(transport: Transport, take: Ingest, refused: (what: string) => void): Unsubscribe {
   const ends: Unsubscribe[] = [];
   const listen = (on: Subject, onRefused: () => void) => {
     ends.push(
@@ -60,7 +60,7 @@ export function subscribePush(transport: Transport, take: Take, refused: (what: 
     // Told again at every reconnect.
     if (narrowed) return;
     narrowed = true;
-    for (const on of narrow) listen(on, () => refused(on));
+    for (const on of fallbackSubjects) listen(on, () => refused(on));
     for (const on of alarms) listen(on, () => undefined);
   });
   return () => ends.forEach((end) => end());

@@ -6,10 +6,10 @@ import { patiently } from '../transport/patient';
 import { subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { accountzReply } from '../wire/accountz';
-import { askOwnUser } from './own-user';
+import { requestOwnUser } from './own-user';
 
 /** Why nothing can be shown although the login was accepted; a part of the engine's `ConnectProblemCode`. */
-export type GreetingProblem =
+export type DiscoveryProblem =
   | 'notSystemAccount'
   | 'permissionsMissing'
   | 'inboxRefused'
@@ -18,7 +18,7 @@ export type GreetingProblem =
   | 'noReply';
 
 /** What the server that we are connected with says of our login. */
-export interface Self {
+export interface SelfInfo {
   readonly user: UserInfoReply | null;
   readonly at: LocalMs;
   readonly systemAccount: AccountId | null;
@@ -26,9 +26,13 @@ export interface Self {
 }
 
 /** Asks who we are. */
-export async function askSelf(transport: Transport, now: () => LocalMs, signal: AbortSignal): Promise<Self> {
+export async function requestSelfInfo(
+  transport: Transport,
+  now: () => LocalMs,
+  signal: AbortSignal,
+): Promise<SelfInfo> {
   const [user, accounts] = await Promise.all([
-    askOwnUser(transport, signal),
+    requestOwnUser(transport, signal),
     patiently((deadlineMs) =>
       transport.request(subject('$SYS', 'REQ', 'SERVER', 'PING', 'ACCOUNTZ'), '', { deadlineMs, signal }),
     ),
@@ -45,8 +49,8 @@ export async function askSelf(transport: Transport, now: () => LocalMs, signal: 
   };
 }
 
-/** What {@link askSelf} brought, in the words of the screens. */
-export function greetingOf({ user, at, systemAccount, missing }: Self): Identity {
+/** What {@link requestSelfInfo} brought, in the words of the screens. */
+export function toIdentity({ user, at, systemAccount, missing }: SelfInfo): Identity {
   return {
     user: user?.user ?? null,
     account: user?.account ?? null,
@@ -80,7 +84,7 @@ export function isInboxRefused(failure: TransportError | null): boolean {
 }
 
 /** Why neither STATSZ nor JSZ brought a reply. */
-export function problemOf(failures: readonly (TransportError | null)[]): GreetingProblem {
+export function discoveryProblemOf(failures: readonly (TransportError | null)[]): DiscoveryProblem {
   if (failures.some(isInboxRefused)) return 'inboxRefused';
   const codes = failures.map((failure) => failure?.code);
   if (codes.includes('denied')) return 'permissionsMissing';

@@ -6,7 +6,7 @@ import { isToken, subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { streamNamesBody } from '../wire/requests';
 import { apiInfoReply, streamNamesPage } from '../wire/stream-names';
-import type { Take } from './pipe';
+import type { Ingest } from './ingest';
 import { accountPrefix } from './requests';
 
 type Requester = Pick<Transport, 'request'>;
@@ -14,7 +14,7 @@ type Requester = Pick<Transport, 'request'>;
 export interface AccessDeps {
   readonly transport: Requester;
   readonly clock: Clock;
-  readonly take: Take;
+  readonly take: Ingest;
   readonly signal: AbortSignal;
   /** For example `{account}.$JS.API`. */
   readonly pattern: string;
@@ -23,7 +23,7 @@ export interface AccessDeps {
 }
 
 /** In operator mode the id is a public key and the name a friendly one. */
-export interface AccountName {
+export interface NamedAccount {
   readonly id: AccountId;
   readonly name: string;
 }
@@ -32,10 +32,10 @@ export interface AccountName {
 const maxPages = 200;
 const deadlineMs = 2000;
 /** Streams of one account that are asked for by themselves: with a server down there may be many, and none has a reason to tell. */
-const mostInfos = 50;
+const maxInfoRequests = 50;
 
 /** Where the API of an account answered. */
-interface Reach {
+interface ApiRoute {
   readonly transport: Requester;
   readonly prefix: readonly string[];
   readonly over: Probe['over'];
@@ -45,7 +45,7 @@ interface Reach {
 export class AccountAccessProbe {
   readonly #deps: AccessDeps;
   readonly #own = new Map<AccountId, Requester>();
-  readonly #reaches = new Map<AccountId, Reach>();
+  readonly #reaches = new Map<AccountId, ApiRoute>();
   readonly #domains = new Map<AccountId, DomainName>();
   readonly #known = new Map<AccountId, AccountAccess>();
   readonly #probes = new Map<AccountId, readonly Probe[]>();
@@ -77,14 +77,14 @@ export class AccountAccessProbe {
   }
 
   /** A connection of the account itself is there, or gone (`null`): it is tried first from now on. */
-  async attach(account: AccountName, transport: Requester | null): Promise<void> {
+  async attach(account: NamedAccount, transport: Requester | null): Promise<void> {
     if (transport === null) this.#own.delete(account.id);
     else this.#own.set(account.id, transport);
     await this.#find(account);
   }
 
   /** Asks `<prefix>.INFO` of accounts whose access is not known; `again`: also of those that had none. */
-  async probe(accounts: readonly AccountName[], again: boolean): Promise<void> {
+  async probe(accounts: readonly NamedAccount[], again: boolean): Promise<void> {
     for (const account of accounts) {
       const known = this.#known.get(account.id);
       if (this.#deps.signal.aborted) return;
@@ -103,15 +103,15 @@ export class AccountAccessProbe {
       const domain = this.#domains.get(account);
       const list = await this.#pages(reach);
       if (!list) continue;
-      const told = domain === undefined ? {} : { domain };
-      this.#deps.take({ kind: 'names', at: this.#deps.clock.now(), account, ...told, pages: list.pages }, false);
+      const domainField = domain === undefined ? {} : { domain };
+      this.#deps.take({ kind: 'names', at: this.#deps.clock.now(), account, ...domainField, pages: list.pages }, false);
       await this.#askUntold(account, reach, this.#deps.untold(account, list.names));
     }
   }
 
   /** A server that does not run a stream, since it is older than what made it, says so to who asks for that one alone. */
-  async #askUntold(account: AccountId, reach: Reach, streams: readonly StreamName[]): Promise<void> {
-    const asked = streams.filter(isToken).slice(0, mostInfos);
+  async #askUntold(account: AccountId, reach: ApiRoute, streams: readonly StreamName[]): Promise<void> {
+    const asked = streams.filter(isToken).slice(0, maxInfoRequests);
     if (asked.length === 0) return;
     const at = this.#deps.clock.now();
     const infos = await Promise.all(
@@ -123,7 +123,7 @@ export class AccountAccessProbe {
     this.#deps.take({ kind: 'untold', at, account, infos: infos.flat() }, false);
   }
 
-  async #find(account: AccountName): Promise<void> {
+  async #find(account: NamedAccount): Promise<void> {
     const own = this.#own.get(account.id);
     const access = await this.#accessOf(account, own);
     // A connection came or went meanwhile, and the account is asked for again.
@@ -132,7 +132,7 @@ export class AccountAccessProbe {
     this.#deps.take({ kind: 'access', at: this.#deps.clock.now(), account: account.id, access }, false);
   }
 
-  async #accessOf(account: AccountName, own: Requester | undefined): Promise<AccountAccess> {
+  async #accessOf(account: NamedAccount, own: Requester | undefined): Promise<AccountAccess> {
     const probes: Probe[] = [];
     // Under a prefix it is reached as long as nothing else is known.
     if (this.#reaches.get(account.id)?.over === 'connection') this.#forget(account.id);
@@ -162,9 +162,9 @@ export class AccountAccessProbe {
   }
 
   /** In operator mode the prefix carries the friendly name or the public key. */
-  #waysTo({ id, name }: AccountName, own: Requester | undefined): readonly Reach[] {
+  #waysTo({ id, name }: NamedAccount, own: Requester | undefined): readonly ApiRoute[] {
     const { pattern, transport } = this.#deps;
-    const ways: Reach[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
+    const ways: ApiRoute[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
     for (const text of new Set([name, id])) {
       const prefix = accountPrefix(pattern, text);
       if (prefix) ways.push({ transport, prefix, over: 'prefix' });
@@ -172,7 +172,7 @@ export class AccountAccessProbe {
     return ways;
   }
 
-  async #readDomain(account: AccountId, reach: Reach): Promise<void> {
+  async #readDomain(account: AccountId, reach: ApiRoute): Promise<void> {
     const answer = await this.#ask(reach, 'INFO', '');
     if (answer.ok) this.#noteDomain(account, answer.value.payload);
   }
@@ -184,7 +184,7 @@ export class AccountAccessProbe {
   }
 
   async #pages(
-    reach: Reach,
+    reach: ApiRoute,
   ): Promise<{ readonly pages: readonly Uint8Array[]; readonly names: readonly StreamName[] } | null> {
     const pages: Uint8Array[] = [];
     const names: StreamName[] = [];
@@ -201,7 +201,7 @@ export class AccountAccessProbe {
     return null;
   }
 
-  #ask({ transport, prefix }: Reach, what: string, body: string) {
+  #ask({ transport, prefix }: ApiRoute, what: string, body: string) {
     const { signal } = this.#deps;
     return transport.request(subject(...prefix, ...what.split('.')), body, { deadlineMs, signal });
   }

@@ -5,7 +5,7 @@ export type Priority = 0 | 1 | 2 | 3;
  * Lets one heavy request at a time through. Each server answers system requests one after another, so that two large
  * ones at once delay every other monitoring client and the API of users.
  */
-export class HeavyLane {
+export class HeavyRequestQueue {
   readonly #waiting: { readonly priority: Priority; readonly go: () => void }[] = [];
   #busy = false;
 
