@@ -6,24 +6,28 @@ import { auditSubject } from '../domain/session/installation/audit-target';
 import { ok, type Result } from '../lib/result';
 import { isToken } from '../transport/subject';
 import { pubAckReply } from '../wire/ops/pub-ack';
-import type { PipeDeps } from './deps';
+import type { PipelineDeps } from './deps';
 import { planNow } from './run';
 
 /** A stream's leader acknowledges within some 10 ms, after an election it may be a second (ms). */
 const ackDeadline = 3000;
 
-type Run = () => Promise<Result<Outcome, RefusalReason>>;
+type RunPlan = () => Promise<Result<Outcome, RefusalReason>>;
 
 /** Runs a plan between two entries: in this browser, and in the audit stream where the installation names one. */
-export async function runAudited(deps: PipeDeps, plan: Plan, run: Run): Promise<Result<Outcome, RefusalReason>> {
+export async function runAudited(
+  deps: PipelineDeps,
+  plan: Plan,
+  run: RunPlan,
+): Promise<Result<Outcome, RefusalReason>> {
   const { audit, clock } = deps;
   const policy = audit.target?.policy ?? 'off';
   const entry = auditEntry(newId(clock.now()), clock.now(), audit.actor(), plan);
   await audit.keep(entry);
-  const isTaken = policy !== 'off' && (await publish(deps, entry));
-  const kept: AuditEntry = policy === 'off' ? entry : { ...entry, published: isTaken ? 'intent' : 'failed' };
+  const isPublished = policy !== 'off' && (await publish(deps, entry));
+  const kept: AuditEntry = policy === 'off' ? entry : { ...entry, published: isPublished ? 'intent' : 'failed' };
   if (policy !== 'off') await audit.keep(kept);
-  if (policy === 'required' && !isTaken) {
+  if (policy === 'required' && !isPublished) {
     const outcome = { kind: 'aborted', reason: 'auditNotTaken' } as const;
     await audit.keep({ ...kept, end: { at: clock.now(), outcome, after: plan.basis } });
     return ok(outcome);
@@ -33,12 +37,12 @@ export async function runAudited(deps: PipeDeps, plan: Plan, run: Run): Promise<
   const after = (await planNow(deps, plan.command)).basis;
   const ended: AuditEntry = { ...kept, end: { at: clock.now(), outcome: ran.value, after } };
   await audit.keep(ended);
-  if (isTaken && (await publish(deps, ended))) await audit.keep({ ...ended, published: 'whole' });
+  if (isPublished && (await publish(deps, ended))) await audit.keep({ ...ended, published: 'whole' });
   return ran;
 }
 
 /** Whether a stream has it: only its acknowledgement says so. */
-async function publish(deps: PipeDeps, entry: AuditEntry): Promise<boolean> {
+async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<boolean> {
   const { audit, senders } = deps;
   const subject = audit.target === null ? [] : auditSubject(audit.target, audit.actor().user);
   if (subject.length === 0 || !subject.every(isToken)) return false;

@@ -5,21 +5,21 @@ import type { EvacuationRun } from '../domain/actions/evacuation/model';
 import { changesMembers } from '../domain/actions/rules/actions';
 import type { ServerId } from '../domain/base/ids';
 import { err, ok, type Result } from '../lib/result';
+import { AccountConnections } from './account-connections';
 import { runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
-import { clientsOf } from './look';
+import { clientsOf } from './preflight';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
-import { Senders } from './senders';
 
 /** Connections of accounts, beside that of the login. */
 type AccountPort = {
-  readonly connectAccount: Senders['connect'];
-  readonly disconnectAccount: Senders['disconnect'];
+  readonly connectAccount: AccountConnections['connect'];
+  readonly disconnectAccount: AccountConnections['disconnect'];
   readonly clients: (server: ServerId) => Promise<ClientList | null>;
   readonly inside: (request: InsideRequest, signal: AbortSignal) => Promise<Result<unknown, InsideFailure>>;
-} & Pick<Senders, 'connections' | 'stop'>;
+} & Pick<AccountConnections, 'connections' | 'stop'>;
 
 /** Told when the request of a plan goes out. */
 interface Sending {
@@ -36,17 +36,17 @@ const none: ReadonlyMap<string, EvacuationRun> = new Map();
 
 /** Everything that changes a cluster goes through here. Only the full engine holds this code. */
 export function createCommands(given: CommandDeps): CommandPort & Sending & AccountPort & Evacuations {
-  const senders = new Senders(given);
+  const senders = new AccountConnections(given);
   const deps = { ...given, senders };
   const listeners = new WeakMap<Plan, () => void>();
   const state: { driver: EvacuationDriver | null; stopped: boolean } = { driver: null, stopped: false };
   return {
-    connectAccount: (login, signal) => senders.connect(login, signal),
+    connectAccount: (credentials, signal) => senders.connect(credentials, signal),
     disconnectAccount: (account) => senders.disconnect(account),
     connections: () => senders.connections(),
     clients: (server) => clientsOf(deps, server),
     // Loaded by the first question: most sessions look at the picture alone.
-    inside: async (request, signal) => (await import('./account/inside')).inside(deps, request, signal),
+    inside: async (request, signal) => (await import('./account/run-query')).runAccountQuery(deps, request, signal),
     stop: () => {
       state.stopped = true;
       state.driver?.stop();

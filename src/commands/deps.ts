@@ -6,10 +6,10 @@ import type { UserPermissions } from '../domain/replies/servers';
 import type { AccountLogin } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
-import type { Senders } from './senders';
+import type { AccountConnections } from './account-connections';
 
 /** What is to be read again for a command. */
-export type Reading = { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId };
+export type RereadScope = { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId };
 
 /** What commands need of the running session. */
 export interface CommandDeps {
@@ -32,12 +32,12 @@ export interface CommandDeps {
   /** Tokens of the subject under which the API of an account is reached in a domain; `null`: it is not. */
   readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
   /** Reads again, now; resolves with who answered, when the model has what it brought. */
-  readonly read: (reading: Reading) => Promise<ReadonlySet<ServerName>>;
+  readonly read: (reading: RereadScope) => Promise<ReadonlySet<ServerName>>;
   /** Runs while nothing else does that asked for the same; `null`: something does. Among all pages of the browser, where it can tell. */
   readonly exclusively: <T>(run: () => Promise<T>) => Promise<T | null>;
 }
 
 /** The same, with the connections over which changes are sent. */
-export interface PipeDeps extends CommandDeps {
-  readonly senders: Senders;
+export interface PipelineDeps extends CommandDeps {
+  readonly senders: AccountConnections;
 }

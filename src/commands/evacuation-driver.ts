@@ -13,38 +13,38 @@ import { evacuation, isLeaving } from '../domain/actions/evacuation/plan';
 import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
-import type { PipeDeps } from './deps';
-import { isFailure, nothingToCancel, readAgain, sendLocked } from './evacuation-send';
+import type { PipelineDeps } from './deps';
+import { isFailure, nothingToCancel, readAgain, runWithLockHeld } from './evacuation-send';
 
 /** Between two looks at the model (ms). */
 const tick: DurationMs = 500;
 /** A hidden page polls no streams: those that move are read by the driver itself (ms). */
 const rereadAfter: DurationMs = 2500;
 /** Nothing was sent, because something had moved in between: tried again so often. */
-const mostAborts = 5;
+const maxAborts = 5;
 /** Placement is polled every 5 to 15 s while the page is visible (ms). */
-const pollsEnded: DurationMs = 16_000;
+const pollingStoppedAfter: DurationMs = 16_000;
 /**
  * An alarm stops an evacuation for good when it has held for that long (ms): a slow server, an election or a connection that
  * is dialled anew are over before. Nothing is begun meanwhile.
  */
-const alarmHolds: DurationMs = 20_000;
+const alarmGracePeriod: DurationMs = 20_000;
 
-type Place = Pick<EvacuationRun, 'server' | 'domain'>;
+type EvacuationTarget = Pick<EvacuationRun, 'server' | 'domain'>;
 
 /**
  * Drives the evacuation of one server: single moves, each through the whole pipe. It holds the lock on changes of members
  * from the first move until all are done, paused, or stopped by an alarm.
  */
 export class EvacuationDriver {
-  readonly #deps: PipeDeps;
+  readonly #deps: PipelineDeps;
   /** By stream, or by what is asked for the whole server. */
   readonly #aborts = new Map<StreamKey | 'evacuate' | 'stepDown', number>();
   readonly #readAt = new Map<AccountId, LocalMs>();
   /** Nobody waits for them any more. */
   readonly #calledOff = new Set<StreamKey>();
   /** Asked to be taken back: once, unless nothing was sent. */
-  readonly #takenBack = new Set<StreamKey>();
+  readonly #cancelRequested = new Set<StreamKey>();
   /** Read again since nothing moves any more. */
   #confirmed = false;
   #run: EvacuationRun | null = null;
@@ -56,7 +56,7 @@ export class EvacuationDriver {
   #alarmedAt: LocalMs | null = null;
   #wake: () => void = () => undefined;
 
-  constructor(deps: PipeDeps) {
+  constructor(deps: PipelineDeps) {
     this.#deps = deps;
   }
 
@@ -81,7 +81,7 @@ export class EvacuationDriver {
     const known = same ? this.#run : null;
     if (request.kind === 'cancel') {
       this.#calledOff.clear();
-      this.#takenBack.clear();
+      this.#cancelRequested.clear();
       this.#confirmed = false;
       return this.#begin({ ...(known ?? this.#newRun(request)), state: { kind: 'cancelling' } });
     }
@@ -95,7 +95,7 @@ export class EvacuationDriver {
     return this.#begin({ ...run, state: { kind: 'running' } });
   }
 
-  #alarm({ server, domain }: Place): Alarm | null {
+  #alarm({ server, domain }: EvacuationTarget): Alarm | null {
     const model = this.#deps.model();
     if (model === null) return { kind: 'linkNotLive' };
     if (model.servers.get(server)?.presence.kind !== 'answering') return { kind: 'serverSilent', server };
@@ -104,7 +104,7 @@ export class EvacuationDriver {
     return alarmIn(cluster, domain, new Set(rows.filter(isMoving).map(keyOf)));
   }
 
-  #newRun({ server, domain }: Place): EvacuationRun {
+  #newRun({ server, domain }: EvacuationTarget): EvacuationRun {
     const startedAt = this.#deps.clock.now();
     const nothing = { streams: [], sent: [], failed: [], stepDowns: 0, askedAll: false };
     return { server, domain, pace: 'paced', state: { kind: 'running' }, startedAt, ...nothing };
@@ -158,7 +158,7 @@ export class EvacuationDriver {
     const keys = [...new Set([...streams, ...now.rows.map(keyOf)])];
     if (keys.length > streams.length) this.#change({ streams: keys });
     if (state.kind === 'cancelling') {
-      this.#takeBack(now.rows.filter(({ phase }) => phase.kind === 'moves').map(keyOf));
+      this.#cancelMoves(now.rows.filter(({ phase }) => phase.kind === 'moves').map(keyOf));
       return;
     }
     if (state.kind !== 'running' || this.#single) return;
@@ -192,27 +192,27 @@ export class EvacuationDriver {
   #holds(): boolean {
     const now = this.#deps.clock.now();
     this.#alarmedAt ??= now;
-    return now - this.#alarmedAt >= alarmHolds;
+    return now - this.#alarmedAt >= alarmGracePeriod;
   }
 
   async #move(stream: StreamKey): Promise<void> {
     const { server: from, sent } = this.#known;
     this.#change({ sent: [...sent, stream] });
-    const isCalledOff = () => this.#calledOff.has(stream);
-    const moved = await sendLocked(this.#deps, { kind: 'streamMove', stream, from }, isCalledOff);
-    const outcome = isCalledOff() ? moved : await this.#ledAgain(stream, moved);
-    const isForAgain = !isCalledOff() && (await this.#isForAgain(stream, outcome));
+    const isCancelled = () => this.#calledOff.has(stream);
+    const moved = await runWithLockHeld(this.#deps, { kind: 'streamMove', stream, from }, isCancelled);
+    const outcome = isCancelled() ? moved : await this.#cancelIfLeaderless(stream, moved);
+    const shouldRetry = !isCancelled() && (await this.#shouldRetry(stream, outcome));
     this.#change({ sent: this.#known.sent.filter((key) => key !== stream) });
-    if (!isCalledOff() && !isForAgain && isFailure(outcome)) this.#fail(stream, outcome);
+    if (!isCancelled() && !shouldRetry && isFailure(outcome)) this.#fail(stream, outcome);
   }
 
   /**
    * On busy servers the move of an only copy now and then ends without a leader (2.11, 2.14). Taken back, the stream has one again,
    * as if nothing had been sent.
    */
-  async #ledAgain(stream: StreamKey, outcome: Outcome): Promise<Outcome> {
+  async #cancelIfLeaderless(stream: StreamKey, outcome: Outcome): Promise<Outcome> {
     if (outcome.kind !== 'notVerified' || outcome.reason !== 'leaderless') return outcome;
-    const { kind } = await sendLocked(this.#deps, { kind: 'streamCancelMove', stream });
+    const { kind } = await runWithLockHeld(this.#deps, { kind: 'streamCancelMove', stream });
     return kind === 'verified' ? { kind: 'aborted', reason: 'noLeader' } : outcome;
   }
 
@@ -220,10 +220,10 @@ export class EvacuationDriver {
     const { server, domain } = this.#known;
     this.#single = true;
     this.#change({ askedAll: true });
-    const outcome = await sendLocked(this.#deps, { kind: 'serverEvacuate', server, domain });
-    const isForAgain = await this.#isForAgain('evacuate', outcome);
+    const outcome = await runWithLockHeld(this.#deps, { kind: 'serverEvacuate', server, domain });
+    const shouldRetry = await this.#shouldRetry('evacuate', outcome);
     this.#single = false;
-    if (isForAgain) this.#change({ askedAll: false });
+    if (shouldRetry) this.#change({ askedAll: false });
     else if (isFailure(outcome)) this.#requestFailed(outcome);
   }
 
@@ -231,10 +231,14 @@ export class EvacuationDriver {
   async #stepDown(): Promise<void> {
     this.#single = true;
     this.#change({ stepDowns: this.#known.stepDowns + 1 });
-    const outcome = await sendLocked(this.#deps, { kind: 'metaStepDown', domain: this.#known.domain, preferred: null });
-    const isForAgain = await this.#isForAgain('stepDown', outcome);
+    const outcome = await runWithLockHeld(this.#deps, {
+      kind: 'metaStepDown',
+      domain: this.#known.domain,
+      preferred: null,
+    });
+    const shouldRetry = await this.#shouldRetry('stepDown', outcome);
     this.#single = false;
-    if (isForAgain) this.#change({ stepDowns: this.#known.stepDowns - 1 });
+    if (shouldRetry) this.#change({ stepDowns: this.#known.stepDowns - 1 });
     else if (outcome.kind === 'aborted') this.#requestFailed(outcome);
   }
 
@@ -244,36 +248,36 @@ export class EvacuationDriver {
   }
 
   /** Nothing was sent: a moment later the next step is decided by what is seen then. */
-  async #isForAgain(what: StreamKey | 'evacuate' | 'stepDown', { kind }: Outcome): Promise<boolean> {
+  async #shouldRetry(what: StreamKey | 'evacuate' | 'stepDown', { kind }: Outcome): Promise<boolean> {
     if (kind !== 'aborted') return false;
     const aborts = (this.#aborts.get(what) ?? 0) + 1;
     this.#aborts.set(what, aborts);
     await this.#later();
-    return aborts < mostAborts;
+    return aborts < maxAborts;
   }
 
   #later(): Promise<void> {
     return new Promise((resolve) => void this.#deps.clock.after(tick, resolve));
   }
 
-  #takeBack(moving: readonly StreamKey[]): void {
+  #cancelMoves(moving: readonly StreamKey[]): void {
     for (const stream of moving) this.#calledOff.add(stream);
-    for (const stream of moving) if (!this.#takenBack.has(stream)) this.#follow(this.#cancel(stream));
+    for (const stream of moving) if (!this.#cancelRequested.has(stream)) this.#follow(this.#cancel(stream));
     if (moving.length > 0) this.#confirmed = false;
     else if (this.#confirmed) this.#become({ kind: 'cancelled' });
     else if (this.#known.sent.length === 0 && !this.#single) this.#follow(this.#confirm());
   }
 
   async #cancel(stream: StreamKey): Promise<void> {
-    this.#takenBack.add(stream);
+    this.#cancelRequested.add(stream);
     const command = { kind: 'streamCancelMove', stream } as const;
     // What was sent a moment ago is not seen yet.
     await readAgain(this.#deps, command);
-    const outcome = await sendLocked(this.#deps, command);
+    const outcome = await runWithLockHeld(this.#deps, command);
     if (nothingToCancel(outcome)) {
       // Without a connection the answer comes at once: the next try must not.
       await this.#later();
-      this.#takenBack.delete(stream);
+      this.#cancelRequested.delete(stream);
     } else if (isFailure(outcome) && this.#isLeaving(stream)) this.#fail(stream, outcome);
   }
 
@@ -303,7 +307,7 @@ export class EvacuationDriver {
     if (!model || this.#ended) return;
     const { server, domain, sent } = this.#known;
     const { rows } = evacuation(clusterOf(model), server, domain, this.#known);
-    const isPolled = now - (model.rounds.get('placement')?.endedAt ?? 0) < pollsEnded;
+    const isPolled = now - (model.rounds.get('placement')?.endedAt ?? 0) < pollingStoppedAfter;
     const open = rows.filter((row) => !sent.includes(row.stream.key) && (isMoving(row) || !isPolled));
     for (const account of new Set(open.map(({ stream }) => stream.account))) {
       if (now - (this.#readAt.get(account) ?? 0) < rereadAfter) continue;

@@ -4,36 +4,36 @@ import type { ServerName } from '../domain/base/ids';
 import type { Reply } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
 import { rescueReply } from '../wire/ops/change';
-import type { PipeDeps } from './deps';
-import { failed, replyDeadline, runCommand, unsent } from './run';
+import type { PipelineDeps } from './deps';
+import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run';
 
 /**
  * Every member that answers is told to lower its quorum, and each decides for itself. One that does is enough: then there may
  * be a leader, and five minutes to remove the dead ones. So all of them are listened to before anything is said.
  * `sending` is told when the request goes.
  */
-export async function runRescue(deps: PipeDeps, plan: Plan, sending: () => void): Promise<Outcome> {
-  const said = new Map<ServerName, Refusal | null>();
+export async function runRescue(deps: PipelineDeps, plan: Plan, sending: () => void): Promise<Outcome> {
+  const responses = new Map<ServerName, Refusal | null>();
   const outcome = await runCommand(deps, plan, undefined, async ({ request, basis: { members } }) => {
     if (request === null) return { kind: 'aborted', reason: 'unsendable' };
-    const isEverybody = () => members.every((name) => said.has(name));
+    const allResponded = () => members.every((name) => responses.has(name));
     const expect = ({ payload }: Reply) => {
       const reply = rescueReply.read(payload);
-      if (reply.ok) said.set(reply.value.server, null);
+      if (reply.ok) responses.set(reply.value.server, null);
       else if (reply.error.kind === 'refused' && reply.error.refusal.server !== null)
-        said.set(reply.error.refusal.server, reply.error.refusal);
-      return isEverybody();
+        responses.set(reply.error.refusal.server, reply.error.refusal);
+      return allResponded();
     };
     sending();
     const answer = await deps.senders.change(request, replyDeadline, { expect });
-    if (!answer.ok) return unsent(answer.error);
+    if (!answer.ok) return outcomeIfUnsent(answer.error);
     const last = rescueReply.read(answer.value.payload);
-    if (said.size === 0 && !last.ok && last.error.kind === 'refused') return failed(last.error.refusal);
-    const [refusal, ...others] = said.values();
-    return refusal && !others.includes(null) && isEverybody() ? failed(refusal) : null;
+    if (responses.size === 0 && !last.ok && last.error.kind === 'refused') return failed(last.error.refusal);
+    const [refusal, ...others] = responses.values();
+    return refusal && !others.includes(null) && allResponded() ? failed(refusal) : null;
   });
-  if (said.size === 0 || outcome.kind === 'aborted') return outcome;
-  const rescue = [...said].map(([server, refusal]) => ({
+  if (responses.size === 0 || outcome.kind === 'aborted') return outcome;
+  const rescue = [...responses].map(([server, refusal]) => ({
     server,
     refused: refusal && withoutPaths(refusal.description),
   }));

@@ -19,34 +19,34 @@ import { isToken } from '../transport/subject';
 import type { TransportError } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
 import { changeReplies } from '../wire/ops/change';
-import type { PipeDeps, Reading } from './deps';
-import { lookFor } from './look';
+import type { PipelineDeps, RereadScope } from './deps';
+import { runPreflight } from './preflight';
 
 /** Leaders answer in 2 to 9 ms; one that does not is silent, not slow (ms). */
 export const replyDeadline: DurationMs = 5000;
 /** Right before sending, liveness may be one round old, and everything else is read anew (ms). */
 const freshAge: DurationMs = 4000;
 /** A server that misses one round is heard again with the next, 2 s later: until then it is waited for before sending (ms). */
-const patience: DurationMs = 5000;
+const recheckTimeout: DurationMs = 5000;
 /** Between two looks before sending (ms). */
-const patiencePause: DurationMs = 500;
+const recheckPause: DurationMs = 500;
 /** Between two looks while verifying: short at first, then sparing (ms). */
 const firstPause: DurationMs = 40;
 const longestPause: DurationMs = 500;
 
 /** What would happen, by what is known now. */
-export async function planNow(deps: PipeDeps, command: Command, maxAge = defaultMaxAge): Promise<Plan> {
+export async function planNow(deps: PipelineDeps, command: Command, maxAge = defaultMaxAge): Promise<Plan> {
   const { isReadOnly, apiPrefix } = deps;
-  const looked = await lookNow(deps, command);
+  const preflight = await runCommandPreflight(deps, command);
   const now = deps.clock.now();
   const model = deps.model();
   if (!model) return unknown(command, now);
-  const plan = planCommand(model, command, { readOnly: isReadOnly(), now, maxAge, apiPrefix, looked });
-  return addressed(deps, plan);
+  const plan = planCommand(model, command, { readOnly: isReadOnly(), now, maxAge, apiPrefix, looked: preflight });
+  return withConnection(deps, plan);
 }
 
 /** With the connection that its request goes over, and refused where that one cannot send it. */
-function addressed({ senders }: PipeDeps, plan: Plan): Plan {
+function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
   const { request } = plan;
   const over = request && senders.over(accountOf(plan.command), request);
   const sent = over === null ? plan : { ...plan, request: request && { ...request, over } };
@@ -57,44 +57,44 @@ function addressed({ senders }: PipeDeps, plan: Plan): Plan {
 
 /** Re-reads, compares, waits a little for what one slow round may have made so, sends once, and finds out by reading what came of it, unless it is called off meanwhile. */
 export async function runCommand(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   plan: Plan,
-  isCalledOff: () => boolean = () => false,
+  isCancelled: () => boolean = () => false,
   deliver: Deliver | null = null,
 ): Promise<Outcome> {
-  const reading = readingOf(plan.command);
-  const waitsUntil = deps.clock.now() + patience;
-  let checked = await check(deps, plan, reading);
+  const scope = rereadScopeOf(plan.command);
+  const waitsUntil = deps.clock.now() + recheckTimeout;
+  let checked = await check(deps, plan, scope);
   while (
     !checked.ok &&
     checked.error !== 'planChanged' &&
     mayPass(checked.error) &&
     deps.clock.now() < waitsUntil &&
-    !isCalledOff()
+    !isCancelled()
   ) {
-    await pause(deps, patiencePause);
-    checked = await check(deps, plan, reading);
+    await pause(deps, recheckPause);
+    checked = await check(deps, plan, scope);
   }
-  if (isCalledOff()) return { kind: 'aborted', reason: 'calledOff' };
+  if (isCancelled()) return { kind: 'aborted', reason: 'calledOff' };
   if (!checked.ok) return { kind: 'aborted', reason: checked.error };
   const fresh = checked.value;
   const sentAt = deps.clock.now();
   const refused = await (deliver === null ? send(deps, fresh) : deliver(fresh));
   // A reply may come late, and what takes as long as its data do is looked for when they are there.
   const since = deps.clock.now();
-  if (refused === null) return verified(deps, fresh, reading, { sentAt, since }, isCalledOff);
+  if (refused === null) return verify(deps, fresh, scope, { sentAt, since }, isCancelled);
   return refused.kind === 'failed' && changesMembers(plan.command, fresh.effect)
-    ? doubted(deps, fresh, reading, refused)
+    ? verifyAfterError(deps, fresh, scope, refused)
     : refused;
 }
 
 /** What was planned, made again of what is read now; or why it is not to be sent. */
 async function check(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   plan: Plan,
-  reading: Reading,
+  scope: RereadScope,
 ): Promise<Result<Plan, RefusalReason | 'planChanged'>> {
-  const answered = await deps.read(reading);
+  const answered = await deps.read(scope);
   const fresh = await planNow(deps, plan.command, freshAge);
   if (fresh.permit.kind === 'refused') return err(fresh.permit.reason);
   if (!stillHolds(plan, fresh)) return err('planChanged');
@@ -103,23 +103,28 @@ async function check(
 }
 
 /** An error is no proof that nothing happened: up to 2.10 a peer is removed although the answer is error 10075. */
-async function doubted(deps: PipeDeps, plan: Plan, reading: Reading, refused: Outcome): Promise<Outcome> {
-  await deps.read(reading);
+async function verifyAfterError(
+  deps: PipelineDeps,
+  plan: Plan,
+  scope: RereadScope,
+  refused: Outcome,
+): Promise<Outcome> {
+  await deps.read(scope);
   const { basis } = await planNow(deps, plan.command);
   const same = basis.members.join('\n') === plan.basis.members.join('\n');
   return same ? refused : { kind: 'notVerified', reason: 'refusedYetChanged' };
 }
 
-async function lookNow(deps: PipeDeps, command: Command): Promise<Looked> {
+async function runCommandPreflight(deps: PipelineDeps, command: Command): Promise<Looked> {
   const model = deps.model();
-  return model ? lookFor(deps, lookOf(model, command)) : nothingLooked;
+  return model ? runPreflight(deps, lookOf(model, command)) : nothingLooked;
 }
 
 /** Sends a plan that is more than one request. `null`: accepted, or nothing known of it. Then only reading tells. */
 export type Deliver = (plan: Plan) => Promise<Outcome | null>;
 
 /** Sends the one request of a plan. `null`: as above. */
-export async function send(deps: PipeDeps, { command, request }: Plan): Promise<Outcome | null> {
+export async function send(deps: PipelineDeps, { command, request }: Plan): Promise<Outcome | null> {
   // A restore without its data would only keep the name from others for a while.
   if (request === null || command.kind === 'streamRestore') return { kind: 'aborted', reason: 'unsendable' };
   const answer = await deps.senders.change(request, replyDeadline);
@@ -128,7 +133,7 @@ export async function send(deps: PipeDeps, { command, request }: Plan): Promise<
     if (reply.ok || reply.error.kind === 'undecodable') return null;
     return failed(reply.error.refusal);
   }
-  return unsent(answer.error);
+  return outcomeIfUnsent(answer.error);
 }
 
 /** The server's refusal. */
@@ -137,7 +142,7 @@ export function failed({ errorCode, code, description }: Refusal): Outcome {
 }
 
 /** `null`: it may have been sent. */
-export function unsent(error: TransportError): Outcome | null {
+export function outcomeIfUnsent(error: TransportError): Outcome | null {
   switch (error.code) {
     case 'notLive':
     case 'notConnected':
@@ -158,32 +163,32 @@ export function unsent(error: TransportError): Outcome | null {
 }
 
 /** Reads until what was planned is seen, or the time is up. */
-async function verified(
-  deps: PipeDeps,
+async function verify(
+  deps: PipelineDeps,
   plan: Plan,
-  reading: Reading,
+  scope: RereadScope,
   { sentAt, since }: { readonly sentAt: number; readonly since: number },
-  isCalledOff: () => boolean,
+  isCancelled: () => boolean,
 ): Promise<Outcome> {
   const deadline = verifyDeadlineOf(plan);
-  let between = firstPause;
+  let nextPause = firstPause;
   for (;;) {
-    await deps.read(reading);
-    const looked = await lookNow(deps, plan.command);
+    await deps.read(scope);
+    const preflight = await runCommandPreflight(deps, plan.command);
     const model = deps.model();
     const tookMs = deps.clock.now() - sentAt;
     const live = model?.link === 'live';
-    const verdict = model && live ? verdictOf(model, plan, looked) : null;
+    const verdict = model && live ? verdictOf(model, plan, preflight) : null;
     if (verdict?.kind === 'done') return { kind: 'verified', result: verdict.result, tookMs };
-    if (isCalledOff()) return { kind: 'notVerified', reason: 'calledOff' };
+    if (isCancelled()) return { kind: 'notVerified', reason: 'calledOff' };
     if (deps.clock.now() - since >= deadline || verdict?.isSettled === true) return stillOpen(verdict);
-    await pause(deps, between);
-    between = Math.min(between * 2, longestPause);
+    await pause(deps, nextPause);
+    nextPause = Math.min(nextPause * 2, longestPause);
   }
 }
 
 /** Whatever is stopped meanwhile. */
-export function pause({ clock }: PipeDeps, ms: DurationMs): Promise<void> {
+export function pause({ clock }: PipelineDeps, ms: DurationMs): Promise<void> {
   return new Promise((resolve) => void clock.after(ms, resolve));
 }
 
@@ -194,7 +199,7 @@ function stillOpen(verdict: Extract<Verdict, { kind: 'open' }> | null): Outcome 
 }
 
 /** The account that a command changes, or the meta group if it changes none. */
-function readingOf(command: Command): Reading {
+function rereadScopeOf(command: Command): RereadScope {
   const account = accountOf(command);
   return account === null ? { kind: 'meta' } : { kind: 'account', account };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { replyOf } from '../../testing/command-session';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { accountStreams, streamConsumers } from './account';
 
 const place = { account: accountId('APP'), domain: domainName('') };
@@ -34,7 +34,7 @@ function world(count: number, toldOf: (index: number) => Told) {
       }),
     );
   };
-  const deps = { apiPrefix: () => ['$JS', 'API'], senders: { ask } } as unknown as PipeDeps;
+  const deps = { apiPrefix: () => ['$JS', 'API'], senders: { ask } } as unknown as PipelineDeps;
   return { asked, deps };
 }
 

@@ -5,37 +5,37 @@ import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { Family } from '../../wire/decoded';
 import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '../../wire/ops/account';
-import type { PipeDeps } from '../deps';
-import { askApi, type ApiPlace } from './ask';
+import type { PipelineDeps } from '../deps';
+import { requestApi, type ApiAddress } from './api-request';
 
 /** The servers wait 4 s themselves for leaders that do not answer, and name those then (ms). */
 const listDeadline: DurationMs = 6_000;
 /** Pages of 256 that are read: an account with more is told of in part. */
-const mostPages = 80;
+const maxPages = 80;
 
-type Answer<Name extends keyof AccountOps> = Promise<Result<AccountOps[Name]['value'], InsideFailure>>;
+type AccountInfoResult<Name extends keyof AccountOps> = Promise<Result<AccountOps[Name]['value'], InsideFailure>>;
 type Args<Name extends keyof AccountOps> = AccountOps[Name]['args'];
 
 export async function accountStreams(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   place: Args<'accountStreams'>,
   signal: AbortSignal,
-): Answer<'accountStreams'> {
+): AccountInfoResult<'accountStreams'> {
   const read = await pages(deps, place, ['STREAM', 'LIST'], streamListPage, signal);
   if (!read.ok) return read;
   const { items, total, complete } = read.value;
   return ok({ streams: items, total, complete });
 }
 
-export function accountLimits(deps: PipeDeps, place: Args<'accountLimits'>): Answer<'accountLimits'> {
-  return askApi(deps, place, ['INFO'], '', accountLimitsReply);
+export function accountLimits(deps: PipelineDeps, place: Args<'accountLimits'>): AccountInfoResult<'accountLimits'> {
+  return requestApi(deps, place, ['INFO'], '', accountLimitsReply);
 }
 
 export async function streamConsumers(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream }: Args<'streamConsumers'>,
   signal: AbortSignal,
-): Answer<'streamConsumers'> {
+): AccountInfoResult<'streamConsumers'> {
   const place = streamPlace(stream);
   const read = await pages(deps, place, ['CONSUMER', 'LIST', place.name], consumerListPage, signal);
   if (!read.ok) return read;
@@ -45,8 +45,8 @@ export async function streamConsumers(
 
 /** One page after the other: a list has no other order that would hold while it is read. */
 async function pages<Item>(
-  deps: PipeDeps,
-  place: ApiPlace,
+  deps: PipelineDeps,
+  place: ApiAddress,
   tokens: readonly string[],
   family: Family<Page<Item>>,
   signal: AbortSignal,
@@ -54,9 +54,9 @@ async function pages<Item>(
   const items: Item[] = [];
   let missing = 0;
   let total = 0;
-  for (let page = 0, offset = 0; page < mostPages; page += 1) {
+  for (let page = 0, offset = 0; page < maxPages; page += 1) {
     if (signal.aborted) return err({ kind: 'aborted' });
-    const answer = await askApi(deps, place, tokens, JSON.stringify({ offset }), family, listDeadline);
+    const answer = await requestApi(deps, place, tokens, JSON.stringify({ offset }), family, listDeadline);
     if (!answer.ok) return answer;
     items.push(...answer.value.items);
     missing += answer.value.missing;

@@ -59,14 +59,14 @@ async function openFound([one, another]: readonly BackupFolder[]): Promise<Resul
 export async function checkData(
   data: Blob,
   signal: AbortSignal,
-  tell: (bytes: number) => void,
+  onProgress: (bytes: number) => void,
 ): Promise<Result<ArchiveContents | null, BackupFault>> {
   const check = new ArchiveCheck();
   return fromDisk(async () => {
     for (let at = 0; at < data.size; at += readSize) {
       if (signal.aborted) return ok(null);
       if (!check.push(new Uint8Array(await data.slice(at, at + readSize).arrayBuffer()))) break;
-      tell(Math.min(at + readSize, data.size));
+      onProgress(Math.min(at + readSize, data.size));
     }
     return check.end();
   });
@@ -77,10 +77,10 @@ async function formatOf(data: Blob): Promise<Result<ArchiveFormat, BackupFault>>
   const check = new ArchiveCheck();
   return fromDisk(async () => {
     for (let at = 0; at < data.size; at += readSize) {
-      const goesOn = check.push(new Uint8Array(await data.slice(at, at + readSize).arrayBuffer()));
+      const canContinue = check.push(new Uint8Array(await data.slice(at, at + readSize).arrayBuffer()));
       const { format } = check.progress;
       if (format !== null) return ok(format);
-      if (!goesOn) break;
+      if (!canContinue) break;
     }
     const end = check.end();
     return err(end.ok ? 'notArchive' : end.error);

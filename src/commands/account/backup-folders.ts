@@ -3,16 +3,16 @@ import { readTarHead, tarBlock, tarPadding } from '../../domain/account/backup/t
 import { err, ok, type Result } from '../../lib/result';
 
 /** Entries of a tar that are looked at: those of an account with some thousand streams. */
-const mostEntries = 20_000;
+const maxTarEntries = 20_000;
 
 /**
  * What belongs to a backup is told by the end of its name: browsers put a number before it where a file of that name is
  * there (`stream.tar (1).s2`). What begins with a dot was left by a desktop.
  */
-const isDescription = hasEnd('json');
-const isData = hasEnd('s2');
-const isTar = hasEnd('tar');
-const isPacked = hasEnd('zip|t?gz|bz2|xz|zst|7z|rar');
+const isDescription = hasExtension('json');
+const isData = hasExtension('s2');
+const isTar = hasExtension('tar');
+const isCompressed = hasExtension('zip|t?gz|bz2|xz|zst|7z|rar');
 
 /** The backups among some files: each folder with data is one, and each tar. A tar alone is taken for a folder. */
 export async function backupsAmong(
@@ -20,7 +20,7 @@ export async function backupsAmong(
 ): Promise<Result<readonly BackupFolder[], BackupFault>> {
   const [only] = files;
   if (files.length === 1 && only !== undefined && !isDescription(only) && !isData(only)) {
-    if (isPacked(only)) return err('packed');
+    if (isCompressed(only)) return err('packed');
     const entries = await entriesOf(only.content);
     return entries.ok ? backupsAmong(entries.value) : entries;
   }
@@ -52,7 +52,7 @@ async function entriesOf(tar: Blob): Promise<Result<readonly ChosenFile[], Backu
   const entries: ChosenFile[] = [];
   let at = 0;
   for (let count = 0; at + tarBlock <= tar.size; count += 1) {
-    if (count === mostEntries) return err('mixed');
+    if (count === maxTarEntries) return err('mixed');
     const head = readTarHead(new Uint8Array(await tar.slice(at, at + tarBlock).arrayBuffer()));
     if (head === null) return err(count === 0 ? 'notArchive' : 'damaged');
     if (head.kind === 'end') break;
@@ -64,7 +64,7 @@ async function entriesOf(tar: Blob): Promise<Result<readonly ChosenFile[], Backu
   return entries.length === 0 ? err('notArchive') : ok(entries);
 }
 
-function hasEnd(ends: string): (file: ChosenFile) => boolean {
+function hasExtension(ends: string): (file: ChosenFile) => boolean {
   const pattern = new RegExp(`(^|/)[^./][^/]*\\.(${ends})$`, 'i');
   return ({ name }) => pattern.test(name);
 }

@@ -18,21 +18,21 @@ import { receiveSnapshot, type SnapshotFault } from '../../transport/account-sna
 import { isToken, subject as build, type Subject } from '../../transport/subject';
 import type { Transport } from '../../transport/transport';
 import { snapshotReply, type SnapshotBegun } from '../../wire/ops/backup';
-import type { PipeDeps } from '../deps';
-import { failureOf, refusalOf } from './ask';
-import type { Begin } from './jobs';
+import type { PipelineDeps } from '../deps';
+import { failureOf, refusalOf } from './api-request';
+import type { JobStarter } from './jobs';
 import { ownConnection } from './own-connection';
 
 /** A server answers within some 10 ms; before 2.15 it looks through all its data first where a check is asked for (ms). */
-const firstWord: DurationMs = 10_000;
-const firstWordChecked: DurationMs = 30 * 60_000;
+const firstResponseDeadline: DurationMs = 10_000;
+const checkedResponseDeadline: DurationMs = 30 * 60_000;
 /** The size of a piece that the nats tool asks for, too (bytes). */
-const pieceSize = 128 * 1024;
+const chunkSize = 128 * 1024;
 /** Bytes held in memory before they are handed to the browser to keep. */
 const partSize = 8 * 1024 * 1024;
 
 /** Receives a stream as one file. */
-export function backupJob(deps: PipeDeps, args: BackupArgs): Result<Begin, InsideFailure> {
+export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStarter, InsideFailure> {
   const { account, domain, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -76,7 +76,7 @@ class Backup {
 
   async run(
     transport: Transport,
-    clock: PipeDeps['clock'],
+    clock: PipelineDeps['clock'],
     subject: Subject,
     { consumers, check }: BackupArgs,
     signal: AbortSignal,
@@ -89,11 +89,11 @@ class Backup {
         body: (deliverTo) =>
           JSON.stringify({
             deliver_subject: deliverTo,
-            chunk_size: pieceSize,
+            chunk_size: chunkSize,
             ...(consumers ? {} : { no_consumers: true }),
             ...(check ? { jsck: true } : {}),
           }),
-        firstWordMs: check ? firstWordChecked : firstWord,
+        firstWordMs: check ? checkedResponseDeadline : firstResponseDeadline,
         begun: ({ payload }) => this.#begin(payload),
         piece: (bytes) => this.#take(bytes),
       },
@@ -105,7 +105,7 @@ class Backup {
     if (!contents.ok) return this.#fault(contents.error);
     this.#keep();
     const content = fileOf(this.#begun.description, new Blob(this.#parts), clock.now());
-    this.#tell({ stage: 'done', contents: contents.value, content });
+    this.#update({ stage: 'done', contents: contents.value, content });
     return null;
   }
 
@@ -116,7 +116,7 @@ class Backup {
       return false;
     }
     this.#begun = answer.value;
-    this.#tell({ stage: 'receiving', holding: answer.value.holding });
+    this.#update({ stage: 'receiving', holding: answer.value.holding });
     return true;
   }
 
@@ -127,7 +127,7 @@ class Backup {
     if (this.#partSize >= partSize) this.#keep();
     const isReadable = this.#check.push(bytes);
     const received = this.#report.bytes + bytes.byteLength;
-    this.#tell({ bytes: received, unpacked: this.#check.unpacked });
+    this.#update({ bytes: received, unpacked: this.#check.unpacked });
     return isReadable && received <= mostBackup;
   }
 
@@ -147,11 +147,11 @@ class Backup {
   }
 
   #fault(fault: BackupFault): InsideFailure {
-    this.#tell({ fault });
+    this.#update({ fault });
     return { kind: 'unreadable' };
   }
 
-  #tell(part: Partial<BackupReport>): void {
+  #update(part: Partial<BackupReport>): void {
     this.#report = { ...this.#report, ...part };
     this.changed();
   }

@@ -15,10 +15,10 @@ import { accountId, domainName, streamKey, streamName } from '../../domain/base/
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
 import { patient } from '../../testing/new-stream';
+import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
 import type { CommandDeps } from '../deps';
-import { Senders } from '../senders';
-import { removeOwnerless } from './ownerless-pieces';
+import { removeOrphanedChunks } from './orphaned-chunks';
 import { uploadJob } from './upload';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
@@ -101,7 +101,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
   async function ownSenders() {
     const deps = given.at(-1);
     if (deps === undefined) throw new Error('no commands were made');
-    const senders = new Senders(deps);
+    const senders = new AccountConnections(deps);
     const { user, password } = cluster.logins.app;
     const credentials = { kind: 'password', user, password } as const;
     const login = { account: accountId('APP'), urls: [], credentials, inboxPrefix: null };
@@ -428,7 +428,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
 
     // As if an hour had passed.
     const { deps, senders } = await ownSenders();
-    expect(await removeOwnerless({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
+    expect(await removeOrphanedChunks({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
     senders.stop();
     expect((await manager.streams.info('OBJ_files')).state.messages).toBe(messages);
     expect(await value('ownerlessPieces', bucket)).toEqual({ old: none, young: none, isCut: false });
@@ -448,7 +448,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       const bucket = { stream: stream(name) };
       expect(await value('ownerlessPieces', bucket)).toEqual({ old: none, young: none, isCut: false });
       const { deps, senders } = await ownSenders();
-      expect(await removeOwnerless({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
+      expect(await removeOrphanedChunks({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
       senders.stop();
       expect(await held()).toBeGreaterThan(0);
       await api(`STREAM.DELETE.${name}`);

@@ -14,8 +14,8 @@ import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import { serverMs, type DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
-import type { PipeDeps } from '../deps';
-import { failureOf } from './ask';
+import type { PipelineDeps } from '../deps';
+import { failureOf } from './api-request';
 import { clientFailure, ownConnection } from './own-connection';
 
 /** The consumer's leader confirms within some 10 ms (ms). */
@@ -26,7 +26,7 @@ const pinHeader = 'Nats-Pin-Id';
 
 /** Asks a consumer for its next messages as a client does: they are delivered here, and count as delivered. */
 export async function fetchNext(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { consumer, batch, wait, group }: FetchArgs,
   signal: AbortSignal,
 ): Promise<Result<Fetched, InsideFailure>> {
@@ -47,13 +47,13 @@ export async function fetchNext(
   if (!pulled.ok) return err(failureOf(pulled.error));
   const { messages, end } = pulled.value;
   const ended = endOf(end);
-  const told = messages.at(-1)?.headers?.findLast(([name]) => name === pinHeader)?.[1];
-  const pin = ended.end === 'unpinned' ? null : (told ?? group?.pin ?? null);
+  const pinFromHeader = messages.at(-1)?.headers?.findLast(([name]) => name === pinHeader)?.[1];
+  const pin = ended.end === 'unpinned' ? null : (pinFromHeader ?? group?.pin ?? null);
   return ok({ deliveries: messages.map(deliveryOf), ...ended, canSettle: own !== null, pin });
 }
 
 /** Says what becomes of a delivery, once, and waits until the consumer's leader has taken it. */
-export async function settle(deps: PipeDeps, args: SettleArgs): Promise<Result<null, InsideFailure>> {
+export async function settle(deps: PipelineDeps, args: SettleArgs): Promise<Result<null, InsideFailure>> {
   const { stream } = consumerPlace(args.consumer);
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;

@@ -4,26 +4,29 @@ import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/
 import type { DurationMs } from '../../domain/base/time';
 import type { Result } from '../../lib/result';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
-import type { PipeDeps } from '../deps';
-import { askApi } from './ask';
+import type { PipelineDeps } from '../deps';
+import { requestApi } from './api-request';
 
 /** `JSConsumerNotFoundErr` */
 export const consumerNotFound = 10014;
 
 /** Below the half second for which servers hold back what the leader may know better (ms). */
-const heldBack: DurationMs = 400;
+const delayedErrorThreshold: DurationMs = 400;
 
 /**
  * What the leader of a consumer tells of it. The meta leader says at once that there is none. From 2.14.10 and 2.15.3 on a
  * server says so, too, of one that it is to hold and has not made yet, and holds that back: then it is asked once more.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_api.go#L5713-L5721
  */
-export async function askConsumer(deps: PipeDeps, key: ConsumerKey): Promise<Result<ConsumerDetail, InsideFailure>> {
+export async function requestConsumerInfo(
+  deps: PipelineDeps,
+  key: ConsumerKey,
+): Promise<Result<ConsumerDetail, InsideFailure>> {
   const { stream, name } = consumerPlace(key);
   const place = streamPlace(stream);
-  const ask = () => askApi(deps, place, ['CONSUMER', 'INFO', place.name, name], '', consumerInfoReply);
+  const ask = () => requestApi(deps, place, ['CONSUMER', 'INFO', place.name, name], '', consumerInfoReply);
   const askedAt = deps.clock.now();
-  const told = await ask();
-  const isMissing = !told.ok && told.error.kind === 'refused' && told.error.code === consumerNotFound;
-  return isMissing && deps.clock.now() - askedAt >= heldBack ? ask() : told;
+  const info = await ask();
+  const isMissing = !info.ok && info.error.kind === 'refused' && info.error.code === consumerNotFound;
+  return isMissing && deps.clock.now() - askedAt >= delayedErrorThreshold ? ask() : info;
 }

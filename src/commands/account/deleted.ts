@@ -4,8 +4,8 @@ import type { InsideFailure } from '../../domain/account/queries/ops';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
 import { deletedDetailsReply } from '../../wire/ops/stream-inside';
-import type { PipeDeps } from '../deps';
-import { askApi } from './ask';
+import type { PipelineDeps } from '../deps';
+import { requestApi } from './api-request';
 import { streamFacts } from './stream-facts';
 
 /** A list of half a million sequences takes its time (ms). */
@@ -13,7 +13,7 @@ const detailsDeadline = 15_000;
 
 /** Where messages are deleted between the first and the last. */
 export async function deleted(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream }: { readonly stream: StreamKey },
 ): Promise<Result<DeletedMap, InsideFailure>> {
   const place = streamPlace(stream);
@@ -23,7 +23,14 @@ export async function deleted(
   if (count === 0) return ok({ firstSeq, lastSeq, count, map: listed([], firstSeq, lastSeq) });
   if (count > mostListed) return ok({ firstSeq, lastSeq, count, map: { kind: 'tooMany' } });
   const tokens = ['STREAM', 'INFO', place.name];
-  const details = await askApi(deps, place, tokens, '{"deleted_details":true}', deletedDetailsReply, detailsDeadline);
+  const details = await requestApi(
+    deps,
+    place,
+    tokens,
+    '{"deleted_details":true}',
+    deletedDetailsReply,
+    detailsDeadline,
+  );
   if (!details.ok) return details;
   const known = details.value;
   return ok({

@@ -1,9 +1,9 @@
 import type { JobId, JobNews, JobOrder } from '../../domain/account/queries/client-ops';
 import type { InsideFailure } from '../../domain/account/queries/ops';
 import { ok, type Result } from '../../lib/result';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { backupJob } from './backup';
-import { Jobs, type Begin } from './jobs';
+import { Jobs, type JobStarter } from './jobs';
 import { keysJob } from './keys';
 import { downloadJob } from './objects';
 import { publishMany } from './publish';
@@ -11,33 +11,33 @@ import { restoreJob } from './restore';
 import { uploadJob } from './upload';
 
 /** The jobs of each session. They end with the connections that they go over. */
-const sessions = new WeakMap<PipeDeps, Jobs>();
+const sessions = new WeakMap<PipelineDeps, Jobs>();
 
-function jobsOf(deps: PipeDeps): Jobs {
+function jobsOf(deps: PipelineDeps): Jobs {
   const jobs = sessions.get(deps) ?? new Jobs(deps.clock);
   sessions.set(deps, jobs);
   return jobs;
 }
 
-export function startJob(deps: PipeDeps, order: JobOrder): Result<JobId, InsideFailure> {
+export function startJob(deps: PipelineDeps, order: JobOrder): Result<JobId, InsideFailure> {
   const begin = beginOf(deps, order);
   return begin.ok ? ok(jobsOf(deps).start(begin.value)) : begin;
 }
 
 export async function readJob(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { job, after }: { readonly job: JobId; readonly after: number },
   signal: AbortSignal,
 ): Promise<Result<JobNews | null, InsideFailure>> {
   return ok(await jobsOf(deps).read(job, after, signal));
 }
 
-export function stopJob(deps: PipeDeps, job: JobId): Result<null, InsideFailure> {
+export function stopJob(deps: PipelineDeps, job: JobId): Result<null, InsideFailure> {
   jobsOf(deps).stop(job);
   return ok(null);
 }
 
-function beginOf(deps: PipeDeps, order: JobOrder): Result<Begin, InsideFailure> {
+function beginOf(deps: PipelineDeps, order: JobOrder): Result<JobStarter, InsideFailure> {
   switch (order.kind) {
     case 'publishMany':
       return publishMany(deps, order.args);

@@ -5,11 +5,11 @@ import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
 
 /** A job that nobody asks for in that long (ms) is stopped: its page is closed, or elsewhere. */
-const unreadFor: DurationMs = 60_000;
+const expireAfter: DurationMs = 60_000;
 /** Without news a question is answered after that long (ms), so that it is asked again. */
-const patience: DurationMs = 10_000;
+const longPollTimeout: DurationMs = 10_000;
 /** Between two answers (ms): news are gathered, and a page is not flooded. */
-const between: DurationMs = 150;
+const minResponseInterval: DurationMs = 150;
 
 /** What a job is given. */
 export interface JobContext {
@@ -21,7 +21,7 @@ export interface JobContext {
   readonly pause: (ms: DurationMs) => Promise<void>;
 }
 
-interface Begun {
+interface StartedJob {
   /** News since a revision; `upTo`: not yet all of them, but up to that one. */
   readonly report: (after: number) => { readonly report: JobReport; readonly upTo?: number };
   /** Resolves at the end with why it failed; `null`: it did not. `done`: it was done, although it was stopped. */
@@ -30,10 +30,10 @@ interface Begun {
   readonly link: Transport;
 }
 
-export type Begin = (context: JobContext) => Begun;
+export type JobStarter = (context: JobContext) => StartedJob;
 
-interface Running {
-  readonly begun: Begun;
+interface RunningJob {
+  readonly begun: StartedJob;
   readonly stop: (end: JobEnd) => void;
   readonly news: Set<() => void>;
   revision: number;
@@ -45,14 +45,14 @@ interface Running {
 /** What goes on for longer than one question: each has a number, tells its news to who asks, and can be stopped. */
 export class Jobs {
   readonly #clock: CommandDeps['clock'];
-  readonly #jobs = new Map<JobId, Running>();
+  readonly #jobs = new Map<JobId, RunningJob>();
   #last = 0;
 
   constructor(clock: CommandDeps['clock']) {
     this.#clock = clock;
   }
 
-  start(begin: Begin): JobId {
+  start(begin: JobStarter): JobId {
     this.#last += 1;
     const id = this.#last;
     const abort = new AbortController();
@@ -65,11 +65,11 @@ export class Jobs {
     const news = new Set<() => void>();
     const changed = () => {
       job.revision += 1;
-      for (const tell of [...news]) tell();
+      for (const notify of [...news]) notify();
       return job.revision;
     };
     const begun = begin({ signal: abort.signal, changed, pause: (ms) => this.#pause(ms, abort.signal) });
-    const job: Running = {
+    const job: RunningJob = {
       ...{ begun, stop, news, revision: 1, end: null, answeredAt: 0 },
       cancelUnread: () => undefined,
     };
@@ -96,7 +96,7 @@ export class Jobs {
     if (job === undefined) return null;
     this.#expect(id, job);
     if (job.revision <= after && job.end === null) await this.#news(job, signal);
-    const rest = job.end === null ? job.answeredAt + between - this.#clock.now() : 0;
+    const rest = job.end === null ? job.answeredAt + minResponseInterval - this.#clock.now() : 0;
     if (rest > 0) await this.#pause(rest, signal);
     job.answeredAt = this.#clock.now();
     const { revision, end, begun } = job;
@@ -108,15 +108,15 @@ export class Jobs {
     this.#jobs.get(id)?.stop({ kind: 'stopped' });
   }
 
-  #expect(id: JobId, job: Running): void {
+  #expect(id: JobId, job: RunningJob): void {
     job.cancelUnread();
-    job.cancelUnread = this.#clock.after(unreadFor, () => {
+    job.cancelUnread = this.#clock.after(expireAfter, () => {
       this.#jobs.delete(id);
       job.stop({ kind: 'stopped' });
     });
   }
 
-  #news(job: Running, signal: AbortSignal): Promise<void> {
+  #news(job: RunningJob, signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const end = () => {
         job.news.delete(end);
@@ -124,7 +124,7 @@ export class Jobs {
         signal.removeEventListener('abort', end);
         resolve();
       };
-      const cancel = this.#clock.after(patience, end);
+      const cancel = this.#clock.after(longPollTimeout, end);
       job.news.add(end);
       signal.addEventListener('abort', end);
       if (signal.aborted) end();

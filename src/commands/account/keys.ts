@@ -18,14 +18,14 @@ import {
   withKeys,
   type StoredKey,
 } from '../../transport/account-keys';
-import type { PipeDeps } from '../deps';
-import type { Begin } from './jobs';
+import type { PipelineDeps } from '../deps';
+import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket } from './own-connection';
 
-type Answer<Name extends keyof ClientOps> = Promise<Result<ClientOps[Name]['value'], InsideFailure>>;
+type KeyQueryResult<Name extends keyof ClientOps> = Promise<Result<ClientOps[Name]['value'], InsideFailure>>;
 
 /** All revisions that the bucket keeps of a key, the newest first. */
-export async function keyHistory(deps: PipeDeps, { stream, key }: KeyArgs): Answer<'keyHistory'> {
+export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): KeyQueryResult<'keyHistory'> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
@@ -35,7 +35,7 @@ export async function keyHistory(deps: PipeDeps, { stream, key }: KeyArgs): Answ
 }
 
 /** Writes once. A revision that is not the expected one is refused by the server (10071). */
-export async function keyWrite(deps: PipeDeps, { stream, key, write }: KeyWriteArgs): Answer<'keyWrite'> {
+export async function keyWrite(deps: PipelineDeps, { stream, key, write }: KeyWriteArgs): KeyQueryResult<'keyWrite'> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
@@ -52,9 +52,9 @@ export async function keyWrite(deps: PipeDeps, { stream, key, write }: KeyWriteA
 
 /** The keys of a bucket, kept up to date until it is stopped. */
 export function keysJob(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream, filter }: BucketArgs & { readonly filter: string },
-): Result<Begin, InsideFailure> {
+): Result<JobStarter, InsideFailure> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKeyFilter(filter)) return err({ kind: 'unsendable' });
@@ -86,7 +86,7 @@ export function keysJob(
 }
 
 /** Rows of one answer: a page takes in more of them at once with a jerk. */
-const mostChanged = 5000;
+const maxChangedRows = 5000;
 
 function reportSince(
   rows: ReadonlyMap<string, { readonly row: KeyRow; readonly changed: number }>,
@@ -96,7 +96,7 @@ function reportSince(
   const changed: KeyRow[] = [];
   for (const entry of rows.values()) {
     if (entry.changed <= after) continue;
-    if (changed.length === mostChanged) {
+    if (changed.length === maxChangedRows) {
       return { report: { kind: 'keys', changed, complete: false, cut }, upTo: entry.changed - 1 };
     }
     changed.push(entry.row);

@@ -6,7 +6,7 @@ import { isSubset } from '../../domain/config/schema/subjects';
 import { err, ok } from '../../lib/result';
 import { replyOf } from '../../testing/command-session';
 import type { Reply } from '../../transport/transport';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { messagePage } from './message-page';
 
 interface Held {
@@ -89,7 +89,7 @@ function serve({ held, last, direct }: World) {
     clock: { now: () => localMs(0) },
     apiPrefix: () => ['$JS', 'API'],
     senders: { ask, gather },
-  } as unknown as PipeDeps;
+  } as unknown as PipelineDeps;
   return { deps, asked };
 }
 
@@ -97,7 +97,7 @@ const stream = streamKey(domainName(''), accountId('A'), streamName('S'));
 const newest: PageRequest = { stream, order: 'newest', from: null, filter: '', limit: 50 };
 const never = new AbortController().signal;
 
-async function pageOf(deps: PipeDeps, request: PageRequest, signal = never): Promise<MessagePage> {
+async function pageOf(deps: PipelineDeps, request: PageRequest, signal = never): Promise<MessagePage> {
   const page = await messagePage(deps, request, signal);
   if (!page.ok) throw new Error(JSON.stringify(page.error));
   return page.value;

@@ -5,23 +5,23 @@ import { add, approximate, compare, max, subtract } from '../../domain/base/coun
 import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
-import type { PipeDeps } from '../deps';
-import { climbCopies, climbLeader, type Climb, type Climbed, type ClimbedMessage } from './climb';
+import type { PipelineDeps } from '../deps';
+import { scanLeader, scanReplicas, type ScannedMessage, type ScanRequest, type ScanResult } from './scan-forward';
 import { streamFacts } from './stream-facts';
 
 /** Bytes of bodies that one batch, and one page, may bring. */
 const batchBytes = 4 * 1024 * 1024;
 const pageBytes = 2 * batchBytes;
 /** Batches, or walks, of one page: for a subject that is rare in a long stream. */
-const mostReads = 40;
-const mostMessages = 500;
+const maxReads = 40;
+const maxPageMessages = 500;
 
-type Reading = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly ClimbedMessage[] };
-type ReadUp = (climb: Climb) => Promise<Result<Climbed, InsideFailure>>;
+type PageScan = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly ScannedMessage[] };
+type ScanForward = (scan: ScanRequest) => Promise<Result<ScanResult, InsideFailure>>;
 
 /** Messages from a place on, in either direction. */
 export async function messagePage(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   request: PageRequest,
   signal: AbortSignal,
 ): Promise<Result<MessagePage, InsideFailure>> {
@@ -31,32 +31,32 @@ export async function messagePage(
   if (!facts.ok) return facts;
   const state = facts.value;
   let from: MessagePage['from'] = state.allowDirect ? 'copies' : 'leader';
-  const readUp: ReadUp = async (climb) => {
+  const scanForward: ScanForward = async (scan) => {
     if (signal.aborted) return err({ kind: 'aborted' });
-    const batch = from === 'copies' ? await climbCopies(deps, place, climb) : null;
+    const batch = from === 'copies' ? await scanReplicas(deps, place, scan) : null;
     if (batch !== null) return batch;
     from = 'leader';
-    return climbLeader(deps, place, climb, signal);
+    return scanLeader(deps, place, scan, signal);
   };
-  const asked = { ...request, limit: Math.min(request.limit, mostMessages) };
-  const read = await (asked.order === 'oldest' ? oldestFirst : newestFirst)(readUp, asked, state);
+  const asked = { ...request, limit: Math.min(request.limit, maxPageMessages) };
+  const read = await (asked.order === 'oldest' ? oldestFirst : newestFirst)(scanForward, asked, state);
   if (!read.ok) return read;
   const { found, next, ended } = read.value;
   return ok({ messages: found.map(headOf), next, ended, from, state });
 }
 
-function headOf({ seq, subject, time, body }: ClimbedMessage): MessageHead {
+function headOf({ seq, subject, time, body }: ScannedMessage): MessageHead {
   return { seq, subject, time, size: body.length, preview: previewOf(body) };
 }
 
 async function oldestFirst(
-  readUp: ReadUp,
+  scanForward: ScanForward,
   { from, filter, limit }: PageRequest,
   { firstSeq, lastSeq }: StreamFacts,
-): Promise<Result<Reading, InsideFailure>> {
+): Promise<Result<PageScan, InsideFailure>> {
   const start = max(max(from ?? firstSeq, firstSeq), 1);
   if (compare(start, lastSeq) > 0) return ok({ found: [], next: start, ended: 'end' });
-  const read = await readUp({ from: start, upTo: lastSeq, filter, most: limit, mostBytes: batchBytes });
+  const read = await scanForward({ from: start, upTo: lastSeq, filter, maxMessages: limit, maxBytes: batchBytes });
   if (!read.ok) return read;
   const { messages: found, more } = read.value;
   const last = found.at(-1);
@@ -70,21 +70,21 @@ async function oldestFirst(
  * one batch brings is made smaller, one with little in it larger.
  */
 async function newestFirst(
-  readUp: ReadUp,
+  scanForward: ScanForward,
   { from, filter, limit }: PageRequest,
   state: StreamFacts,
-): Promise<Result<Reading, InsideFailure>> {
+): Promise<Result<PageScan, InsideFailure>> {
   const first = max(state.firstSeq, 1);
-  const found: ClimbedMessage[] = [];
+  const found: ScannedMessage[] = [];
   let top = from !== null && compare(from, state.lastSeq) < 0 ? from : state.lastSeq;
   let width = firstWidth(state, filter, limit);
   let bytes = 0;
   for (let reads = 0; found.length < limit && compare(top, first) >= 0; reads += 1) {
-    if (reads === mostReads) return ok({ found, next: top, ended: 'requests' });
+    if (reads === maxReads) return ok({ found, next: top, ended: 'requests' });
     if (bytes >= pageBytes) return ok({ found, next: top, ended: 'bytes' });
     const bottom = max(subtract(top, width - 1), first);
-    const most = Math.min(width, 2 * limit);
-    const read = await readUp({ from: bottom, upTo: top, filter, most, mostBytes: batchBytes });
+    const maxMessages = Math.min(width, 2 * limit);
+    const read = await scanForward({ from: bottom, upTo: top, filter, maxMessages, maxBytes: batchBytes });
     if (!read.ok) return read;
     const { messages, more } = read.value;
     if (more && width > 1) {

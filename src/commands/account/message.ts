@@ -5,9 +5,9 @@ import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
 import { readHeaderBlock, storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
-import type { PipeDeps } from '../deps';
-import { askApi } from './ask';
-import { openBody } from './open-body';
+import type { PipelineDeps } from '../deps';
+import { requestApi } from './api-request';
+import { decompressBody } from './decompress-body';
 
 /** `JSNoMessageFoundErr` */
 const noMessageFound = 10037;
@@ -16,7 +16,7 @@ const messageDeadline = 15_000;
 
 /** One whole message. Asked of the leader, whose answer holds the headers byte for byte. */
 export async function message(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream, at }: { readonly stream: StreamKey; readonly at: MessageAt },
 ): Promise<Result<Message | null, InsideFailure>> {
   const found = await getMessage(deps, streamPlace(stream), queryOf(at));
@@ -24,7 +24,7 @@ export async function message(
   if (found.value === null) return ok(null);
   const { headerBlock, ...rest } = found.value;
   const headers = readHeaderBlock(headerBlock);
-  return ok({ ...rest, headers, opened: await openBody(rest.body, encodingOf(headers)) });
+  return ok({ ...rest, headers, opened: await decompressBody(rest.body, encodingOf(headers)) });
 }
 
 /** What `STREAM.MSG.GET` is asked for. */
@@ -38,14 +38,14 @@ export interface MessageQuery {
 
 /** `null`: the server has no such message. */
 export async function getMessage(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   place: StreamPlace,
   query: MessageQuery,
 ): Promise<Result<StoredMessage | null, InsideFailure>> {
   const subject = query.last_by_subj ?? query.next_by_subj;
   if (subject !== undefined && !isSubject(subject)) return err({ kind: 'unsendable' });
   const tokens = ['STREAM', 'MSG', 'GET', place.name];
-  const answer = await askApi(deps, place, tokens, bodyOf(query), storedMessageReply, messageDeadline);
+  const answer = await requestApi(deps, place, tokens, bodyOf(query), storedMessageReply, messageDeadline);
   if (answer.ok) return answer;
   return answer.error.kind === 'refused' && answer.error.code === noMessageFound ? ok(null) : answer;
 }

@@ -15,12 +15,15 @@ import type { BucketPlace } from '../../transport/account-stores';
 import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';
 import type { Transport } from '../../transport/transport';
 import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
-import type { PipeDeps } from '../deps';
-import type { Begin } from './jobs';
+import type { PipelineDeps } from '../deps';
+import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket, writableObjectStore } from './own-connection';
 
 /** The objects of a store. What cannot be read is counted, and whatever is in an entry harms no other. */
-export async function objectList(deps: PipeDeps, { stream }: BucketArgs): Promise<Result<ObjectList, InsideFailure>> {
+export async function objectList(
+  deps: PipelineDeps,
+  { stream }: BucketArgs,
+): Promise<Result<ObjectList, InsideFailure>> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -43,7 +46,7 @@ export async function objectList(deps: PipeDeps, { stream }: BucketArgs): Promis
 
 /** Deletes an object and its pieces. */
 export async function objectDelete(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream, entry }: BucketArgs & { readonly entry: string },
 ): Promise<Result<null, InsideFailure>> {
   const bucket = writableObjectStore(deps, stream);
@@ -78,9 +81,9 @@ export async function entryAt(
 
 /** Reads a file out of a store, and hands it on when its digest is right. */
 export function downloadJob(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream, entry, name }: BucketArgs & { readonly entry: string; readonly name: string },
-): Result<Begin, InsideFailure> {
+): Result<JobStarter, InsideFailure> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });

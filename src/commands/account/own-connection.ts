@@ -4,11 +4,11 @@ import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/i
 import { err, ok, type Result } from '../../lib/result';
 import type { BucketPlace, StoreFault } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';
-import type { PipeDeps } from '../deps';
-import { failureOf } from './ask';
+import type { PipelineDeps } from '../deps';
+import { failureOf } from './api-request';
 
 /** The connection of the account itself. */
-export function ownConnection(deps: PipeDeps, account: AccountId): Result<Transport, InsideFailure> {
+export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Transport, InsideFailure> {
   const transport = deps.senders.own(account);
   if (transport === null) return err({ kind: 'needsConnection' });
   return transport.state === 'live' ? ok(transport) : err({ kind: 'notLive' });
@@ -20,7 +20,11 @@ interface OwnBucket {
 }
 
 /** A bucket over the connection of its account. */
-export function ownBucket(deps: PipeDeps, stream: StreamKey, prefix: 'KV_' | 'OBJ_'): Result<OwnBucket, InsideFailure> {
+export function ownBucket(
+  deps: PipelineDeps,
+  stream: StreamKey,
+  prefix: 'KV_' | 'OBJ_',
+): Result<OwnBucket, InsideFailure> {
   const { account, domain, name } = streamPlace(stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -36,7 +40,7 @@ export function ownBucket(deps: PipeDeps, stream: StreamKey, prefix: 'KV_' | 'OB
  * An object store that is safe to write to. The subjects of a store name no domain and cross leaf node connections, so a
  * write would also change a store of the same name in another domain. A mirror listens on no subject.
  */
-export function writableObjectStore(deps: PipeDeps, stream: StreamKey): Result<OwnBucket, InsideFailure> {
+export function writableObjectStore(deps: PipelineDeps, stream: StreamKey): Result<OwnBucket, InsideFailure> {
   const { account, name } = streamPlace(stream);
   const hasNamesake = [...(deps.model()?.streams.values() ?? [])].some(
     (other) => other.key !== stream && other.account === account && other.name === name && other.mirror === null,

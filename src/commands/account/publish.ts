@@ -16,30 +16,30 @@ import { err, ok, type Result } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import type { Transport } from '../../transport/transport';
 import { pubAckReply } from '../../wire/ops/pub-ack';
-import type { PipeDeps } from '../deps';
-import { refusalOf } from './ask';
-import type { Begin } from './jobs';
+import type { PipelineDeps } from '../deps';
+import { refusalOf } from './api-request';
+import type { JobStarter } from './jobs';
 import { clientFailure, ownConnection } from './own-connection';
 
 /** Leaders acknowledge within some 10 ms, after an election within a second or two (ms). */
 const ackDeadline: DurationMs = 5000;
 /** Publications that wait for their acknowledgement at the same time. */
-const mostUnacknowledged = 64;
+const maxUnacknowledged = 64;
 /** So many in a row that were not stored: the stream does not take them, or is gone. An election is over long before. */
-const mostFailures = 40;
+const maxFailures = 40;
 /** After one that was not stored (ms): nobody listens until a leader is elected, and says so at once. */
-const breath: DurationMs = 250;
+const failurePause: DurationMs = 250;
 
 type Sent = Result<Stored, InsideFailure>;
 
 /** Publishes one message, once. */
-export function publish(deps: PipeDeps, { stream, publication }: PublishArgs): Promise<Sent> {
+export function publish(deps: PipelineDeps, { stream, publication }: PublishArgs): Promise<Sent> {
   const { account, name } = streamPlace(stream);
   const transport = ownConnection(deps, account);
   return transport.ok ? send(deps, transport.value, name, publication) : Promise.resolve(transport);
 }
 
-async function send(deps: PipeDeps, transport: Transport, stream: string, publication: Publication): Promise<Sent> {
+async function send(deps: PipelineDeps, transport: Transport, stream: string, publication: Publication): Promise<Sent> {
   const subject = subjectOf(publication.subject);
   const headers = publicationHeaders(stream, publication);
   const isFaulty = publication.headers.some(([name, value]) => headerFault(name, value) !== null);
@@ -53,12 +53,12 @@ async function send(deps: PipeDeps, transport: Transport, stream: string, public
 }
 
 /** Publishes one after the other, each once. */
-export function publishMany(deps: PipeDeps, args: PublishManyArgs): Result<Begin, InsideFailure> {
+export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, InsideFailure> {
   const { account, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
   return ok(({ signal, changed, pause }) => {
-    const series = new Series(args, changed);
+    const series = new PublishSeries(args, changed);
     return {
       report: () => ({ report: series.report }),
       run: () =>
@@ -75,7 +75,7 @@ export function publishMany(deps: PipeDeps, args: PublishManyArgs): Result<Begin
 
 type Counts = Omit<PublishManyReport, 'kind'>;
 
-class Series {
+class PublishSeries {
   #counts: Counts;
   #failures = 0;
   #lastFailure: InsideFailure | null = null;
@@ -103,18 +103,18 @@ class Series {
     signal: AbortSignal,
   ): Promise<InsideFailure | null> {
     const { from, every } = this.args;
-    const isOver = () => signal.aborted || this.#failures >= mostFailures;
+    const isOver = () => signal.aborted || this.#failures >= maxFailures;
     for (let index = 0; index < this.#counts.count && !isOver(); index += 1) {
       const startedAt = now();
-      while (this.#waiting.size >= mostUnacknowledged) await Promise.race(this.#waiting);
+      while (this.#waiting.size >= maxUnacknowledged) await Promise.race(this.#waiting);
       if (isOver()) break;
       this.#send(send(this.#publication(from + index, now())));
       this.#counts = { ...this.#counts, next: from + index + 1 };
-      const rest = Math.max(every - (now() - startedAt), this.#failures > 0 ? breath : 0);
+      const rest = Math.max(every - (now() - startedAt), this.#failures > 0 ? failurePause : 0);
       if (rest > 0 && index + 1 < this.#counts.count) await pause(rest);
     }
     await Promise.all(this.#waiting);
-    return this.#failures >= mostFailures ? this.#lastFailure : null;
+    return this.#failures >= maxFailures ? this.#lastFailure : null;
   }
 
   #publication(n: number, now: number): Publication {

@@ -14,10 +14,10 @@ import {
   type BeginRestore,
 } from '../../testing/restore-session';
 import type { TransportError } from '../../transport/transport';
+import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
-import { Senders } from '../senders';
 import { Jobs } from './jobs';
-import { Restore } from './restore-run';
+import { RestoreRun } from './restore-run';
 
 type World = Awaited<ReturnType<typeof prepared>>;
 type Files = Parameters<Awaited<ReturnType<typeof restoreSession>>['run']>[1];
@@ -41,8 +41,8 @@ const begin: BeginRestore = (deps, order, changed) => {
       news();
       changed(restore.report);
     };
-    const pipe = { ...deps, senders: new Senders(deps) };
-    const restore = new Restore(pipe, { ...order, command: restoreOf }, tell, signal);
+    const pipe = { ...deps, senders: new AccountConnections(deps) };
+    const restore = new RestoreRun(pipe, { ...order, command: restoreOf }, tell, signal);
     return { report: () => ({ report: restore.report }), run: () => restore.run(), link: order.transport };
   });
   const ended = async (after = 0): Promise<JobEnd> => {

@@ -14,21 +14,21 @@ import { restoreReply } from '../../wire/ops/backup';
 import { streamReply } from '../../wire/ops/change';
 import { streamToldReply } from '../../wire/ops/stream-told';
 import { runAudited } from '../audited';
-import type { PipeDeps } from '../deps';
-import { serverTime } from '../look';
-import { failed, runCommand, unsent } from '../run';
-import { askApi } from './ask';
+import type { PipelineDeps } from '../deps';
+import { serverTime } from '../preflight';
+import { failed, outcomeIfUnsent, runCommand } from '../run';
+import { requestApi } from './api-request';
 import { checkData, openBackup, type BackupFile } from './backup-file';
-import { clearRemains } from './restore-remains';
-import { whileRestoring } from './restoring';
+import { removeRestoreLeftovers } from './restore-leftovers';
+import { whileRestoring } from './restore-lock';
 
-type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
+type RestoreRunCommand = Extract<Command, { kind: 'streamRestore' }>;
 
-export interface RestoreOrder {
+export interface RestoreRunRequest {
   readonly transport: Transport;
   /** As it was agreed to. */
   readonly plan: Plan;
-  readonly command: RestoreCommand;
+  readonly command: RestoreRunCommand;
   readonly files: readonly ChosenFile[];
 }
 
@@ -36,7 +36,7 @@ export interface RestoreOrder {
 const replyDeadline: DurationMs = 15_000;
 
 /** One restore: the file is read to its end, sent, and what came of it is read. */
-export class Restore {
+export class RestoreRun {
   #report: RestoreReport;
   /** The server waits for data, or has them. */
   #isAccepted = false;
@@ -44,8 +44,8 @@ export class Restore {
   #isComplete = false;
 
   constructor(
-    private readonly deps: PipeDeps,
-    private readonly order: RestoreOrder,
+    private readonly deps: PipelineDeps,
+    private readonly order: RestoreRunRequest,
     private readonly changed: () => void,
     private readonly signal: AbortSignal,
   ) {
@@ -68,30 +68,30 @@ export class Restore {
   async #run(): Promise<InsideFailure | null> {
     const file = await openBackup(this.order.files);
     if (!file.ok) return this.#unusable(file.error);
-    this.#tell({ size: file.value.data.size });
-    const contents = await checkData(file.value.data, this.signal, (bytes) => this.#tell({ bytes }));
+    this.#update({ size: file.value.data.size });
+    const contents = await checkData(file.value.data, this.signal, (bytes) => this.#update({ bytes }));
     if (!contents.ok) return this.#unusable(contents.error);
     if (contents.value === null) return null;
     const newest = file.value.description.lastTime;
     const begun = await serverTime(this.deps);
     const command = { ...this.order.command, holding: expectedOf(file.value, contents.value), begun, newest };
-    this.#tell({ expected: command.holding });
+    this.#update({ expected: command.holding });
     const outcome = await this.#send({ ...this.order.plan, command }, file.value.data);
-    this.#tell({ outcome });
+    this.#update({ outcome });
     const isBroken = outcome.kind === 'failed' || !this.#isComplete;
     if (outcome.kind !== 'verified' && this.#isAccepted && isBroken) {
-      this.#tell({ stage: 'removing' });
+      this.#update({ stage: 'removing' });
       const end = { hasAnswered: outcome.kind === 'failed', newest };
-      this.#tell({ left: await clearRemains(this.deps, command, end) });
-    } else if (this.#isComplete) this.#tell({ found: await this.#found() });
-    this.#tell({ stage: 'done' });
+      this.#update({ left: await removeRestoreLeftovers(this.deps, command, end) });
+    } else if (this.#isComplete) this.#update({ found: await this.#found() });
+    this.#update({ stage: 'done' });
     return null;
   }
 
   /** Through the pipe of all commands: planned anew, written down, sent once, looked for. */
   async #send(plan: Plan, data: Blob): Promise<Outcome> {
-    const isCalledOff = () => this.signal.aborted && !this.#isComplete;
-    const run = async () => ok(await runCommand(this.deps, plan, isCalledOff, (fresh) => this.#deliver(fresh, data)));
+    const isCancelled = () => this.signal.aborted && !this.#isComplete;
+    const run = async () => ok(await runCommand(this.deps, plan, isCancelled, (fresh) => this.#deliver(fresh, data)));
     const ran = await runAudited(this.deps, plan, run);
     return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
   }
@@ -100,7 +100,7 @@ export class Restore {
     if (request === null) return { kind: 'aborted', reason: 'unsendable' };
     const answer = await this.deps.senders.change(request, replyDeadline);
     if (!answer.ok) {
-      const outcome = unsent(answer.error);
+      const outcome = outcomeIfUnsent(answer.error);
       this.#isAccepted = outcome === null;
       // Asked, and no place to send the data to.
       return outcome ?? { kind: 'notVerified', reason: 'timeout' };
@@ -109,23 +109,23 @@ export class Restore {
     if (!reply.ok && reply.error.kind === 'refused') return failed(reply.error.refusal);
     this.#isAccepted = true;
     if (!reply.ok) return { kind: 'notVerified', reason: 'timeout' };
-    this.#tell({ stage: 'sending', bytes: 0, size: data.size });
+    this.#update({ stage: 'sending', bytes: 0, size: data.size });
     const end = await deliver(
       this.order.transport,
       this.deps.clock,
       {
         deliverTo: reply.value.deliverTo,
         data,
-        acknowledged: (bytes) => this.#tell({ bytes }),
+        acknowledged: (bytes) => this.#update({ bytes }),
         complete: () => {
           this.#isComplete = true;
-          this.#tell({ stage: 'restoring' });
+          this.#update({ stage: 'restoring' });
         },
       },
       this.signal,
     );
     if (!end.ok) return this.#undelivered(end.error);
-    this.#tell({ stage: 'looking' });
+    this.#update({ stage: 'looking' });
     return refusalIn(end.value);
   }
 
@@ -134,7 +134,7 @@ export class Restore {
       case 'refused':
         return refusalIn(fault.answer) ?? { kind: 'failed', code: null, description: textOf(fault.answer) };
       case 'unreadable':
-        this.#tell({ fault: 'unreadable' });
+        this.#update({ fault: 'unreadable' });
         return { kind: 'notVerified', reason: 'calledOff' };
       case 'aborted':
         // With the connection the job ends, too.
@@ -151,7 +151,7 @@ export class Restore {
       case 'outcomeUnknown':
       case 'tooLarge':
       case 'damaged':
-        this.#tell({ stage: 'looking' });
+        this.#update({ stage: 'looking' });
         // With all data there only reading tells; else the server waits in vain.
         return this.#isComplete ? null : { kind: 'notVerified', reason: 'connectionLost' };
     }
@@ -159,18 +159,18 @@ export class Restore {
 
   async #found(): Promise<StreamHolding | null> {
     const place = streamPlace(this.#report.stream);
-    const told = await askApi(this.deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
-    if (!told.ok) return null;
-    const { messages, firstSeq, lastSeq, consumers } = told.value.content;
-    return { messages, firstSeq, lastSeq, consumers, bytes: told.value.stored.bytes };
+    const info = await requestApi(this.deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
+    if (!info.ok) return null;
+    const { messages, firstSeq, lastSeq, consumers } = info.value.content;
+    return { messages, firstSeq, lastSeq, consumers, bytes: info.value.stored.bytes };
   }
 
   #unusable(fault: BackupFault): InsideFailure {
-    this.#tell({ fault });
+    this.#update({ fault });
     return { kind: 'unreadable' };
   }
 
-  #tell(part: Partial<RestoreReport>): void {
+  #update(part: Partial<RestoreReport>): void {
     this.#report = { ...this.#report, ...part };
     this.changed();
   }

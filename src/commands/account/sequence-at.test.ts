@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs, serverMs } from '../../domain/base/time';
 import { replyOf } from '../../testing/command-session';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { sequenceAt } from './sequence-at';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
@@ -31,7 +31,7 @@ function leader(find: (query: Query) => { readonly seq: number; readonly time: n
     clock: { now: () => localMs(0) },
     apiPrefix: () => ['$JS', 'API'],
     senders: { ask },
-  } as unknown as PipeDeps;
+  } as unknown as PipelineDeps;
   const at = (ms: number, signal = new AbortController().signal) =>
     sequenceAt(deps, { stream, time: serverMs(epoch + ms) }, signal);
   return { asked, at };

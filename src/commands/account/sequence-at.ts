@@ -3,7 +3,7 @@ import { add, compare, max, subtract, type Count } from '../../domain/base/count
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { getMessage } from './message';
 import { streamFacts } from './stream-facts';
 
@@ -12,7 +12,7 @@ import { streamFacts } from './stream-facts';
  * see that field and answer with their first message: when it is too early, it is looked for by halving.
  */
 export async function sequenceAt(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   { stream, time }: { readonly stream: StreamKey; readonly time: ServerMs },
   signal: AbortSignal,
 ): Promise<Result<Count | null, InsideFailure>> {
@@ -22,11 +22,11 @@ export async function sequenceAt(
   const found = await getMessage(deps, place, { start_time: start.toISOString(), next_by_subj: '>' });
   if (!found.ok) return found;
   if (found.value === null || found.value.time >= time) return ok(found.value?.seq ?? null);
-  return halve(deps, place, time, signal);
+  return binarySearch(deps, place, time, signal);
 }
 
-async function halve(
-  deps: PipeDeps,
+async function binarySearch(
+  deps: PipelineDeps,
   place: StreamPlace,
   time: ServerMs,
   signal: AbortSignal,
@@ -38,7 +38,7 @@ async function halve(
   let best: Count | null = null;
   while (compare(low, high) <= 0) {
     if (signal.aborted) return err({ kind: 'aborted' });
-    const middle = half(low, high);
+    const middle = midpoint(low, high);
     const found = await getMessage(deps, place, { seq: middle, next_by_subj: '>' });
     if (!found.ok) return found;
     const message = found.value;
@@ -52,7 +52,7 @@ async function halve(
 }
 
 /** The sequence in the middle, rounded down. */
-function half(low: Count, high: Count): Count {
+function midpoint(low: Count, high: Count): Count {
   const span = subtract(high, low);
   return add(low, typeof span === 'bigint' ? span / 2n : Math.floor(span / 2));
 }

@@ -3,11 +3,11 @@ import type { InsideFailure } from '../../domain/account/queries/ops';
 import type { StreamPlace } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
 import { streamFactsReply } from '../../wire/ops/stream-inside';
-import type { PipeDeps } from '../deps';
-import { askApi } from './ask';
+import type { PipelineDeps } from '../deps';
+import { requestApi } from './api-request';
 
 /** Asks the leader of a stream where it stands. */
-export async function streamFacts(deps: PipeDeps, place: StreamPlace): Promise<Result<StreamFacts, InsideFailure>> {
-  const answer = await askApi(deps, place, ['STREAM', 'INFO', place.name], '', streamFactsReply);
+export async function streamFacts(deps: PipelineDeps, place: StreamPlace): Promise<Result<StreamFacts, InsideFailure>> {
+  const answer = await requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamFactsReply);
   return answer.ok ? ok({ ...answer.value, asOf: deps.clock.now() }) : answer;
 }

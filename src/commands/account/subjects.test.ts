@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { replyOf } from '../../testing/command-session';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { subjects } from './subjects';
 
 const pageSize = 10;
@@ -22,7 +22,7 @@ function world(count: number) {
     clock: { now: () => localMs(clock.ms) },
     apiPrefix: () => ['$JS', 'API'],
     senders: { ask },
-  } as unknown as PipeDeps;
+  } as unknown as PipelineDeps;
   const read = async (wanted: number, notBefore = 0) => {
     const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
     const query = { stream, filter: '>', under: 's', search: '', sort: 'name', notBefore, wanted } as const;

@@ -12,19 +12,19 @@ import type { LocalMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
 import { subjectsReply } from '../../wire/ops/stream-inside';
-import type { PipeDeps } from '../deps';
-import type { Senders } from '../senders';
-import { askApi } from './ask';
+import type { AccountConnections } from '../account-connections';
+import type { PipelineDeps } from '../deps';
+import { requestApi } from './api-request';
 
 /** A page of 100,000 subjects is some 4 MB, and the server makes it anew for each (ms). */
 const pageDeadline = 20_000;
 /** Lists that are kept: the one that is looked at, and the one before. */
-const mostKept = 2;
+const maxCachedLists = 2;
 /** Rows of one answer. */
-const mostRows = 1000;
+const maxRows = 1000;
 
 /** What was read of the subjects that fit a filter. */
-interface Known {
+interface CachedSubjects {
   readonly list: SubjectList;
   readonly total: number;
   /** Where the next page begins. */
@@ -33,30 +33,30 @@ interface Known {
   readonly asOf: LocalMs;
 }
 
-const kept = new WeakMap<Senders, Map<string, Known>>();
+const cache = new WeakMap<AccountConnections, Map<string, CachedSubjects>>();
 
 /** A part of the tree of subjects. The list itself, which may be long, stays here. */
 export async function subjects(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   request: SubjectsRequest,
   signal: AbortSignal,
 ): Promise<Result<SubjectsPage, InsideFailure>> {
   const { stream, filter, under, search, sort, offset, limit, notBefore, wanted } = request;
   if (!isSubject(filter)) return err({ kind: 'unsendable' });
-  const lists = kept.get(deps.senders) ?? new Map<string, Known>();
-  kept.set(deps.senders, lists);
+  const lists = cache.get(deps.senders) ?? new Map<string, CachedSubjects>();
+  cache.set(deps.senders, lists);
   const key = `${stream}\n${filter}`;
   const last = lists.get(key);
   const known = last !== undefined && last.asOf >= notBefore ? last : null;
-  const read = await readOn(deps, streamPlace(stream), filter, known, Math.min(wanted, mostSubjects), signal);
+  const read = await readMore(deps, streamPlace(stream), filter, known, Math.min(wanted, mostSubjects), signal);
   if (!read.ok) return read;
   lists.delete(key);
   lists.set(key, read.value);
-  for (const old of [...lists.keys()].slice(0, -mostKept)) lists.delete(old);
+  for (const old of [...lists.keys()].slice(0, -maxCachedLists)) lists.delete(old);
   const { list, total, asOf } = read.value;
   const branch = sortBranch(search === '' ? branchOf(list, under) : searchSubjects(list, under, search), sort);
   return ok({
-    rows: branch.rows.slice(offset, offset + Math.min(limit, mostRows)),
+    rows: branch.rows.slice(offset, offset + Math.min(limit, maxRows)),
     count: branch.rows.length,
     subjects: branch.subjects,
     messages: branch.messages,
@@ -67,14 +67,14 @@ export async function subjects(
 }
 
 /** Page after page, until there are as many as are wanted. */
-async function readOn(
-  deps: PipeDeps,
+async function readMore(
+  deps: PipelineDeps,
   place: StreamPlace,
   filter: string,
-  known: Known | null,
+  known: CachedSubjects | null,
   wanted: number,
   signal: AbortSignal,
-): Promise<Result<Known, InsideFailure>> {
+): Promise<Result<CachedSubjects, InsideFailure>> {
   if (known !== null && (known.list.subjects.length >= wanted || known.next >= known.total)) return ok(known);
   const tokens = ['STREAM', 'INFO', place.name];
   // Between two pages a subject may have come or gone: each counts once.
@@ -84,7 +84,7 @@ async function readOn(
   for (;;) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const body = JSON.stringify({ subjects_filter: filter, ...(next === 0 ? {} : { offset: next }) });
-    const answer = await askApi(deps, place, tokens, body, subjectsReply, pageDeadline);
+    const answer = await requestApi(deps, place, tokens, body, subjectsReply, pageDeadline);
     if (!answer.ok) return answer;
     const { subjects: page, total } = answer.value;
     for (const [subject, count] of page) entries.set(subject, count);

@@ -5,14 +5,14 @@ import { ok, type Result } from '../../lib/result';
 import { putObject } from '../../transport/account-objects';
 import type { BucketPlace } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';
-import type { PipeDeps } from '../deps';
-import type { Begin } from './jobs';
+import type { PipelineDeps } from '../deps';
+import type { JobStarter } from './jobs';
 import { entryAt, readRow, rowOf, Transfer } from './objects';
 import { clientFailure, writableObjectStore } from './own-connection';
-import { clearPieces } from './purge-pieces';
+import { cleanUpChunks } from './purge-chunks';
 
 /** Writes a file into a store. One that breaks off leaves nothing there, as far as the store can be asked. */
-export function uploadJob(deps: PipeDeps, args: BucketArgs & UploadArgs): Result<Begin, InsideFailure> {
+export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, InsideFailure> {
   const bucket = writableObjectStore(deps, args.stream);
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -27,7 +27,7 @@ export function uploadJob(deps: PipeDeps, args: BucketArgs & UploadArgs): Result
 }
 
 async function upload(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   transport: Transport,
   place: BucketPlace,
   { stream, name, description, content }: BucketArgs & UploadArgs,
@@ -39,23 +39,23 @@ async function upload(
   const before = await entryAt(transport, place, entry);
   if (!before.ok) return before.error;
   const begun = new Set<string>();
-  const news = {
+  const listener = {
     begun: (subject: string) => void begun.add(subject),
     acknowledged: (bytes: number) => transfer.at(bytes),
   };
-  const put = await putObject(transport, place, { entry, name, description, content }, news, signal);
+  const put = await putObject(transport, place, { entry, name, description, content }, listener, signal);
   if (put.ok) {
     transfer.done(readRow(entry, put.value), null);
     return 'done';
   }
-  const [pieces] = begun;
-  if (pieces === undefined) return clientFailure(put.error);
+  const [chunkSubject] = begun;
+  if (chunkSubject === undefined) return clientFailure(put.error);
   transfer.leaves('removing');
-  const purge = { kind: 'streamPurge', stream, filter: pieces, upToSequence: null, keep: null } as const;
-  const left = await clearPieces(deps, transport, purge, async () => {
+  const purge = { kind: 'streamPurge', stream, filter: chunkSubject, upToSequence: null, keep: null } as const;
+  const left = await cleanUpChunks(deps, transport, purge, async () => {
     const found = await entryAt(transport, place, entry);
     if (!found.ok) return null;
-    if (found.value === null || !pieces.endsWith(`.${found.value.nuid}`)) return false;
+    if (found.value === null || !chunkSubject.endsWith(`.${found.value.nuid}`)) return false;
     transfer.done(rowOf(entry, found.value), null);
     return true;
   });

@@ -6,21 +6,21 @@ import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { TransportError } from '../../transport/transport';
 import type { Family, ReplyProblem } from '../../wire/decoded';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 
 /** Leaders answer in 2 to 9 ms; one that does not is silent, not slow (ms). */
 const deadline: DurationMs = 3000;
 
 /** The API of one account in one domain. */
-export interface ApiPlace {
+export interface ApiAddress {
   readonly account: AccountId;
   readonly domain: DomainName;
 }
 
 /** One request to the API of an account: `STREAM.INFO.ORDERS` is `['STREAM', 'INFO', 'ORDERS']`. Reads only. */
-export async function askApi<T>(
-  deps: PipeDeps,
-  { account, domain }: ApiPlace,
+export async function requestApi<T>(
+  deps: PipelineDeps,
+  { account, domain }: ApiAddress,
   tokens: readonly string[],
   body: string,
   family: Family<T>,

@@ -5,38 +5,38 @@ import type { DurationMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
 import type { Transport } from '../../transport/transport';
 import { runAudited } from '../audited';
-import type { PipeDeps } from '../deps';
+import type { PipelineDeps } from '../deps';
 import { pause, planNow, runCommand } from '../run';
 
-type Purge = Extract<Command, { kind: 'streamPurge' }>;
+type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 
 /** A server that was killed is replaced within seconds, or started again (ms). */
-const patience: DurationMs = 10 * 60_000;
-const between: DurationMs = 1000;
+const retryFor: DurationMs = 10 * 60_000;
+const retryInterval: DurationMs = 1000;
 
 /**
  * Takes away the pieces of an upload that broke off, as soon as its store answers again: servers keep for good what no entry
  * names. `isNamed`: its entry was stored all the same; `null`: not known yet.
  */
-export async function clearPieces(
-  deps: PipeDeps,
+export async function cleanUpChunks(
+  deps: PipelineDeps,
   transport: Transport,
-  pieces: Purge,
+  purge: ChunkPurgeCommand,
   isNamed: () => Promise<boolean | null>,
 ): Promise<PiecesLeft | 'stored'> {
-  for (let waited = 0; waited < patience && !isClosed(transport); waited += between) {
+  for (let waited = 0; waited < retryFor && !isClosed(transport); waited += retryInterval) {
     const named = await isNamed();
     if (named === true) return 'stored';
-    const left = named === null ? null : await purgePieces(deps, pieces);
+    const left = named === null ? null : await purgeChunks(deps, purge);
     if (left !== null) return left;
-    await pause(deps, between);
+    await pause(deps, retryInterval);
   }
   return 'unknown';
 }
 
 /** Through the pipe of all commands. `null`: it was not done, or not seen, and may be later. */
-export async function purgePieces(deps: PipeDeps, pieces: Purge): Promise<PiecesLeft | null> {
-  const plan = await planNow(deps, pieces);
+export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand): Promise<PiecesLeft | null> {
+  const plan = await planNow(deps, purge);
   const { permit } = plan;
   if (permit.kind === 'refused') return refusedFor(permit.reason);
   const ran = await runAudited(deps, plan, async () => ok(await runCommand(deps, plan)));

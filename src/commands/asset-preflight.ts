@@ -24,32 +24,32 @@ import { readStreamConfig } from '../domain/config/stream/wire';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
 import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';
-import { askApi } from './account/ask';
-import { askConsumer, consumerNotFound } from './account/consumer';
-import type { PipeDeps } from './deps';
+import { requestApi } from './account/api-request';
+import { consumerNotFound, requestConsumerInfo } from './account/consumer';
+import type { PipelineDeps } from './deps';
 
 /** `JSStreamNotFoundErr`, `JSNoMessageFoundErr` */
 const streamNotFound = 10059;
 const noMessage = 10037;
 
 /** Reads a stream, a consumer or a message, and holds what is asked for against it. What is not answered is `nothing`. */
-export async function lookAtAsset(deps: PipeDeps, look: AssetLook): Promise<Looked> {
-  switch (look.kind) {
+export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetLook): Promise<Looked> {
+  switch (preflight.kind) {
     case 'streamAgainst':
-      return streamAgainst(deps, look.stream, look.config);
+      return compareWithStream(deps, preflight.stream, preflight.config);
     case 'consumerAgainst':
-      return consumerAgainst(deps, look.consumer, look.config);
+      return compareWithConsumer(deps, preflight.consumer, preflight.config);
     case 'consumer':
-      return lookAtConsumer(deps, look);
+      return runConsumerPreflight(deps, preflight);
     case 'streamContent': {
-      const content = await contentOf(deps, streamPlace(look.stream), look.filter);
+      const content = await contentOf(deps, streamPlace(preflight.stream), preflight.filter);
       return content.ok ? { kind: 'streamContent', content: content.value } : goneOrNothing(content.error);
     }
     case 'message': {
-      const place = streamPlace(look.stream);
+      const place = streamPlace(preflight.stream);
       const content = await contentOf(deps, place, null);
       if (!content.ok) return goneOrNothing(content.error);
-      const message = await askMessage(deps, place, `{"seq":${String(look.sequence)}}`);
+      const message = await requestMessageHead(deps, place, `{"seq":${String(preflight.sequence)}}`);
       if (message.ok) return { kind: 'message', content: content.value, message: message.value };
       return isRefusal(message.error, noMessage)
         ? { kind: 'message', content: content.value, message: null }
@@ -58,38 +58,38 @@ export async function lookAtAsset(deps: PipeDeps, look: AssetLook): Promise<Look
   }
 }
 
-async function lookAtConsumer(
-  deps: PipeDeps,
+async function runConsumerPreflight(
+  deps: PipelineDeps,
   { consumer, start }: Extract<AssetLook, { kind: 'consumer' }>,
 ): Promise<Looked> {
-  const told = await askConsumer(deps, consumer);
-  if (!told.ok) return goneOrNothing(told.error);
-  const { facts, config } = told.value;
+  const info = await requestConsumerInfo(deps, consumer);
+  if (!info.ok) return goneOrNothing(info.error);
+  const { facts, config } = info.value;
   if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts };
   const since = JSON.stringify({ start_time: config.optStartTime, next_by_subj: '>' });
-  const first = await askMessage(deps, streamPlace(consumerPlace(consumer).stream), since);
+  const first = await requestMessageHead(deps, streamPlace(consumerPlace(consumer).stream), since);
   if (!first.ok && !isRefusal(first.error, noMessage)) return nothingLooked;
   return { kind: 'consumer', facts, first: first.ok ? first.value.sequence : null };
 }
 
-async function streamAgainst(deps: PipeDeps, key: StreamKey, config: string): Promise<Looked> {
+async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: string): Promise<Looked> {
   const place = streamPlace(key);
-  const told = await askStream(deps, place);
+  const info = await requestStreamInfo(deps, place);
   const model = deps.model();
   // A name that no subject can hold is none of a stream that is there: what is wrong with it is told by its own rule.
-  const isNew = !told.ok && (isRefusal(told.error, streamNotFound) || told.error.kind === 'unsendable');
-  if (model === null || (!told.ok && !isNew)) return nothingLooked;
-  const present = told.ok ? { ...told.value, stored: await counted(deps, place, told.value, config) } : null;
-  const held = holdStream(config, present, worldOf(model, place));
-  return { kind: 'streamAgainst', held, content: told.ok ? told.value.content : null };
+  const isNew = !info.ok && (isRefusal(info.error, streamNotFound) || info.error.kind === 'unsendable');
+  if (model === null || (!info.ok && !isNew)) return nothingLooked;
+  const present = info.ok ? { ...info.value, stored: await withExpiredCount(deps, place, info.value, config) } : null;
+  const comparison = holdStream(config, present, streamEnvironmentOf(model, place));
+  return { kind: 'streamAgainst', held: comparison, content: info.ok ? info.value.content : null };
 }
 
 /**
  * With the number of messages beyond an age limit that is asked for, where their first and last time leave it open: one
  * question, which servers refuse before 2.11.
  */
-async function counted(
-  deps: PipeDeps,
+async function withExpiredCount(
+  deps: PipelineDeps,
   place: StreamPlace,
   { content, stored }: StreamTold,
   asked: string,
@@ -99,11 +99,11 @@ async function counted(
   // Sequences without a message would be counted as well.
   if (config === undefined || oldest === null || content.deleted !== 0) return stored;
   if (lostBy('maxAge', config, stored) !== null) return stored;
-  const kept = await askMessage(deps, place, JSON.stringify({ start_time: new Date(oldest).toISOString() }));
+  const kept = await requestMessageHead(deps, place, JSON.stringify({ start_time: new Date(oldest).toISOString() }));
   return kept.ok ? { ...stored, older: subtract(kept.value.sequence, content.firstSeq) } : stored;
 }
 
-function worldOf(model: ClusterModel, place: StreamPlace): StreamWorld {
+function streamEnvironmentOf(model: ClusterModel, place: StreamPlace): StreamWorld {
   const { account, domain, name } = place;
   const stream = model.streams.get(streamKey(domain, account, name));
   return {
@@ -114,27 +114,27 @@ function worldOf(model: ClusterModel, place: StreamPlace): StreamWorld {
   };
 }
 
-async function consumerAgainst(deps: PipeDeps, key: ConsumerKey, config: string): Promise<Looked> {
+async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config: string): Promise<Looked> {
   const { stream } = consumerPlace(key);
   const place = streamPlace(stream);
-  const [told, own] = await Promise.all([askStream(deps, place), askConsumer(deps, key)]);
+  const [info, own] = await Promise.all([requestStreamInfo(deps, place), requestConsumerInfo(deps, key)]);
   const model = deps.model();
-  if (!told.ok) return goneOrNothing(told.error);
+  if (!info.ok) return goneOrNothing(info.error);
   const isNew = !own.ok && (isRefusal(own.error, consumerNotFound) || own.error.kind === 'unsendable');
   if (model === null || (!own.ok && !isNew)) return nothingLooked;
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
-  const held: HeldConfig = holdConsumer(config, present, place.name, {
+  const comparison: HeldConfig = holdConsumer(config, present, place.name, {
     version: lowestVersion(model.servers.values()),
-    stream: readStreamConfig(told.value.config).config,
-    consumers: othersOf(model, key),
+    stream: readStreamConfig(info.value.config).config,
+    consumers: otherConsumers(model, key),
     limits: null,
     serverLimits: serverLimits({ fit: fitContext([...model.servers.values()]), domain: place.domain }),
   });
-  return { kind: 'consumerAgainst', held, facts: own.ok ? own.value.facts : null };
+  return { kind: 'consumerAgainst', held: comparison, facts: own.ok ? own.value.facts : null };
 }
 
 /** The other consumers of a stream that the picture has, in what decides who gets a message of a work queue. */
-function othersOf({ consumers }: ClusterModel, key: ConsumerKey) {
+function otherConsumers({ consumers }: ClusterModel, key: ConsumerKey) {
   const { stream } = consumerPlace(key);
   return [...consumers.values()].flatMap(({ key: other, stream: of, name, config }) => {
     if (of !== stream || other === key || config === null) return [];
@@ -144,32 +144,32 @@ function othersOf({ consumers }: ClusterModel, key: ConsumerKey) {
 
 /** With a filter also how many messages match it, and the first of them. */
 async function contentOf(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   place: StreamPlace,
   filter: string | null,
 ): Promise<Result<StreamContent, InsideFailure>> {
-  const told = await askStream(deps, place);
-  if (!told.ok || filter === null) return told.ok ? { ok: true, value: told.value.content } : told;
+  const info = await requestStreamInfo(deps, place);
+  if (!info.ok || filter === null) return info.ok ? { ok: true, value: info.value.content } : info;
   const tokens = ['STREAM', 'INFO', place.name];
-  const matching = await askApi(deps, place, tokens, JSON.stringify({ subjects_filter: filter }), matchingReply);
+  const matching = await requestApi(deps, place, tokens, JSON.stringify({ subjects_filter: filter }), matchingReply);
   if (!matching.ok) return matching;
-  const first = await askMessage(deps, place, JSON.stringify({ seq: 1, next_by_subj: filter }));
+  const first = await requestMessageHead(deps, place, JSON.stringify({ seq: 1, next_by_subj: filter }));
   if (!first.ok && !isRefusal(first.error, noMessage)) return first;
   const firstMatching = first.ok ? first.value.sequence : null;
-  return { ok: true, value: { ...told.value.content, matching: matching.value, firstMatching } };
+  return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
 }
 
-function askStream(deps: PipeDeps, place: StreamPlace): Promise<Result<StreamTold, InsideFailure>> {
-  return askApi(deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
+function requestStreamInfo(deps: PipelineDeps, place: StreamPlace): Promise<Result<StreamTold, InsideFailure>> {
+  return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
 }
 
 /** One message without its body, as `STREAM.MSG.GET` is asked for it. */
-export function askMessage(
-  deps: PipeDeps,
+export function requestMessageHead(
+  deps: PipelineDeps,
   place: StreamPlace,
   body: string,
 ): Promise<Result<MessageTold, InsideFailure>> {
-  return askApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
+  return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
 }
 
 function goneOrNothing(failure: InsideFailure): Looked {

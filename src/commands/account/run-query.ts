@@ -2,24 +2,28 @@ import type { InsideFailure, InsideName, InsideOps, InsideRequest } from '../../
 import { streamPlace } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
-import type { PipeDeps } from '../deps';
-import { askApi } from './ask';
+import type { PipelineDeps } from '../deps';
+import { requestApi } from './api-request';
 
-type Answer<Name extends InsideName> = Promise<Result<InsideOps[Name]['value'], InsideFailure>>;
-type Handlers = {
-  readonly [Name in InsideName]: (deps: PipeDeps, args: InsideOps[Name]['args'], signal: AbortSignal) => Answer<Name>;
+type QueryResponse<Name extends InsideName> = Promise<Result<InsideOps[Name]['value'], InsideFailure>>;
+type QueryHandlers = {
+  readonly [Name in InsideName]: (
+    deps: PipelineDeps,
+    args: InsideOps[Name]['args'],
+    signal: AbortSignal,
+  ) => QueryResponse<Name>;
 };
 
 /** Who answers what. What few sessions ask for is loaded when it is asked for first. */
-const handlers: Handlers = {
+const handlers: QueryHandlers = {
   streamConfig: (deps, { stream }) => {
     const place = streamPlace(stream);
-    return askApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
+    return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
   },
   accountStreams: async (...asked) => (await import('./account')).accountStreams(...asked),
   accountLimits: async (deps, args) => (await import('./account')).accountLimits(deps, args),
   streamConsumers: async (...asked) => (await import('./account')).streamConsumers(...asked),
-  consumerDetail: async (deps, { consumer }) => (await import('./consumer')).askConsumer(deps, consumer),
+  consumerDetail: async (deps, { consumer }) => (await import('./consumer')).requestConsumerInfo(deps, consumer),
   publish: async (deps, args) => (await import('./publish')).publish(deps, args),
   fetchNext: async (deps, args, signal) => (await import('./consume')).fetchNext(deps, args, signal),
   settle: async (deps, args) => (await import('./consume')).settle(deps, args),
@@ -27,14 +31,14 @@ const handlers: Handlers = {
   keyWrite: async (deps, args) => (await import('./keys')).keyWrite(deps, args),
   objectList: async (deps, args) => (await import('./objects')).objectList(deps, args),
   objectDelete: async (deps, args) => (await import('./objects')).objectDelete(deps, args),
-  ownerlessPieces: async (deps, args) => (await import('./ownerless-pieces')).ownerlessPieces(deps, args),
-  removeOwnerless: async (deps, args) => (await import('./ownerless-pieces')).removeOwnerless(deps, args),
+  ownerlessPieces: async (deps, args) => (await import('./orphaned-chunks')).findOrphanedChunks(deps, args),
+  removeOwnerless: async (deps, args) => (await import('./orphaned-chunks')).removeOrphanedChunks(deps, args),
   startJob: async (deps, args) => (await import('./job-ops')).startJob(deps, args),
   readJob: async (deps, args, signal) => (await import('./job-ops')).readJob(deps, args, signal),
   stopJob: async (deps, args) => (await import('./job-ops')).stopJob(deps, args),
   readBackup: async (_deps, args) => (await import('./backup-file')).readBackup(args),
-  restoreRemains: async (deps, args) => (await import('./restore-remains')).restoreRemains(deps, args),
-  freeRestoredName: async (deps, args) => (await import('./restore-remains')).freeRestoredName(deps, args),
+  restoreRemains: async (deps, args) => (await import('./restore-leftovers')).findRestoreLeftovers(deps, args),
+  freeRestoredName: async (deps, args) => (await import('./restore-leftovers')).freeRestoredName(deps, args),
   message: async (deps, args) => (await import('./message')).message(deps, args),
   messagePage: async (...asked) => (await import('./message-page')).messagePage(...asked),
   sequenceAt: async (...asked) => (await import('./sequence-at')).sequenceAt(...asked),
@@ -43,13 +47,17 @@ const handlers: Handlers = {
 };
 
 /** Asks the inside of an account. */
-export function inside(
-  deps: PipeDeps,
+export function runAccountQuery(
+  deps: PipelineDeps,
   { name, args }: InsideRequest,
   signal: AbortSignal,
 ): Promise<Result<unknown, InsideFailure>> {
   // The page's side puts both together by the table of questions.
   // oxlint-disable-next-line typescript/consistent-type-assertions
-  const handler = handlers[name] as (deps: PipeDeps, args: unknown, signal: AbortSignal) => Answer<InsideName>;
+  const handler = handlers[name] as (
+    deps: PipelineDeps,
+    args: unknown,
+    signal: AbortSignal,
+  ) => QueryResponse<InsideName>;
   return handler(deps, args, signal);
 }

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { isRestoring, whileRestoring } from './restoring';
+import { isRestoring, whileRestoring } from './restore-lock';
 
 const [big, other] = ['BIG', 'OTHER'].map((name) => streamKey(domainName(''), accountId('APP'), streamName(name)));
 if (big === undefined || other === undefined) throw new Error('no streams');
@@ -23,7 +23,7 @@ describe('a restore that runs', () => {
     browser({ query, request });
     const seen = await whileRestoring(big, async () => {
       vi.resetModules();
-      const next = await import('./restoring');
+      const next = await import('./restore-lock');
       return [await isRestoring(big), await next.isRestoring(big), await next.isRestoring(other)];
     });
     expect(seen).toEqual([true, true, false]);

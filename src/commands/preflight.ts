@@ -7,43 +7,43 @@ import { connzReply } from '../wire/connz';
 import { connzBody } from '../wire/connz-request';
 import { streamConfigReply } from '../wire/ops/stream-config';
 import { varzReply } from '../wire/varz';
-import type { PipeDeps } from './deps';
+import type { PipelineDeps } from './deps';
 
 /** Leaders answer within 10 ms; one that does not is silent (ms). */
-const lookDeadline: DurationMs = 2000;
+const preflightDeadline: DurationMs = 2000;
 
 /** `JSStreamNotFoundErr` */
 const streamNotFound = 10059;
 
 /** Rows of one list: a page of CONNZ, some 100 kB. */
-const mostClients = 256;
+const maxClients = 256;
 
 /** Asks what only one command needs. Reads; what is not answered or not understood is `nothing`. */
-export async function lookFor(deps: PipeDeps, look: Look): Promise<Looked> {
-  switch (look.kind) {
+export async function runPreflight(deps: PipelineDeps, preflight: Look): Promise<Looked> {
+  switch (preflight.kind) {
     case 'nothing':
       return nothingLooked;
     case 'streamConfig': {
-      const prefix = deps.apiPrefix(look.account, look.domain);
-      if (prefix === null || !isToken(look.stream)) return nothingLooked;
-      const request = { subject: [...prefix, 'STREAM', 'INFO', look.stream], body: '' };
-      const answer = await deps.senders.ask(look.account, request, lookDeadline);
+      const prefix = deps.apiPrefix(preflight.account, preflight.domain);
+      if (prefix === null || !isToken(preflight.stream)) return nothingLooked;
+      const request = { subject: [...prefix, 'STREAM', 'INFO', preflight.stream], body: '' };
+      const answer = await deps.senders.ask(preflight.account, request, preflightDeadline);
       const reply = answer.ok ? streamConfigReply.read(answer.value.payload) : null;
       if (reply?.ok === true) return reply.value;
       const isGone = reply?.error.kind === 'refused' && reply.error.refusal.errorCode === streamNotFound;
       return isGone ? { kind: 'streamGone' } : nothingLooked;
     }
     case 'serverConfig': {
-      const reply = varzReply.read(await system(deps, look.server, 'VARZ', ''));
+      const reply = varzReply.read(await system(deps, preflight.server, 'VARZ', ''));
       return reply.ok
         ? { kind: 'serverConfig', loadedAt: reply.value.configLoaded, digest: reply.value.configDigest }
         : nothingLooked;
     }
     case 'client': {
-      const reply = connzReply.read(await system(deps, look.server, 'CONNZ', connzBody({ cid: look.cid })));
+      const reply = connzReply.read(await system(deps, preflight.server, 'CONNZ', connzBody({ cid: preflight.cid })));
       if (!reply.ok) return nothingLooked;
-      const client = reply.value.connections.find(({ cid }) => cid === look.cid) ?? null;
-      return { kind: 'client', client, own: deps.senders.isOwn(look.server, look.cid) };
+      const client = reply.value.connections.find(({ cid }) => cid === preflight.cid) ?? null;
+      return { kind: 'client', client, own: deps.senders.isOwn(preflight.server, preflight.cid) };
     }
     case 'streamAgainst':
     case 'consumerAgainst':
@@ -51,20 +51,20 @@ export async function lookFor(deps: PipeDeps, look: Look): Promise<Looked> {
     case 'streamContent':
     case 'message':
       // Knows every field of every configuration: loaded by the first of these commands.
-      return (await import('./asset-look')).lookAtAsset(deps, look);
+      return (await import('./asset-preflight')).runAssetPreflight(deps, preflight);
   }
 }
 
 /** The time by the server that this console talks to; `null`: it does not tell. */
-export async function serverTime(deps: PipeDeps): Promise<ServerMs | null> {
+export async function serverTime(deps: PipelineDeps): Promise<ServerMs | null> {
   const id = deps.transport.server?.id;
   const reply = id === undefined ? null : varzReply.read(await system(deps, serverId(id), 'VARZ', ''));
   return reply?.ok === true ? reply.value.server.time : null;
 }
 
 /** A page of the clients of a server, those first that have most waiting to be sent. `null`: it does not answer. */
-export async function clientsOf(deps: PipeDeps, server: ServerId): Promise<ClientList | null> {
-  const page = { offset: 0, limit: mostClients, sort: 'pending' } as const;
+export async function clientsOf(deps: PipelineDeps, server: ServerId): Promise<ClientList | null> {
+  const page = { offset: 0, limit: maxClients, sort: 'pending' } as const;
   const reply = connzReply.read(await system(deps, server, 'CONNZ', connzBody(page)));
   if (!reply.ok) return null;
   const clients = reply.value.connections;
@@ -73,8 +73,8 @@ export async function clientsOf(deps: PipeDeps, server: ServerId): Promise<Clien
 }
 
 /** Nothing at all where no answer came: what cannot be decoded. */
-async function system({ senders }: PipeDeps, server: ServerId, what: string, body: string): Promise<Uint8Array> {
+async function system({ senders }: PipelineDeps, server: ServerId, what: string, body: string): Promise<Uint8Array> {
   if (!isToken(server)) return new Uint8Array();
-  const answer = await senders.ask(null, { subject: ['$SYS', 'REQ', 'SERVER', server, what], body }, lookDeadline);
+  const answer = await senders.ask(null, { subject: ['$SYS', 'REQ', 'SERVER', server, what], body }, preflightDeadline);
   return answer.ok ? answer.value.payload : new Uint8Array();
 }

@@ -6,27 +6,27 @@ import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { Reply } from '../../transport/transport';
 import { readDirectReply, type StoredMessage } from '../../wire/ops/stored-message';
-import type { PipeDeps } from '../deps';
-import type { Senders } from '../senders';
-import { failureOf } from './ask';
+import type { AccountConnections } from '../account-connections';
+import type { PipelineDeps } from '../deps';
+import { failureOf } from './api-request';
 import { bodyOf, getMessage, type MessageQuery } from './message';
 
 /** Which messages, oldest first. */
-export interface Climb {
+export interface ScanRequest {
   readonly from: Count;
   /** Last sequence of interest. */
   readonly upTo: Count;
   /** Subject, which may have wildcards; empty: all. */
   readonly filter: string;
-  readonly most: number;
+  readonly maxMessages: number;
   /** Bytes of bodies after which it ends. */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
 }
 
-export type ClimbedMessage = Omit<StoredMessage, 'headerBlock'>;
+export type ScannedMessage = Omit<StoredMessage, 'headerBlock'>;
 
-export interface Climbed {
-  readonly messages: readonly ClimbedMessage[];
+export interface ScanResult {
+  readonly messages: readonly ScannedMessage[];
   /** There are more that fit, up to the last sequence of interest. */
   readonly more: boolean;
 }
@@ -35,35 +35,40 @@ export interface Climbed {
 const quietMs = 1000;
 const batchDeadline = 5000;
 /** How long copies are not asked again that did not answer in batches (ms). */
-const asideMs = 60_000;
+const directGetBackoffMs = 60_000;
 /** Requests to the leader at once. */
 const parallel = 8;
 
-const aside = new WeakMap<Senders, Map<string, LocalMs>>();
+const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>();
 
 /**
  * Reads a batch from any copy of the stream: 2.11 and later, where the stream allows it. `null`: not to be had so. An
  * account that is reached through an import may let one reply pass only (no `response_type: stream`).
  */
-export async function climbCopies(
-  deps: PipeDeps,
+export async function scanReplicas(
+  deps: PipelineDeps,
   place: StreamPlace,
-  climb: Climb,
-): Promise<Result<Climbed, InsideFailure> | null> {
-  const set = aside.get(deps.senders) ?? new Map<string, LocalMs>();
-  aside.set(deps.senders, set);
+  scan: ScanRequest,
+): Promise<Result<ScanResult, InsideFailure> | null> {
+  const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
+  directGetFailures.set(deps.senders, set);
   const key = `${place.domain}\n${place.account}\n${place.name}`;
-  const putAside = () => {
+  const backOff = () => {
     set.set(key, deps.clock.now());
     return null;
   };
   const since = set.get(key);
-  if (since !== undefined && deps.clock.now() - since < asideMs) return null;
+  if (since !== undefined && deps.clock.now() - since < directGetBackoffMs) return null;
   const prefix = deps.apiPrefix(place.account, place.domain);
   const subject = [...(prefix ?? []), 'DIRECT', 'GET', place.name];
   if (prefix === null || !subject.every(isToken)) return null;
-  const { from, most, mostBytes, filter } = climb;
-  const body = bodyOf({ seq: from, batch: most, max_bytes: mostBytes, next_by_subj: filter === '' ? '>' : filter });
+  const { from, maxMessages, maxBytes, filter } = scan;
+  const body = bodyOf({
+    seq: from,
+    batch: maxMessages,
+    max_bytes: maxBytes,
+    next_by_subj: filter === '' ? '>' : filter,
+  });
   const read = ({ added, status, payload }: Reply) => readDirectReply(added, status, payload);
   const isLast = (reply: Reply) => {
     const { kind, ...rest } = read(reply);
@@ -73,26 +78,26 @@ export async function climbCopies(
   const gathered = await deps.senders.gather(place.account, { subject, body }, options);
   if (!gathered.ok) {
     const failure = failureOf(gathered.error);
-    return failure.kind === 'notLive' || failure.kind === 'aborted' ? err(failure) : putAside();
+    return failure.kind === 'notLive' || failure.kind === 'aborted' ? err(failure) : backOff();
   }
   const { replies, damaged, complete } = gathered.value;
   const parts = replies.map(read);
   const last = parts.at(-1);
-  if (!complete || last === undefined) return putAside();
+  if (!complete || last === undefined) return backOff();
   // A message that only the leader can tell byte for byte: headers that the client library does not read.
   if (damaged.length > 0 || parts.some(({ kind }) => kind === 'unreadable')) return null;
-  if (last.kind === 'message') return putAside();
+  if (last.kind === 'message') return backOff();
   const messages = parts.flatMap((part) => (part.kind === 'message' ? [part.message] : []));
-  return ok(upTo(climb, messages, last.kind === 'end' && last.pending !== null && last.pending > 0));
+  return ok(upTo(scan, messages, last.kind === 'end' && last.pending !== null && last.pending > 0));
 }
 
 /** What lies beyond the last sequence of interest is left out. */
-function upTo(climb: Climb, messages: readonly ClimbedMessage[], hasPending: boolean): Climbed {
-  const kept = messages.filter(({ seq }) => compare(seq, climb.upTo) <= 0);
+function upTo(scan: ScanRequest, messages: readonly ScannedMessage[], hasPending: boolean): ScanResult {
+  const kept = messages.filter(({ seq }) => compare(seq, scan.upTo) <= 0);
   const last = kept.at(-1);
   return {
     messages: kept,
-    more: kept.length === messages.length && hasPending && last !== undefined && compare(last.seq, climb.upTo) < 0,
+    more: kept.length === messages.length && hasPending && last !== undefined && compare(last.seq, scan.upTo) < 0,
   };
 }
 
@@ -100,39 +105,38 @@ function upTo(climb: Climb, messages: readonly ClimbedMessage[], hasPending: boo
  * Reads one message after the other from the stream's leader, which every version does: several at once where they are
  * asked for by sequence, and by "the next one" where there was nothing, so that deleted ranges are stepped over.
  */
-export async function climbLeader(
-  deps: PipeDeps,
+export async function scanLeader(
+  deps: PipelineDeps,
   place: StreamPlace,
-  climb: Climb,
+  scan: ScanRequest,
   signal: AbortSignal,
-): Promise<Result<Climbed, InsideFailure>> {
-  const { from, filter, most, mostBytes } = climb;
+): Promise<Result<ScanResult, InsideFailure>> {
+  const { from, filter, maxMessages, maxBytes } = scan;
   const found: StoredMessage[] = [];
   let bytes = 0;
   let next: Count = from;
   let hops = true;
-  while (found.length < most && bytes < mostBytes && compare(next, climb.upTo) <= 0) {
+  while (found.length < maxMessages && bytes < maxBytes && compare(next, scan.upTo) <= 0) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const queries: readonly MessageQuery[] = hops
       ? [{ seq: next, next_by_subj: filter === '' ? '>' : filter }]
-      : sequences(next, Math.min(parallel, most - found.length), climb.upTo).map((seq) => ({ seq }));
+      : sequences(next, Math.min(parallel, maxMessages - found.length), scan.upTo).map((seq) => ({ seq }));
     const answers = await Promise.all(queries.map((query) => getMessage(deps, place, query)));
     const failed = answers.find((answer) => !answer.ok);
     if (failed !== undefined) return failed;
     const messages = answers.flatMap((answer) => (answer.ok && answer.value !== null ? [answer.value] : []));
     const [first] = messages;
-    if (hops && (first === undefined || compare(first.seq, climb.upTo) > 0))
-      return ok({ messages: found, more: false });
+    if (hops && (first === undefined || compare(first.seq, scan.upTo) > 0)) return ok({ messages: found, more: false });
     found.push(...messages);
     bytes += messages.reduce((sum, { body }) => sum + body.length, 0);
     next = add(hops && first !== undefined ? first.seq : next, hops ? 1 : queries.length);
     hops = filter !== '' || messages.length === 0;
   }
-  return ok({ messages: found, more: compare(next, climb.upTo) <= 0 });
+  return ok({ messages: found, more: compare(next, scan.upTo) <= 0 });
 }
 
-function sequences(from: Count, most: number, upTo: Count): readonly Count[] {
+function sequences(from: Count, maxMessages: number, upTo: Count): readonly Count[] {
   const all: Count[] = [];
-  for (let seq = from; all.length < most && compare(seq, upTo) <= 0; seq = add(seq, 1)) all.push(seq);
+  for (let seq = from; all.length < maxMessages && compare(seq, upTo) <= 0; seq = add(seq, 1)) all.push(seq);
   return all;
 }

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { commandSession, replyOf } from '../../testing/command-session';
+import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
-import type { PipeDeps } from '../deps';
-import { Senders } from '../senders';
-import { clearPieces } from './purge-pieces';
+import type { PipelineDeps } from '../deps';
+import { cleanUpChunks } from './purge-chunks';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const pieces = { kind: 'streamPurge', stream, filter: 'S.x', upToSequence: null, keep: null } as const;
 
 async function broken() {
   // What knows configurations is loaded by the first look: the clock of a test would run on meanwhile.
-  await import('../asset-look');
-  const given: PipeDeps[] = [];
+  await import('../asset-preflight');
+  const given: PipelineDeps[] = [];
   const session = await commandSession((deps) => {
-    given.push({ ...deps, senders: new Senders(deps) });
+    given.push({ ...deps, senders: new AccountConnections(deps) });
     return createCommands(deps);
   });
   const [deps] = given;
   if (deps === undefined) throw new Error('no commands were made');
   const clear = async (isNamed: () => Promise<boolean | null>) => {
     const state: { left: string | null } = { left: null };
-    void clearPieces(deps, session.transport, pieces, isNamed).then((left) => (state.left = left));
+    void cleanUpChunks(deps, session.transport, pieces, isNamed).then((left) => (state.left = left));
     for (let step = 0; step < 20_000 && state.left === null; step += 1) await session.clock.advance(50);
     return state.left;
   };

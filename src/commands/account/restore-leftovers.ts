@@ -8,13 +8,13 @@ import { err, ok, type Result } from '../../lib/result';
 import { successReply } from '../../wire/ops/change';
 import { streamNamesPage } from '../../wire/stream-names';
 import { runAudited } from '../audited';
-import type { PipeDeps } from '../deps';
-import { lookFor } from '../look';
+import type { PipelineDeps } from '../deps';
+import { runPreflight } from '../preflight';
 import { pause, planNow } from '../run';
-import { askApi } from './ask';
-import { isRestoring } from './restoring';
+import { requestApi } from './api-request';
+import { isRestoring } from './restore-lock';
 
-type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
+type InterruptedRestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 type Left = NonNullable<RestoreReport['left']>;
 
 /** A server gives a restore up when nothing came for 5 s (ms). */
@@ -22,8 +22,8 @@ const givenUpAfter: DurationMs = 6500;
 /** A leader that has answered with an error is done (ms). */
 const afterError: DurationMs = 500;
 /** A stream that nobody leads does not answer; its name is still to be freed (ms). */
-const silentFor: DurationMs = 8000;
-const between: DurationMs = 500;
+const unresponsiveTimeout: DurationMs = 8000;
+const pollInterval: DurationMs = 500;
 const deleteDeadline: DurationMs = 2500;
 
 /** `JSStreamNotFoundErr` */
@@ -41,23 +41,27 @@ interface RestoreEnd {
  * Takes away what a restore has left that did not come to its end. Servers do not: from five seconds after the request on, a
  * cluster keeps the name in its meta group, so that nobody can make a stream of it, and 2.15 keeps the messages that came.
  */
-export async function clearRemains(
-  deps: PipeDeps,
-  command: RestoreCommand,
+export async function removeRestoreLeftovers(
+  deps: PipelineDeps,
+  command: InterruptedRestoreCommand,
   { hasAnswered, newest }: RestoreEnd,
 ): Promise<Left> {
   const { config, holding } = command;
   const stream = restoredStream(command);
-  const look = () => lookFor(deps, { kind: 'streamAgainst', stream, config });
+  const readStream = () => runPreflight(deps, { kind: 'streamAgainst', stream, config });
   await pause(deps, hasAnswered ? afterError : givenUpAfter);
-  for (let waited = 0; waited < silentFor && (await look()).kind !== 'streamAgainst'; waited += between) {
-    await pause(deps, between);
+  for (
+    let waited = 0;
+    waited < unresponsiveTimeout && (await readStream()).kind !== 'streamAgainst';
+    waited += pollInterval
+  ) {
+    await pause(deps, pollInterval);
   }
   return remove(deps, stream, async () => {
-    const looked = await look();
-    if (looked.kind === 'streamAgainst' && looked.held.present !== null) {
+    const preflight = await readStream();
+    if (preflight.kind === 'streamAgainst' && preflight.held.present !== null) {
       // The name was free when the restore was taken. What is no part of it somebody else has made since.
-      return isRest(looked.held, looked.content, { holding, newest }) ? 'ours' : 'there';
+      return isRest(preflight.held, preflight.content, { holding, newest }) ? 'ours' : 'there';
     }
     // Deleted unseen only where the name is known to be there: a free one may be that of a new stream at any moment.
     const isThere = await isNamed(deps, stream);
@@ -67,19 +71,19 @@ export async function clearRemains(
 }
 
 /** What is there of a restore whose end nobody saw: in another session, or while the servers did not answer. */
-export async function restoreRemains(
-  deps: PipeDeps,
-  { command }: { readonly command: RestoreCommand },
+export async function findRestoreLeftovers(
+  deps: PipelineDeps,
+  { command }: { readonly command: InterruptedRestoreCommand },
 ): Promise<Result<RestoreRemains, InsideFailure>> {
   const stream = restoredStream(command);
   // Nobody can be asked, which says nothing of the stream.
   if (deps.apiPrefix(command.account, command.domain) === null) return err({ kind: 'noAccess' });
   const isRunning = await isRestoring(stream);
   if (isRunning === true) return ok({ kind: 'running' });
-  const looked = await lookFor(deps, { kind: 'streamAgainst', stream, config: command.config });
-  if (looked.kind !== 'streamAgainst') return ok({ kind: 'unknown' });
-  if (looked.held.present !== null) {
-    const remains = remainsIn(command, looked.held, looked.content);
+  const preflight = await runPreflight(deps, { kind: 'streamAgainst', stream, config: command.config });
+  if (preflight.kind !== 'streamAgainst') return ok({ kind: 'unknown' });
+  if (preflight.held.present !== null) {
+    const remains = remainsIn(command, preflight.held, preflight.content);
     return ok(remains.kind === 'part' && isRunning === null ? { ...remains, isSure: false } : remains);
   }
   const isKept = await isNamed(deps, stream);
@@ -87,11 +91,11 @@ export async function restoreRemains(
 }
 
 export async function freeRestoredName(
-  deps: PipeDeps,
-  { command }: { readonly command: RestoreCommand },
+  deps: PipelineDeps,
+  { command }: { readonly command: InterruptedRestoreCommand },
 ): Promise<Result<null, InsideFailure>> {
   const left = await remove(deps, restoredStream(command), async () => {
-    const remains = await restoreRemains(deps, { command });
+    const remains = await findRestoreLeftovers(deps, { command });
     if (!remains.ok || remains.value.kind === 'unknown') return 'unknown';
     return remains.value.kind === 'name' ? 'ours' : 'nothing';
   });
@@ -102,7 +106,7 @@ export async function freeRestoredName(
  * Written down like any deletion. The pipe would refuse it: a name without a stream is reported by nobody. `whose`: what is there
  * now. Writing down takes its time, so it is asked again right before sending.
  */
-async function remove(deps: PipeDeps, stream: StreamKey, whose: () => Promise<'ours' | Left>): Promise<Left> {
+async function remove(deps: PipelineDeps, stream: StreamKey, whose: () => Promise<'ours' | Left>): Promise<Left> {
   const found = await whose();
   if (found !== 'ours') return found;
   const plan = await planNow(deps, { kind: 'streamDelete', stream });
@@ -134,22 +138,22 @@ async function remove(deps: PipeDeps, stream: StreamKey, whose: () => Promise<'o
 }
 
 /** Reads the names of the account until it is none of them. */
-async function isFree(deps: PipeDeps, stream: StreamKey): Promise<Left> {
+async function isFree(deps: PipelineDeps, stream: StreamKey): Promise<Left> {
   let left: Left = 'unknown';
-  for (let waited = 0; waited < silentFor; waited += between) {
+  for (let waited = 0; waited < unresponsiveTimeout; waited += pollInterval) {
     const isThere = await isNamed(deps, stream);
     if (isThere === false) return 'removed';
     if (isThere === true) left = 'there';
-    await pause(deps, between);
+    await pause(deps, pollInterval);
   }
   return left;
 }
 
 /** `null`: not known. */
-async function isNamed(deps: PipeDeps, stream: StreamKey): Promise<boolean | null> {
+async function isNamed(deps: PipelineDeps, stream: StreamKey): Promise<boolean | null> {
   const place = streamPlace(stream);
   for (let offset = 0; ;) {
-    const page = await askApi(deps, place, ['STREAM', 'NAMES'], JSON.stringify({ offset }), streamNamesPage);
+    const page = await requestApi(deps, place, ['STREAM', 'NAMES'], JSON.stringify({ offset }), streamNamesPage);
     if (!page.ok) return null;
     const { names, total } = page.value;
     if (names.includes(place.name)) return true;

@@ -3,9 +3,9 @@ import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { serverMs } from '../../domain/base/time';
 import { replyOf, type SessionOptions } from '../../testing/command-session';
 import { lost, newest, refusal, restoreOf, restoreSession } from '../../testing/restore-session';
+import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
-import { Senders } from '../senders';
-import { clearRemains, restoreRemains } from './restore-remains';
+import { findRestoreLeftovers, removeRestoreLeftovers } from './restore-leftovers';
 
 type World = Awaited<ReturnType<typeof restoreSession>>;
 const deleted = 'DELETE.SHELF';
@@ -20,8 +20,8 @@ async function left(then: (world: World) => void = () => undefined, options: Ses
   // What knows configurations is loaded by the first look: in a time of its own.
   await world.settled(world.plan(restoreOf));
   const began = clock.now();
-  const pipe = { ...deps, senders: new Senders(deps) };
-  const cleared = clearRemains(pipe, restoreOf, { hasAnswered, newest: serverMs(newest) });
+  const pipe = { ...deps, senders: new AccountConnections(deps) };
+  const cleared = removeRestoreLeftovers(pipe, restoreOf, { hasAnswered, newest: serverMs(newest) });
   return { left: await world.settled(cleared), asked: world.asked(), tookMs: clock.now() - began };
 }
 
@@ -133,7 +133,7 @@ describe('a name that a restore leaves behind', () => {
 
 it('nobody is asked what a restore has left where the API of its account is not reached', async () => {
   const { deps, settled } = await restoreSession(createCommands, { imports: [] });
-  const asked = restoreRemains({ ...deps, senders: new Senders(deps) }, { command: restoreOf });
+  const asked = findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command: restoreOf });
   expect(await settled(asked)).toEqual({ ok: false, error: { kind: 'noAccess' } });
 });
 
@@ -143,7 +143,7 @@ it('a part of a restore is known again where a server has filled in less than us
   const remainsWith = async (window: unknown) => {
     const { deps, settled, stand } = await restoreSession(createCommands);
     stand({ lastSeq: 6, config: { ...config, duplicate_window: window } });
-    return settled(restoreRemains({ ...deps, senders: new Senders(deps) }, { command }));
+    return settled(findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command }));
   };
   expect(await remainsWith(60_000_000_000)).toMatchObject({ value: { kind: 'part' } });
   expect(await remainsWith(3_600_000_000_000)).toMatchObject({ value: { kind: 'settled' } });

@@ -15,7 +15,7 @@ import { isDecision } from '../wire/ops/change';
 import type { CommandDeps } from './deps';
 
 /** After the word of a server that hears no leader, one that leads has this long to say otherwise (ms). */
-const ofLeader = { expect: ({ payload }: Reply) => isDecision(payload), quietMs: 500 };
+const awaitLeaderReply = { expect: ({ payload }: Reply) => isDecision(payload), quietMs: 500 };
 
 /** A connection over which changes are sent, with what its login may do. */
 interface Sender {
@@ -25,16 +25,16 @@ interface Sender {
   readonly refused: Set<string>;
 }
 
-interface Own extends Sender {
+interface AccountSender extends Sender {
   readonly user: UserInfoReply;
   readonly anonymous: boolean;
 }
 
 /** The connections of a session: that of its login, and those of accounts that were added. Their logins stay in here. */
-export class Senders {
+export class AccountConnections {
   readonly #deps: CommandDeps;
   readonly #login: Sender;
-  readonly #own = new Map<AccountId, Own>();
+  readonly #own = new Map<AccountId, AccountSender>();
   #closed = false;
 
   constructor(deps: CommandDeps) {
@@ -62,7 +62,7 @@ export class Senders {
   async change(
     { over, subject: tokens, body }: ChangeRequest,
     replyMs: number,
-    answers: Omit<ChangeOptions, 'deadlineMs'> = ofLeader,
+    answers: Omit<ChangeOptions, 'deadlineMs'> = awaitLeaderReply,
   ) {
     const sender = this.#sender(over);
     if (sender === undefined) return err({ code: 'closed' } as const);
@@ -99,18 +99,19 @@ export class Senders {
   }
 
   /** Connects with a login of an account, and finds out by the server's word that it is of that account. */
-  async connect(login: AccountLogin, signal: AbortSignal): Promise<Result<OwnConnection, OpError>> {
-    const dialled = await this.#deps.dial(login, signal);
+  async connect(signIn: AccountLogin, signal: AbortSignal): Promise<Result<OwnConnection, OpError>> {
+    const dialled = await this.#deps.dial(signIn, signal);
     if (!dialled.ok) return err({ code: 'connect', problem: dialled.error });
     const transport = dialled.value;
-    const told = await whoIs(transport, signal);
-    const checked = this.#closed || signal.aborted ? err({ code: 'aborted' } as const) : this.#checked(login, told);
+    const userInfo = await identifyUser(transport, signal);
+    const checked =
+      this.#closed || signal.aborted ? err({ code: 'aborted' } as const) : this.#checked(signIn, userInfo);
     if (!checked.ok) {
       transport.close();
       return checked;
     }
     const user = checked.value;
-    const anonymous = login.credentials.kind === 'anonymous';
+    const anonymous = signIn.credentials.kind === 'anonymous';
     const own = { ...senderOf(transport, () => user.permissions), user, anonymous };
     this.#own.get(user.account)?.transport.close();
     this.#own.set(user.account, own);
@@ -141,11 +142,11 @@ export class Senders {
     return over === undefined ? this.#login : this.#own.get(over);
   }
 
-  #checked({ account }: AccountLogin, told: Result<UserInfoReply, OpError>): Result<UserInfoReply, OpError> {
-    if (!told.ok) return told;
-    const isOther = account !== null && account !== told.value.account;
-    const isUnfit = isOther || told.value.account === this.#deps.account();
-    return isUnfit ? err({ code: 'wrongAccount', account: nameOf(told.value) }) : told;
+  #checked({ account }: AccountLogin, userInfo: Result<UserInfoReply, OpError>): Result<UserInfoReply, OpError> {
+    if (!userInfo.ok) return userInfo;
+    const isOther = account !== null && account !== userInfo.value.account;
+    const isUnfit = isOther || userInfo.value.account === this.#deps.account();
+    return isUnfit ? err({ code: 'wrongAccount', account: nameOf(userInfo.value) }) : userInfo;
   }
 }
 
@@ -156,7 +157,7 @@ function senderOf(transport: Transport, permissions: () => UserPermissions | nul
   return { transport, permissions, refused };
 }
 
-async function whoIs(transport: Transport, signal: AbortSignal): Promise<Result<UserInfoReply, OpError>> {
+async function identifyUser(transport: Transport, signal: AbortSignal): Promise<Result<UserInfoReply, OpError>> {
   const answer = await requestOwnUser(transport, signal);
   if (answer.ok) return ok(answer.value.user);
   return err(
@@ -170,7 +171,7 @@ function nameOf({ account, accountName }: UserInfoReply): string {
   return accountName ?? account;
 }
 
-function describe({ transport, user, anonymous }: Own): OwnConnection {
+function describe({ transport, user, anonymous }: AccountSender): OwnConnection {
   return {
     account: user.account,
     name: nameOf(user),

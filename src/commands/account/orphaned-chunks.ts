@@ -17,30 +17,30 @@ import { piecesSubject } from '../../transport/account-objects';
 import { listEntries } from '../../transport/object-entries';
 import { objectInfo } from '../../wire/ops/object-info';
 import { storeSubjectsReply } from '../../wire/ops/stream-inside';
-import { askMessage } from '../asset-look';
-import type { PipeDeps } from '../deps';
-import { serverTime } from '../look';
-import { askApi } from './ask';
+import { requestMessageHead } from '../asset-preflight';
+import type { PipelineDeps } from '../deps';
+import { serverTime } from '../preflight';
+import { requestApi } from './api-request';
 import { clientFailure, ownBucket } from './own-connection';
-import { purgePieces } from './purge-pieces';
+import { purgeChunks } from './purge-chunks';
 
 /** Uploads that are measured in one go: the first and the last piece of each are read. */
-const mostUploads = 100;
+const maxUploads = 100;
 /** The server makes the list of all pieces anew (ms). */
 const listDeadline = 20_000;
 
 /** `JSNoMessageFoundErr` */
 const noMessage = 10037;
 
-interface Found {
+interface OrphanScan {
   readonly old: readonly Pieces[];
   readonly young: readonly Pieces[];
   readonly isCut: boolean;
 }
 
 /** What no object of a store is made of. */
-export async function ownerlessPieces(
-  deps: PipeDeps,
+export async function findOrphanedChunks(
+  deps: PipelineDeps,
   { stream }: BucketArgs,
 ): Promise<Result<OwnerlessPieces | null, InsideFailure>> {
   const found = await find(deps, stream, restsFor);
@@ -51,8 +51,8 @@ export async function ownerlessPieces(
 }
 
 /** Removes what has rested, each by the pipe of all deletions; tells how many uploads it was not done of. */
-export async function removeOwnerless(
-  deps: PipeDeps,
+export async function removeOrphanedChunks(
+  deps: PipelineDeps,
   { stream }: BucketArgs,
   restedFor = restsFor,
 ): Promise<Result<{ readonly left: number }, InsideFailure>> {
@@ -62,24 +62,24 @@ export async function removeOwnerless(
   let left = 0;
   for (const { subject } of found.value.old) {
     const purge = { kind: 'streamPurge', stream, filter: subject, upToSequence: null, keep: null } as const;
-    const came = await purgePieces(deps, purge);
-    if (came !== 'removed' && came !== 'nothing') left += 1;
+    const purged = await purgeChunks(deps, purge);
+    if (purged !== 'removed' && purged !== 'nothing') left += 1;
   }
   return ok({ left });
 }
 
 async function find(
-  deps: PipeDeps,
+  deps: PipelineDeps,
   stream: StreamKey,
   restedFor: number,
-): Promise<Result<Found | null, InsideFailure>> {
+): Promise<Result<OrphanScan | null, InsideFailure>> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
   const at = streamPlace(stream);
   // Before the entries: one that is written meanwhile names pieces that are there already.
   const body = JSON.stringify({ subjects_filter: piecesSubject(place.bucket, '*') });
-  const there = await askApi(deps, at, ['STREAM', 'INFO', at.name], body, storeSubjectsReply, listDeadline);
+  const there = await requestApi(deps, at, ['STREAM', 'INFO', at.name], body, storeSubjectsReply, listDeadline);
   if (!there.ok) return there;
   const { subjects, total, created, isCopy } = there.value;
   // Nobody uploads into a copy: its pieces come with their old times, and the entries that name them later.
@@ -99,13 +99,13 @@ async function find(
   if (!read.isWhole || now === null) return ok(null);
   const prefix = piecesSubject(place.bucket, '');
   // Any client may have published there: purged by a subject with a wildcard, the pieces of every object would go.
-  const ownerless = subjects.filter(
+  const orphaned = subjects.filter(
     ([subject]) => !named.has(subject) && subject.startsWith(prefix) && isPlainToken(subject.slice(prefix.length)),
   );
   const measured: Pieces[] = [];
-  for (const [subject, count] of ownerless.slice(0, mostUploads)) {
-    const first = await askMessage(deps, at, JSON.stringify({ seq: 1, next_by_subj: subject }));
-    const last = await askMessage(deps, at, JSON.stringify({ last_by_subj: subject }));
+  for (const [subject, count] of orphaned.slice(0, maxUploads)) {
+    const first = await requestMessageHead(deps, at, JSON.stringify({ seq: 1, next_by_subj: subject }));
+    const last = await requestMessageHead(deps, at, JSON.stringify({ last_by_subj: subject }));
     if (first.ok && last.ok) {
       const bytes = sizeOfAll(Number(count), first.value.bytes, last.value.bytes);
       const lastCame = serverMs(Date.parse(last.value.time));
@@ -119,6 +119,6 @@ async function find(
   return ok({
     old: measured.filter(({ hasRested }) => hasRested),
     young: measured.filter(({ hasRested }) => !hasRested),
-    isCut: ownerless.length > mostUploads || total > subjects.length,
+    isCut: orphaned.length > maxUploads || total > subjects.length,
   });
 }

@@ -3,22 +3,22 @@ import { zstdFrame, zstdParts } from '../../domain/account/bodies/zstd';
 import type { Opened } from '../../domain/account/queries/messages';
 
 /** Bytes that are opened of one body: a small one may hold any number. */
-const mostOpened = 8 * 1024 * 1024;
+const maxDecompressedBytes = 8 * 1024 * 1024;
 /** Of a body that is packed, the bytes that are looked at. */
-const mostPacked = 16 * 1024 * 1024;
+const maxCompressedBytes = 16 * 1024 * 1024;
 
 /** The body as it was before it was compressed; `null`: it does not look compressed. */
-export async function openBody(body: Uint8Array, encoding: string): Promise<Opened | null> {
+export async function decompressBody(body: Uint8Array, encoding: string): Promise<Opened | null> {
   const packing = packingOf(body, encoding);
   if (packing === null) return null;
-  const chunks = chunksOf(packing, body.subarray(0, mostPacked));
+  const chunks = chunksOf(packing, body.subarray(0, maxCompressedBytes));
   if (chunks === null) return { kind: 'notOpened', packing };
-  const read = await collect(chunks, mostOpened);
+  const read = await collect(chunks, maxDecompressedBytes);
   if (read === null) {
     // Bytes that pass for a zlib header by chance are no reason to speak of damage.
     return packing === 'zlib' && encoding === '' ? null : { kind: 'damaged', packing };
   }
-  return { kind: 'opened', packing, bytes: read.bytes, whole: read.whole && body.length <= mostPacked };
+  return { kind: 'opened', packing, bytes: read.bytes, whole: read.whole && body.length <= maxCompressedBytes };
 }
 
 function chunksOf(packing: Packing, body: Uint8Array): AsyncIterable<Uint8Array> | null {
@@ -29,7 +29,7 @@ function chunksOf(packing: Packing, body: Uint8Array): AsyncIterable<Uint8Array>
       return inflated('deflate', body);
     case 'zstd': {
       const frame = zstdFrame(body);
-      return frame !== null && frame.window > mostOpened ? null : unzstd(body);
+      return frame !== null && frame.window > maxDecompressedBytes ? null : unzstd(body);
     }
     case 'snappy':
     case 's2':
@@ -57,7 +57,7 @@ async function* unzstd(body: Uint8Array): AsyncGenerator<Uint8Array> {
   const made: Uint8Array[] = [];
   const stream = new Decompress((chunk) => void made.push(chunk));
   let at = 0;
-  for (const end of zstdParts(body, mostOpened)) {
+  for (const end of zstdParts(body, maxDecompressedBytes)) {
     stream.push(body.subarray(at, end), end === body.length);
     at = end;
     yield* made.splice(0);
@@ -68,7 +68,7 @@ async function* unzstd(body: Uint8Array): AsyncGenerator<Uint8Array> {
 /** As many bytes as are asked for; `null`: nothing but damage. */
 async function collect(
   chunks: AsyncIterable<Uint8Array>,
-  most: number,
+  maxBytes: number,
 ): Promise<{ readonly bytes: Uint8Array; readonly whole: boolean } | null> {
   const kept: Uint8Array[] = [];
   let size = 0;
@@ -77,7 +77,7 @@ async function collect(
     for await (const chunk of chunks) {
       kept.push(chunk);
       size += chunk.length;
-      if (size <= most) continue;
+      if (size <= maxBytes) continue;
       whole = false;
       break;
     }
@@ -90,5 +90,5 @@ async function collect(
     bytes.set(chunk, at);
     at += chunk.length;
   }
-  return { bytes: bytes.subarray(0, most), whole };
+  return { bytes: bytes.subarray(0, maxBytes), whole };
 }
