@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/actions/commands/looked';
 import { membersOf } from '../domain/actions/preconditions/group';
 import { subtract } from '../domain/base/count';
@@ -147,7 +147,7 @@ async function contentOf(
   deps: PipelineDeps,
   place: StreamPlace,
   filter: string | null,
-): Promise<Result<StreamContent, InsideFailure>> {
+): Promise<Result<StreamContent, AccountQueryFailure>> {
   const info = await requestStreamInfo(deps, place);
   if (!info.ok || filter === null) return info.ok ? { ok: true, value: info.value.content } : info;
   const tokens = ['STREAM', 'INFO', place.name];
@@ -159,7 +159,7 @@ async function contentOf(
   return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
 }
 
-function requestStreamInfo(deps: PipelineDeps, place: StreamPlace): Promise<Result<StreamTold, InsideFailure>> {
+function requestStreamInfo(deps: PipelineDeps, place: StreamPlace): Promise<Result<StreamTold, AccountQueryFailure>> {
   return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
 }
 
@@ -168,15 +168,15 @@ export function requestMessageHead(
   deps: PipelineDeps,
   place: StreamPlace,
   body: string,
-): Promise<Result<MessageTold, InsideFailure>> {
+): Promise<Result<MessageTold, AccountQueryFailure>> {
   return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
 }
 
-function goneOrNothing(failure: InsideFailure): Looked {
+function goneOrNothing(failure: AccountQueryFailure): Looked {
   if (isRefusal(failure, streamNotFound)) return { kind: 'streamGone' };
   return isRefusal(failure, consumerNotFound) ? { kind: 'consumerGone' } : nothingLooked;
 }
 
-function isRefusal(failure: InsideFailure, code: number): boolean {
+function isRefusal(failure: AccountQueryFailure, code: number): boolean {
   return failure.kind === 'refused' && failure.code === code;
 }

@@ -1,4 +1,4 @@
-import type { InsideFailure, InsideRequest } from '../domain/account/queries/ops';
+import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRun } from '../domain/actions/evacuation/model';
@@ -18,7 +18,7 @@ type AccountPort = {
   readonly connectAccount: AccountConnections['connect'];
   readonly disconnectAccount: AccountConnections['disconnect'];
   readonly clients: (server: ServerId) => Promise<ClientList | null>;
-  readonly inside: (request: InsideRequest, signal: AbortSignal) => Promise<Result<unknown, InsideFailure>>;
+  readonly inside: (request: AccountQueryRequest, signal: AbortSignal) => Promise<Result<unknown, AccountQueryFailure>>;
 } & Pick<AccountConnections, 'connections' | 'stop'>;
 
 /** Told when the request of a plan goes out. */

@@ -4,8 +4,8 @@ import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { draftOf, restoreCommand } from '../domain/account/backup/restore-draft';
-import type { JobNews, KeyWriteArgs } from '../domain/account/queries/client-ops';
+import { restoreCommand, restoreDraftOf } from '../domain/account/backup/restore-draft';
+import type { JobUpdate, KeyWriteArgs } from '../domain/account/queries/client-queries';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { jsonText } from '../domain/config/schema/json-text';
 import type { Json } from '../domain/config/schema/write';
@@ -133,7 +133,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
       const files = [{ name: saved.name, content: saved.content }];
       const read = await client.value('readBackup', { files });
       if (!('facts' in read)) throw new Error(JSON.stringify(read));
-      const command = restoreCommand(read.facts, draftOf(read.facts), { account, domain });
+      const command = restoreCommand(read.facts, restoreDraftOf(read.facts), { account, domain });
       const plan = await permitted(page, command);
       const restoring = await client.value('startJob', { kind: 'restore', args: { plan, files } });
       expect((await follow(client.value, restoring, ended)).report).toMatchObject({
@@ -213,7 +213,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
 
     const job = await client.value('startJob', { kind: 'keys', args: { stream, filter: '>' } });
     const seen = new Map<string, string>();
-    const isSeen = (wanted: object) => (news: JobNews) => {
+    const isSeen = (wanted: object) => (news: JobUpdate) => {
       if (news.report.kind === 'keys') news.report.changed.forEach((row) => seen.set(row.key, row.operation));
       return JSON.stringify(Object.fromEntries([...seen].sort())) === JSON.stringify(wanted);
     };

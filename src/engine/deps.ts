@@ -1,5 +1,5 @@
 import type { CommandDeps } from '../commands/deps';
-import type { InsideFailure, InsideRequest } from '../domain/account/queries/ops';
+import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/model';
@@ -47,7 +47,7 @@ export interface Commands extends CommandPort {
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly OwnConnection[];
   clients(server: ServerId): Promise<ClientList | null>;
-  inside(request: InsideRequest, signal: AbortSignal): Promise<Result<unknown, InsideFailure>>;
+  inside(request: AccountQueryRequest, signal: AbortSignal): Promise<Result<unknown, AccountQueryFailure>>;
   /** Ends those connections. */
   stop(): void;
   /** Steers the evacuation of a server; resolves with why it does not begin, `null`: as asked. */

@@ -1,4 +1,4 @@
-import type { InsideFailure, InsideRequest } from '../domain/account/queries/ops';
+import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
@@ -171,7 +171,7 @@ export interface Ops {
   /** Clients of a server, asked for at each call; `null`: it does not answer. */
   readonly clients: { readonly args: ServerId; readonly value: ClientList | null };
   /** What is in an account's streams: the questions of `InsideOps`, with values of theirs. */
-  readonly inside: { readonly args: InsideRequest; readonly value: Result<unknown, InsideFailure> };
+  readonly inside: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
   /** `null`: done as asked. */
   readonly evacuate: { readonly args: EvacuationRequest; readonly value: EvacuationRefusal | null };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobNews } from '../domain/account/queries/client-ops';
+import type { JobUpdate } from '../domain/account/queries/client-queries';
 import { err, ok } from '../lib/result';
 import { followJob, type JobView } from './follow-job';
 import type { AskInside } from './use-inside';
@@ -7,7 +7,7 @@ import type { AskInside } from './use-inside';
 const order = { kind: 'download', args: { stream: 'S', name: 'x' } } as never;
 const report = (bytes: number) =>
   ({ kind: 'download', name: 'x', bytes, size: 3, object: null, content: null }) as const;
-const news = (revision: number, end: JobNews['end'] = null) => ok({ revision, report: report(revision), end });
+const news = (revision: number, end: JobUpdate['end'] = null) => ok({ revision, report: report(revision), end });
 
 async function settle(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, 0));

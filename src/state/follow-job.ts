@@ -1,5 +1,5 @@
-import type { JobEnd, JobId, JobNews, JobOrder, JobReport } from '../domain/account/queries/client-ops';
-import type { InsideFailure } from '../domain/account/queries/ops';
+import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '../domain/account/queries/client-queries';
+import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import type { OpError } from '../domain/session/access/errors';
 import type { AskInside } from './use-inside';
 
@@ -10,10 +10,10 @@ export type JobView<Report extends JobReport = JobReport> =
   | { readonly state: 'running'; readonly report: Report }
   | { readonly state: 'ended'; readonly report: Report; readonly end: JobEnd }
   /** It was not begun, or nothing more is heard of it: the engine is gone, or nobody asked for too long. */
-  | { readonly state: 'lost'; readonly report: Report | null; readonly failure: InsideFailure | OpError | null };
+  | { readonly state: 'lost'; readonly report: Report | null; readonly failure: AccountQueryFailure | OpError | null };
 
 /** Why it failed, or why nothing more is heard of it; `null`: neither, or nobody knows. */
-export function failureOf(view: JobView): InsideFailure | OpError | null {
+export function failureOf(view: JobView): AccountQueryFailure | OpError | null {
   if (view.state === 'lost') return view.failure;
   return view.state === 'ended' && view.end.kind === 'failed' ? view.end.failure : null;
 }
@@ -29,8 +29,8 @@ export interface Followed {
 /** Starts a job and tells every news of it, until its end. */
 export function followJob(
   ask: AskInside,
-  order: JobOrder,
-  tell: (view: JobView, news: JobNews | null) => void,
+  order: JobRequest,
+  tell: (view: JobView, news: JobUpdate | null) => void,
 ): Followed {
   const left = new AbortController();
   const state: { id: JobId | null } = { id: null };

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { InsideFailure } from '../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import type { StreamKey } from '../domain/base/ids';
 import { err, ok, type Result } from '../lib/result';
 import type { EngineClient } from './engine-client';
@@ -10,9 +10,9 @@ import { queries } from './queries';
 import { forgetInside, patience, useInside, useToldInside } from './use-inside';
 
 const stream = 'S' as StreamKey;
-const silent: InsideFailure = { kind: 'silent' };
+const silent: AccountQueryFailure = { kind: 'silent' };
 
-type Answer = Result<unknown, InsideFailure>;
+type Answer = Result<unknown, AccountQueryFailure>;
 let answers: ((answer: Answer) => void)[] = [];
 
 /** Every question waits until it is answered by hand. */

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import type { InsideFailure, InsideName, InsideOps } from '../domain/account/queries/ops';
+import type { AccountQueries, AccountQueryFailure, AccountQueryName } from '../domain/account/queries/queries';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
@@ -8,12 +8,15 @@ import { queries } from './queries';
 import { trust } from './trust';
 
 /** What the engine found, or why not: an {@link OpError} has a `code`, the account's own failure a `kind`. */
-export type Inside<Name extends InsideName> = Result<InsideOps[Name]['value'], InsideFailure | OpError>;
+export type Inside<Name extends AccountQueryName> = Result<
+  AccountQueries[Name]['value'],
+  AccountQueryFailure | OpError
+>;
 
 /** Asks the inside of an account, once for each call. Never rejects. */
-export type AskInside = <Name extends InsideName>(
+export type AskInside = <Name extends AccountQueryName>(
   name: Name,
-  args: InsideOps[Name]['args'],
+  args: AccountQueries[Name]['args'],
   signal?: AbortSignal,
 ) => Promise<Inside<Name>>;
 
@@ -23,7 +26,9 @@ export function useAskInside(): AskInside {
     () => async (name, args, signal) => {
       const answer = await engine.request('inside', { name, args }, signal);
       if (!answer.ok) return answer;
-      return answer.value.ok ? ok(trust<InsideOps[typeof name]['value']>(answer.value.value)) : err(answer.value.error);
+      return answer.value.ok
+        ? ok(trust<AccountQueries[typeof name]['value']>(answer.value.value))
+        : err(answer.value.error);
     },
     [engine],
   );
@@ -42,24 +47,24 @@ export interface InsideQueryOptions {
  * The same for what is on screen. `null` until the first answer; while another one is on its way the last one stays. What
  * failed in passing is asked again until it is answered, so that nobody has to load the page anew.
  */
-export function useInside<Name extends InsideName>(
+export function useInside<Name extends AccountQueryName>(
   name: Name,
-  args: InsideOps[Name]['args'],
+  args: AccountQueries[Name]['args'],
   options: InsideQueryOptions = {},
 ): Inside<Name> | null {
   return useAnswer(name, args, options).data ?? null;
 }
 
 /** What was told last, and when it came (ms since 1970, by this browser's clock). */
-export interface Told<Name extends InsideName> {
-  readonly value: InsideOps[Name]['value'];
+export interface Told<Name extends AccountQueryName> {
+  readonly value: AccountQueries[Name]['value'];
   readonly at: number;
 }
 
 /** The newest answer beside the last that told something, which stays while later ones fail. Of one thing: by its `key`. */
-export function useToldInside<Name extends InsideName>(
+export function useToldInside<Name extends AccountQueryName>(
   name: Name,
-  args: InsideOps[Name]['args'],
+  args: AccountQueries[Name]['args'],
   options: InsideQueryOptions = {},
 ): { readonly answer: Inside<Name> | null; readonly told: Told<Name> | null } {
   const { data, dataUpdatedAt } = useAnswer(name, args, { ...options, keep: false });
@@ -68,9 +73,9 @@ export function useToldInside<Name extends InsideName>(
   return { answer: data ?? null, told };
 }
 
-function useAnswer<Name extends InsideName>(
+function useAnswer<Name extends AccountQueryName>(
   name: Name,
-  args: InsideOps[Name]['args'],
+  args: AccountQueries[Name]['args'],
   { every, enabled = true, keep = true }: InsideQueryOptions,
 ) {
   const ask = useAskInside();
@@ -95,13 +100,13 @@ export const patience = 2000;
 export const noLeader = 10008;
 
 /** What is not reached yet, right after a log-in, or not now: trying again may help. */
-export function passes(failure: InsideFailure | OpError): boolean {
+export function passes(failure: AccountQueryFailure | OpError): boolean {
   if (!('kind' in failure)) return true;
   if (failure.kind === 'refused') return failure.code === noLeader;
   return failure.kind === 'noAccess' || failure.kind === 'notLive' || failure.kind === 'silent';
 }
 
 /** What was told of it is no longer so: whoever shows it asks again. */
-export function forgetInside(name: InsideName): void {
+export function forgetInside(name: AccountQueryName): void {
   void queries.invalidateQueries({ queryKey: ['inside', name] });
 }

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react';
-import type { JobOrder, JobReport } from '../domain/account/queries/client-ops';
+import type { JobReport, JobRequest } from '../domain/account/queries/client-queries';
 import { nameIn } from '../domain/actions/commands/name-in';
 import { streamPlace } from '../domain/base/ids';
 import type { EngineClient } from './engine-client';
@@ -11,7 +11,7 @@ import { useAskInside, type AskInside } from './use-inside';
 import { useClusterKey } from './use-page-search';
 
 type BoardKind = 'publishMany' | 'upload' | 'download' | 'backup' | 'restore';
-type BoardOrder = Extract<JobOrder, { kind: BoardKind }>;
+type BoardOrder = Extract<JobRequest, { kind: BoardKind }>;
 type ReportOf<Kind extends BoardKind> = Extract<
   JobReport,
   { kind: Kind extends 'upload' | 'download' ? 'upload' | 'download' : Kind }
@@ -87,7 +87,7 @@ function boardOf(engine: EngineClient): JobBoard {
 
 export interface JobControl<Kind extends BoardKind> {
   readonly view: JobView<ReportOf<Kind>>;
-  readonly start: (order: Extract<JobOrder, { kind: Kind }>) => void;
+  readonly start: (order: Extract<JobRequest, { kind: Kind }>) => void;
   /** Asks it to end. */
   readonly stop: () => void;
   /** Forgets what came of it. */

@@ -1,5 +1,5 @@
 import { crc32c } from '../domain/account/backup/crc32c';
-import { tarHead, tarPadding } from '../domain/account/backup/tar';
+import { tarHeader, tarPadding } from '../domain/account/backup/tar';
 import recorded from './recorded-backups.json' with { type: 'json' };
 
 /** A backup that a real server made: ten messages of twelve, and one consumer. */
@@ -59,7 +59,7 @@ export function archiveOf(...entries: readonly Uint8Array[]): Uint8Array<ArrayBu
 /** A tar of some files, with its end. */
 export function tarOf(files: Readonly<Record<string, Uint8Array>>): Uint8Array<ArrayBuffer> {
   const entries = Object.entries(files).flatMap(([name, body]) => [
-    tarHead(name, body.length, 0),
+    tarHeader(name, body.length, 0),
     body,
     new Uint8Array(tarPadding(body.length)),
   ]);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { JobEnd } from '../domain/account/queries/client-ops';
+import type { JobEnd } from '../domain/account/queries/client-queries';
 import type { Actor, AuditEnd, AuditEntry } from '../domain/actions/audit/entry';
 import type { StepState } from '../domain/actions/balance/run-steps';
 import type { RestartState, StepState as CheckState } from '../domain/actions/checklists/model';

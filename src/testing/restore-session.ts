@@ -1,6 +1,6 @@
 import type { Msg, NatsConnection } from 'nats.ws';
-import { dataFile, descriptionFile, type ChosenFile, type RestoreReport } from '../domain/account/backup/backup';
-import type { JobEnd } from '../domain/account/queries/client-ops';
+import { backupJsonFile, dataFile, type ChosenFile, type RestoreReport } from '../domain/account/backup/backup';
+import type { JobEnd } from '../domain/account/queries/client-queries';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { accountId, domainName } from '../domain/base/ids';
 import type { CommandFactory } from '../engine/deps';
@@ -44,7 +44,7 @@ export const newest = Date.parse('2026-11-21T19:26:41.171Z');
 
 /** As a server of 2.15.1 made it: ten messages from 2 to 12, and one consumer. */
 export function chosenBackup(packed: Uint8Array = data): ChosenFile {
-  const tar = tarOf({ [descriptionFile]: wordOf(reply), [dataFile]: packed });
+  const tar = tarOf({ [backupJsonFile]: wordOf(reply), [dataFile]: packed });
   return { name: 'SHELF.tar', content: new Blob([tar]) };
 }
 

@@ -1,5 +1,5 @@
-import type { AccountOps } from '../../domain/account/queries/account';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountInfoQueries } from '../../domain/account/queries/account';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
@@ -13,8 +13,10 @@ const listDeadline: DurationMs = 6_000;
 /** Pages of 256 that are read: an account with more is told of in part. */
 const maxPages = 80;
 
-type AccountInfoResult<Name extends keyof AccountOps> = Promise<Result<AccountOps[Name]['value'], InsideFailure>>;
-type Args<Name extends keyof AccountOps> = AccountOps[Name]['args'];
+type AccountInfoResult<Name extends keyof AccountInfoQueries> = Promise<
+  Result<AccountInfoQueries[Name]['value'], AccountQueryFailure>
+>;
+type Args<Name extends keyof AccountInfoQueries> = AccountInfoQueries[Name]['args'];
 
 export async function accountStreams(
   deps: PipelineDeps,
@@ -50,7 +52,7 @@ async function pages<Item>(
   tokens: readonly string[],
   family: Family<Page<Item>>,
   signal: AbortSignal,
-): Promise<Result<{ items: readonly Item[]; total: number; complete: boolean }, InsideFailure>> {
+): Promise<Result<{ items: readonly Item[]; total: number; complete: boolean }, AccountQueryFailure>> {
   const items: Item[] = [];
   let missing = 0;
   let total = 0;

@@ -5,7 +5,7 @@ import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
@@ -58,10 +58,10 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     askOnce('publish', { stream: stream(to), publication: { ...plain, subject, body } });
   const put = ({ askOnce }: ClientPage, key: string, value: Uint8Array) =>
     askOnce('keyWrite', { stream: stream('KV_k'), key, write: { kind: 'put', value, revision: null } });
-  const kindOf = (result: Result<unknown, InsideFailure>) => (result.ok ? 'ok' : result.error.kind);
+  const kindOf = (result: Result<unknown, AccountQueryFailure>) => (result.ok ? 'ok' : result.error.kind);
 
   /** Asked over and over while the connection looks for the server that is left; no answer takes longer than 15 s. */
-  async function heard<T>(ask: () => Promise<Result<T, InsideFailure>>): Promise<Result<T, InsideFailure>> {
+  async function heard<T>(ask: () => Promise<Result<T, AccountQueryFailure>>): Promise<Result<T, AccountQueryFailure>> {
     const took: number[] = [];
     const answer = await waitFor(
       async () => {

@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { AccountId, DomainName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -25,7 +25,7 @@ export async function requestApi<T>(
   body: string,
   family: Family<T>,
   deadlineMs = deadline,
-): Promise<Result<T, InsideFailure>> {
+): Promise<Result<T, AccountQueryFailure>> {
   const prefix = deps.apiPrefix(account, domain);
   if (prefix === null) return err({ kind: 'noAccess' });
   const subject = [...prefix, ...tokens];
@@ -37,13 +37,13 @@ export async function requestApi<T>(
 }
 
 /** A server's word in place of an answer. Its text may name paths of the host. */
-export function refusalOf(problem: ReplyProblem): InsideFailure {
+export function refusalOf(problem: ReplyProblem): AccountQueryFailure {
   if (problem.kind === 'undecodable') return { kind: 'unreadable' };
   const { errorCode, description } = problem.refusal;
   return { kind: 'refused', code: errorCode, description: withoutPaths(description) };
 }
 
-export function failureOf(error: TransportError): InsideFailure {
+export function failureOf(error: TransportError): AccountQueryFailure {
   switch (error.code) {
     case 'notConnected':
     case 'notLive':

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dataFile, descriptionFile, mostBackup, type ChosenFile } from '../../domain/account/backup/backup';
+import { backupJsonFile, dataFile, maxBackupBytes, type ChosenFile } from '../../domain/account/backup/backup';
 import { recordedBackup, recordedVersions, tarOf } from '../../testing/backups';
 import { checkData, openBackup, readBackup } from './backup-file';
 
@@ -14,14 +14,14 @@ describe('a chosen backup', () => {
   it.each(recordedVersions)('of %s tells what it holds', async (version) => {
     const recorded = recordedBackup(version);
     const format = version === '2.15.1' ? 'messages' : 'files';
-    const files = [file(dataFile, recorded.data), file(descriptionFile, bytes(JSON.stringify(recorded.reply)))];
+    const files = [file(dataFile, recorded.data), file(backupJsonFile, bytes(JSON.stringify(recorded.reply)))];
     const facts = { config: { name: 'SHELF' }, format, size: recorded.data.length };
     expect(await readBackup({ files })).toMatchObject({ ok: true, value: { facts } });
   });
 
   it.each([
     ['as nats 0.5 names them', 'backup.json', 'stream.arc.s2'],
-    ['as earlier ones do, and this console', descriptionFile, dataFile],
+    ['as earlier ones do, and this console', backupJsonFile, dataFile],
     ['as Chrome renames a second download', 'backup (1).json', 'stream.tar (1).s2'],
     ['as Firefox does', 'backup(2).json', 'stream.arc(2).s2'],
     ['as Safari does', 'backup-3.json', 'stream.arc-3.s2'],
@@ -41,7 +41,7 @@ describe('a chosen backup', () => {
 
   it('may have a byte order mark and the line ends of Windows in its description', async () => {
     const edited = bytes(`\ufeff${JSON.stringify(reply, null, 2).replaceAll('\n', '\r\n')}`);
-    const read = await readBackup({ files: [file(descriptionFile, edited), file('stream.arc.s2', data)] });
+    const read = await readBackup({ files: [file(backupJsonFile, edited), file('stream.arc.s2', data)] });
     expect(read).toMatchObject({ ok: true, value: { facts: { config: { name: 'SHELF' } } } });
   });
 
@@ -52,7 +52,7 @@ describe('a chosen backup', () => {
       file('all/MEM/backup.json', new Uint8Array()),
       file('all/MEM/stream.tar.s2', new Uint8Array()),
     ];
-    const one = tarOf({ [descriptionFile]: description, 'stream.arc.s2': data });
+    const one = tarOf({ [backupJsonFile]: description, 'stream.arc.s2': data });
     const all = tarOf({
       'all/SHELF/backup.json': description,
       'all/SHELF/stream.arc.s2': data,
@@ -79,24 +79,24 @@ describe('a chosen backup', () => {
   });
 
   it('says what is missing, or what it is instead', async () => {
-    const json = file(descriptionFile, description);
+    const json = file(backupJsonFile, description);
     const s2 = file('stream.arc.s2', data);
     const sparse = new Blob([]);
-    Object.defineProperty(sparse, 'size', { value: mostBackup + 1 });
+    Object.defineProperty(sparse, 'size', { value: maxBackupBytes + 1 });
     for (const [files, what] of [
       [[], 'nothing'],
       [[file('all/readme.txt', data), file('all/notes', data)], 'nothing'],
       [[json], 'noData'],
       [[s2], 'noDescription'],
       [[file('a.tar', tarOf({ 'stream.arc.s2': data }))], 'noDescription'],
-      [[file(descriptionFile, bytes('{}')), s2], 'notDescription'],
-      [[file(descriptionFile, new Uint8Array(1024 * 1024 + 1)), s2], 'notDescription'],
+      [[file(backupJsonFile, bytes('{}')), s2], 'notDescription'],
+      [[file(backupJsonFile, new Uint8Array(1024 * 1024 + 1)), s2], 'notDescription'],
       [[json, file('stream.arc.s2', bytes('x'.repeat(900)))], 'notArchive'],
       [[json, s2, file('stream.tar.s2', data)], 'mixed'],
       [[json, file('backup (1).json', description), s2], 'mixed'],
       // Of a tool that was stopped, or was refused a stream in memory.
-      [[file(descriptionFile, new Uint8Array()), file('stream.tar.s2', new Uint8Array())], 'unfinished'],
-      [[file(descriptionFile, new Uint8Array()), s2], 'unfinished'],
+      [[file(backupJsonFile, new Uint8Array()), file('stream.tar.s2', new Uint8Array())], 'unfinished'],
+      [[file(backupJsonFile, new Uint8Array()), s2], 'unfinished'],
       [[json, { name: 'stream.arc.s2', content: sparse }], 'tooLarge'],
       [[file('ORDERS.zip', bytes('PK'))], 'packed'],
       [[file('ORDERS.tar.gz', bytes('\u001f'))], 'packed'],
@@ -108,10 +108,10 @@ describe('a chosen backup', () => {
   });
 
   it('is cut where the file ends before its end, and damaged where a head is', async () => {
-    const whole = tarOf({ [descriptionFile]: description, 'stream.arc.s2': data });
+    const whole = tarOf({ [backupJsonFile]: description, 'stream.arc.s2': data });
     expect(await readBackup({ files: [file('a.tar', whole.slice(0, -2000))] })).toEqual(fault('cut'));
     expect(await readBackup({ files: [file('a.tar', whole.with(2048, 7))] })).toMatchObject({ ok: true });
-    const second = tarOf({ [descriptionFile]: new Uint8Array(512), 'stream.arc.s2': data }).with(1024, 1);
+    const second = tarOf({ [backupJsonFile]: new Uint8Array(512), 'stream.arc.s2': data }).with(1024, 1);
     expect(await readBackup({ files: [file('a.tar', second)] })).toEqual(fault('damaged'));
   });
 

@@ -1,11 +1,11 @@
 import { ArchiveCheck } from '../../domain/account/backup/archive-check';
 import type { ArchiveContents, ArchiveFormat } from '../../domain/account/backup/archive-reader';
 import {
-  mostBackup,
-  mostDescription,
+  maxBackupBytes,
+  maxBackupJsonBytes,
   type BackupFault,
   type BackupFolder,
-  type BackupOps,
+  type BackupQueries,
   type ChosenFile,
 } from '../../domain/account/backup/backup';
 import { err, ok, type Result } from '../../lib/result';
@@ -23,7 +23,7 @@ const readSize = 1024 * 1024;
 
 export async function readBackup({
   files,
-}: BackupOps['readBackup']['args']): Promise<Result<BackupOps['readBackup']['value'], never>> {
+}: BackupQueries['readBackup']['args']): Promise<Result<BackupQueries['readBackup']['value'], never>> {
   const found = await fromDisk(() => backupsAmong(files));
   if (found.ok && found.value.length > 1) return ok({ several: found.value });
   const file = found.ok ? await openFound(found.value) : found;
@@ -47,8 +47,8 @@ async function openFound([one, another]: readonly BackupFolder[]): Promise<Resul
   const { description: text, data } = parts.value;
   // The tool writes the description last, after all data have come.
   if (text.size === 0) return err('unfinished');
-  if (text.size > mostDescription) return err('notDescription');
-  if (data.size > mostBackup) return err('tooLarge');
+  if (text.size > maxBackupJsonBytes) return err('notDescription');
+  if (data.size > maxBackupBytes) return err('tooLarge');
   return fromDisk(async () => {
     const description = descriptionFamily.read(new Uint8Array(await text.arrayBuffer()));
     return description.ok ? ok({ description: description.value, data }) : err('notDescription');

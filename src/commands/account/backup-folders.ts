@@ -1,5 +1,5 @@
 import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/account/backup/backup';
-import { readTarHead, tarBlock, tarPadding } from '../../domain/account/backup/tar';
+import { readTarHeader, tarBlock, tarPadding } from '../../domain/account/backup/tar';
 import { err, ok, type Result } from '../../lib/result';
 
 /** Entries of a tar that are looked at: those of an account with some thousand streams. */
@@ -53,7 +53,7 @@ async function entriesOf(tar: Blob): Promise<Result<readonly ChosenFile[], Backu
   let at = 0;
   for (let count = 0; at + tarBlock <= tar.size; count += 1) {
     if (count === maxTarEntries) return err('mixed');
-    const head = readTarHead(new Uint8Array(await tar.slice(at, at + tarBlock).arrayBuffer()));
+    const head = readTarHeader(new Uint8Array(await tar.slice(at, at + tarBlock).arrayBuffer()));
     if (head === null) return err(count === 0 ? 'notArchive' : 'damaged');
     if (head.kind === 'end') break;
     at += tarBlock;

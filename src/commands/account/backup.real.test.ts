@@ -11,9 +11,9 @@ import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { BackupFacts, BackupReport, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
-import { draftOf, restoreCommand, type RestoreDraft } from '../../domain/account/backup/restore-draft';
+import { restoreCommand, restoreDraftOf, type RestoreDraft } from '../../domain/account/backup/restore-draft';
 import { tarBlock } from '../../domain/account/backup/tar';
-import type { JobNews } from '../../domain/account/queries/client-ops';
+import type { JobUpdate } from '../../domain/account/queries/client-queries';
 import type { Command } from '../../domain/actions/commands/command';
 import { mayPass } from '../../domain/actions/commands/refusal';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
@@ -33,11 +33,11 @@ const stream = (name: string) => streamKey(domain, account, streamName(name));
 /** The server's word for "no message found". */
 const noMessage = 10037;
 /** The server has several whole messages by then. */
-const isSending = ({ report }: JobNews) =>
+const isSending = ({ report }: JobUpdate) =>
   report.kind === 'restore' && report.stage === 'sending' && report.bytes > 2_000_000;
 
 /** A server that missed a round ends it before anything is sent: then it is asked for once more. */
-function isUnsent({ report }: JobNews): boolean {
+function isUnsent({ report }: JobUpdate): boolean {
   if (report.kind !== 'restore' || report.outcome?.kind !== 'aborted') return false;
   const { reason } = report.outcome;
   return reason === 'planChanged' || mayPass(reason);
@@ -112,7 +112,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
   }
 
   const restoreOf = (facts: BackupFacts, draft: Partial<RestoreDraft> = {}): Command =>
-    restoreCommand(facts, { ...draftOf(facts), ...draft }, { account, domain });
+    restoreCommand(facts, { ...restoreDraftOf(facts), ...draft }, { account, domain });
 
   async function startRestore({ page, value }: ClientPage, files: readonly ChosenFile[], command: Command) {
     const plan = await permitted(page, command);
@@ -123,7 +123,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     client: ClientPage,
     files: readonly ChosenFile[],
     command: Command,
-    until: (news: JobNews) => boolean,
+    until: (news: JobUpdate) => boolean,
   ) {
     const deadline = performance.now() + 60_000;
     for (;;) {

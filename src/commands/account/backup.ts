@@ -1,15 +1,15 @@
 import { ArchiveCheck } from '../../domain/account/backup/archive-check';
 import {
+  backupJsonFile,
   backupName,
   dataFile,
-  descriptionFile,
-  mostBackup,
+  maxBackupBytes,
   type BackupArgs,
   type BackupFault,
   type BackupReport,
 } from '../../domain/account/backup/backup';
-import { tarBlock, tarHead, tarPadding } from '../../domain/account/backup/tar';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import { tarBlock, tarHeader, tarPadding } from '../../domain/account/backup/tar';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -32,7 +32,7 @@ const chunkSize = 128 * 1024;
 const partSize = 8 * 1024 * 1024;
 
 /** Receives a stream as one file. */
-export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStarter, InsideFailure> {
+export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStarter, AccountQueryFailure> {
   const { account, domain, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -58,7 +58,7 @@ class Backup {
   #partSize = 0;
   #begun: SnapshotBegun | null = null;
   /** Why the answer was none. */
-  #refusal: InsideFailure | null = null;
+  #refusal: AccountQueryFailure | null = null;
 
   constructor(
     name: string,
@@ -80,7 +80,7 @@ class Backup {
     subject: Subject,
     { consumers, check }: BackupArgs,
     signal: AbortSignal,
-  ): Promise<InsideFailure | null> {
+  ): Promise<AccountQueryFailure | null> {
     const received = await receiveSnapshot(
       transport,
       clock,
@@ -128,7 +128,7 @@ class Backup {
     const isReadable = this.#check.push(bytes);
     const received = this.#report.bytes + bytes.byteLength;
     this.#update({ bytes: received, unpacked: this.#check.unpacked });
-    return isReadable && received <= mostBackup;
+    return isReadable && received <= maxBackupBytes;
   }
 
   #keep(): void {
@@ -137,16 +137,16 @@ class Backup {
     this.#partSize = 0;
   }
 
-  #failed(fault: SnapshotFault): InsideFailure {
+  #failed(fault: SnapshotFault): AccountQueryFailure {
     if (fault.code === 'gap' || fault.code === 'stalled') return this.#fault(fault.code);
     if (fault.code === 'ended') return { kind: 'refused', code: null, description: withoutPaths(fault.text) };
     if (fault.code !== 'unwanted') return failureOf(fault);
-    if (this.#report.bytes > mostBackup) return { kind: 'tooLarge', limitBytes: mostBackup };
+    if (this.#report.bytes > maxBackupBytes) return { kind: 'tooLarge', limitBytes: maxBackupBytes };
     const contents = this.#check.end();
     return this.#fault(contents.ok ? 'damaged' : contents.error);
   }
 
-  #fault(fault: BackupFault): InsideFailure {
+  #fault(fault: BackupFault): AccountQueryFailure {
     this.#update({ fault });
     return { kind: 'unreadable' };
   }
@@ -163,10 +163,10 @@ function fileOf(description: string, data: Blob, now: number): Blob {
   const seconds = now / 1000;
   return new Blob(
     [
-      tarHead(descriptionFile, text.byteLength, seconds),
+      tarHeader(backupJsonFile, text.byteLength, seconds),
       text,
       new Uint8Array(tarPadding(text.byteLength)),
-      tarHead(dataFile, data.size, seconds),
+      tarHeader(dataFile, data.size, seconds),
       data,
       new Uint8Array(tarPadding(data.size) + 2 * tarBlock),
     ],

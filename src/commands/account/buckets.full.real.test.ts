@@ -9,7 +9,7 @@ import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { KeyRow } from '../../domain/account/queries/buckets';
-import type { JobId, JobNews } from '../../domain/account/queries/client-ops';
+import type { JobId, JobUpdate } from '../../domain/account/queries/client-queries';
 import { entryOf } from '../../domain/account/queries/object-entry';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
@@ -125,7 +125,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await waitFor(areEven, { what: `three even copies of ${name}` });
   }
 
-  const rowsOf = ({ report }: JobNews) => (report.kind === 'keys' ? report.changed : []);
+  const rowsOf = ({ report }: JobUpdate) => (report.kind === 'keys' ? report.changed : []);
 
   /** Each report holds only the keys that changed since the one before. */
   async function allRows(value: ClientPage['value'], job: JobId): Promise<readonly KeyRow[]> {
@@ -141,7 +141,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     const { ask, value } = await client();
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: '>' } });
     const seen = new Map<string, string>();
-    const note = (news: JobNews) => rowsOf(news).forEach((row) => seen.set(row.key, `${row.operation} ${row.size}`));
+    const note = (news: JobUpdate) => rowsOf(news).forEach((row) => seen.set(row.key, `${row.operation} ${row.size}`));
     const there = await follow(value, job, (news) => {
       note(news);
       return news.report.kind === 'keys' && news.report.complete;
@@ -174,7 +174,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       const { value } = await client();
       await outside.jetstream().publish('$KV.mortal.a', 'x', patient);
       const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_mortal'), filter: '>' } });
-      const gone = (news: JobNews) => rowsOf(news).some(({ key, operation }) => key === 'a' && operation === 'purge');
+      const gone = (news: JobUpdate) => rowsOf(news).some(({ key, operation }) => key === 'a' && operation === 'purge');
       await follow(value, job, gone);
       const [newest] = await value('keyHistory', { stream: stream('KV_mortal'), key: 'a' });
       expect(newest).toMatchObject({ key: 'a', operation: 'purge' });

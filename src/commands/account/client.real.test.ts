@@ -7,8 +7,13 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { JobOrder } from '../../domain/account/queries/client-ops';
-import { fetchLimits, type Delivery, type Fetched, type Verdict } from '../../domain/account/queries/consume';
+import type { JobRequest } from '../../domain/account/queries/client-queries';
+import {
+  fetchLimits,
+  type AckResponse,
+  type DeliveredMessage,
+  type FetchResult,
+} from '../../domain/account/queries/consume';
 import type { Publication } from '../../domain/account/queries/publish';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
@@ -135,7 +140,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
 
   it('publishes many, counts them, and stops', async () => {
     const { value } = await client();
-    const order: Extract<JobOrder, { kind: 'publishMany' }>['args'] = {
+    const order: Extract<JobRequest, { kind: 'publishMany' }>['args'] = {
       stream: stream('WORK'),
       ...{ subject: 'WORK.{{n}}', body: 'publication #{{n}} @ {{time}}', headers: [], id: 'many-{{n}}' },
       ...{ from: 1, count: 500, every: 0 },
@@ -173,9 +178,9 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
   it('fetches as a client does, and each message is settled by hand', async () => {
     const { ask, value } = await client();
     const key = consumer('WORK', 'C');
-    const fetch = (batch: number): Promise<Fetched> =>
+    const fetch = (batch: number): Promise<FetchResult> =>
       value('fetchNext', { consumer: key, batch, wait: 20_000, group: null });
-    const settle = (delivery: Delivery | undefined, verdict: Verdict) =>
+    const settle = (delivery: DeliveredMessage | undefined, verdict: AckResponse) =>
       ask('settle', { consumer: key, reply: delivery?.reply ?? '', verdict });
 
     const first = await fetch(4);

@@ -1,15 +1,15 @@
 import {
-  ackFacts,
-  longestWait,
-  mostFetched,
-  verdictBody,
-  type Delivery,
+  ackBody,
+  maxFetchBatch,
+  maxFetchWaitSeconds,
+  parseAckSubject,
+  type AckArgs,
+  type DeliveredMessage,
   type FetchArgs,
-  type Fetched,
   type FetchEnd,
-  type SettleArgs,
+  type FetchResult,
 } from '../../domain/account/queries/consume';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import { serverMs, type DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
@@ -29,7 +29,7 @@ export async function fetchNext(
   deps: PipelineDeps,
   { consumer, batch, wait, group }: FetchArgs,
   signal: AbortSignal,
-): Promise<Result<Fetched, InsideFailure>> {
+): Promise<Result<FetchResult, AccountQueryFailure>> {
   const { stream, name } = consumerPlace(consumer);
   const { account, domain, name: streamName } = streamPlace(stream);
   const own = deps.senders.own(account);
@@ -39,8 +39,8 @@ export async function fetchNext(
   if (to === null) return err({ kind: 'unsendable' });
   const request = {
     subject: to,
-    batch: Math.min(Math.max(1, Math.floor(batch)), mostFetched),
-    expiresMs: Math.min(Math.max(0, wait), longestWait * 1000),
+    batch: Math.min(Math.max(1, Math.floor(batch)), maxFetchBatch),
+    expiresMs: Math.min(Math.max(0, wait), maxFetchWaitSeconds * 1000),
     ...(group === null ? {} : { group: { group: group.name, ...(group.pin === null ? {} : { id: group.pin }) } }),
   };
   const pulled = await pull(own ?? deps.transport, deps.clock, request, signal);
@@ -53,19 +53,19 @@ export async function fetchNext(
 }
 
 /** Says what becomes of a delivery, once, and waits until the consumer's leader has taken it. */
-export async function settle(deps: PipelineDeps, args: SettleArgs): Promise<Result<null, InsideFailure>> {
+export async function settle(deps: PipelineDeps, args: AckArgs): Promise<Result<null, AccountQueryFailure>> {
   const { stream } = consumerPlace(args.consumer);
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;
   const to = args.reply.startsWith('$JS.ACK.') ? subjectOf(args.reply) : null;
   if (to === null) return err({ kind: 'unsendable' });
-  const body = new TextEncoder().encode(verdictBody(args.verdict));
+  const body = new TextEncoder().encode(ackBody(args.verdict));
   const answer = await sendOnce(transport.value, deps.clock, { subject: to, body, headers: [] }, settleDeadline);
   return answer.ok ? ok(null) : err(clientFailure(answer.error));
 }
 
-function deliveryOf({ subject: sentTo, headers, body, reply }: PulledMessage): Delivery {
-  const facts = ackFacts(reply) ?? { sequence: 0, delivery: 0, times: 0, at: serverMs(0), pending: 0 };
+function deliveryOf({ subject: sentTo, headers, body, reply }: PulledMessage): DeliveredMessage {
+  const facts = parseAckSubject(reply) ?? { sequence: 0, delivery: 0, times: 0, at: serverMs(0), pending: 0 };
   return { subject: sentTo, headers, body, reply: reply.startsWith('$JS.ACK.') ? reply : null, ...facts };
 }
 
@@ -79,7 +79,7 @@ const ends: readonly (readonly [code: number, pattern: RegExp, end: FetchEnd])[]
   [423, /./, 'unpinned'],
 ];
 
-function endOf(end: PullEnd): Pick<Fetched, 'end' | 'text'> {
+function endOf(end: PullEnd): Pick<FetchResult, 'end' | 'text'> {
   switch (end.kind) {
     case 'complete':
     case 'connectionLost':

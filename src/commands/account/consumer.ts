@@ -1,5 +1,5 @@
-import type { ConsumerDetail } from '../../domain/account/queries/consumer';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { Result } from '../../lib/result';
@@ -21,7 +21,7 @@ const delayedErrorThreshold: DurationMs = 400;
 export async function requestConsumerInfo(
   deps: PipelineDeps,
   key: ConsumerKey,
-): Promise<Result<ConsumerDetail, InsideFailure>> {
+): Promise<Result<ConsumerInfoResult, AccountQueryFailure>> {
   const { stream, name } = consumerPlace(key);
   const place = streamPlace(stream);
   const ask = () => requestApi(deps, place, ['CONSUMER', 'INFO', place.name, name], '', consumerInfoReply);

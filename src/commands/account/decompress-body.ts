@@ -1,6 +1,6 @@
-import { packingOf, type Packing } from '../../domain/account/bodies/packing';
+import { detectCompression, type BodyCompression } from '../../domain/account/bodies/compression';
 import { zstdFrame, zstdParts } from '../../domain/account/bodies/zstd';
-import type { Opened } from '../../domain/account/queries/messages';
+import type { DecompressedBody } from '../../domain/account/queries/messages';
 
 /** Bytes that are opened of one body: a small one may hold any number. */
 const maxDecompressedBytes = 8 * 1024 * 1024;
@@ -8,8 +8,8 @@ const maxDecompressedBytes = 8 * 1024 * 1024;
 const maxCompressedBytes = 16 * 1024 * 1024;
 
 /** The body as it was before it was compressed; `null`: it does not look compressed. */
-export async function decompressBody(body: Uint8Array, encoding: string): Promise<Opened | null> {
-  const packing = packingOf(body, encoding);
+export async function decompressBody(body: Uint8Array, encoding: string): Promise<DecompressedBody | null> {
+  const packing = detectCompression(body, encoding);
   if (packing === null) return null;
   const chunks = chunksOf(packing, body.subarray(0, maxCompressedBytes));
   if (chunks === null) return { kind: 'notOpened', packing };
@@ -21,7 +21,7 @@ export async function decompressBody(body: Uint8Array, encoding: string): Promis
   return { kind: 'opened', packing, bytes: read.bytes, whole: read.whole && body.length <= maxCompressedBytes };
 }
 
-function chunksOf(packing: Packing, body: Uint8Array): AsyncIterable<Uint8Array> | null {
+function chunksOf(packing: BodyCompression, body: Uint8Array): AsyncIterable<Uint8Array> | null {
   switch (packing) {
     case 'gzip':
       return inflated('gzip', body);

@@ -1,6 +1,6 @@
-import { binsOf, longest, mostListed, rangesOf, rangesShown } from '../../domain/account/queries/deleted';
+import { binsOf, longestRanges, maxDeletedListed, rangesOf, rangesShown } from '../../domain/account/queries/deleted';
 import type { DeletedMap } from '../../domain/account/queries/messages';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
 import { deletedDetailsReply } from '../../wire/ops/stream-inside';
@@ -15,13 +15,13 @@ const detailsDeadline = 15_000;
 export async function deleted(
   deps: PipelineDeps,
   { stream }: { readonly stream: StreamKey },
-): Promise<Result<DeletedMap, InsideFailure>> {
+): Promise<Result<DeletedMap, AccountQueryFailure>> {
   const place = streamPlace(stream);
   const facts = await streamFacts(deps, place);
   if (!facts.ok) return facts;
   const { firstSeq, lastSeq, deleted: count } = facts.value;
   if (count === 0) return ok({ firstSeq, lastSeq, count, map: listed([], firstSeq, lastSeq) });
-  if (count > mostListed) return ok({ firstSeq, lastSeq, count, map: { kind: 'tooMany' } });
+  if (count > maxDeletedListed) return ok({ firstSeq, lastSeq, count, map: { kind: 'tooMany' } });
   const tokens = ['STREAM', 'INFO', place.name];
   const details = await requestApi(
     deps,
@@ -49,7 +49,7 @@ function listed(
   const ranges = rangesOf(sequences);
   return {
     kind: 'listed',
-    ranges: longest(ranges, rangesShown),
+    ranges: longestRanges(ranges, rangesShown),
     rangeCount: ranges.length,
     bins: binsOf(ranges, first, last),
   };

@@ -1,5 +1,5 @@
-import type { JobId, JobNews, JobOrder } from '../../domain/account/queries/client-ops';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { JobId, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import { backupJob } from './backup';
@@ -19,7 +19,7 @@ function jobsOf(deps: PipelineDeps): Jobs {
   return jobs;
 }
 
-export function startJob(deps: PipelineDeps, order: JobOrder): Result<JobId, InsideFailure> {
+export function startJob(deps: PipelineDeps, order: JobRequest): Result<JobId, AccountQueryFailure> {
   const begin = beginOf(deps, order);
   return begin.ok ? ok(jobsOf(deps).start(begin.value)) : begin;
 }
@@ -28,16 +28,16 @@ export async function readJob(
   deps: PipelineDeps,
   { job, after }: { readonly job: JobId; readonly after: number },
   signal: AbortSignal,
-): Promise<Result<JobNews | null, InsideFailure>> {
+): Promise<Result<JobUpdate | null, AccountQueryFailure>> {
   return ok(await jobsOf(deps).read(job, after, signal));
 }
 
-export function stopJob(deps: PipelineDeps, job: JobId): Result<null, InsideFailure> {
+export function stopJob(deps: PipelineDeps, job: JobId): Result<null, AccountQueryFailure> {
   jobsOf(deps).stop(job);
   return ok(null);
 }
 
-function beginOf(deps: PipelineDeps, order: JobOrder): Result<JobStarter, InsideFailure> {
+function beginOf(deps: PipelineDeps, order: JobRequest): Result<JobStarter, AccountQueryFailure> {
   switch (order.kind) {
     case 'publishMany':
       return publishMany(deps, order.args);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobReport } from '../../domain/account/queries/client-ops';
+import type { JobReport } from '../../domain/account/queries/client-queries';
 import type { LinkState } from '../../domain/replies/observation';
 import { FakeClock, settle } from '../../testing/fakes/fake-link';
 import type { Transport } from '../../transport/transport';

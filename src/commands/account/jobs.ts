@@ -1,5 +1,5 @@
-import type { JobEnd, JobId, JobNews, JobReport } from '../../domain/account/queries/client-ops';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/queries/client-queries';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { DurationMs } from '../../domain/base/time';
 import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
@@ -25,7 +25,7 @@ interface StartedJob {
   /** News since a revision; `upTo`: not yet all of them, but up to that one. */
   readonly report: (after: number) => { readonly report: JobReport; readonly upTo?: number };
   /** Resolves at the end with why it failed; `null`: it did not. `done`: it was done, although it was stopped. */
-  readonly run: () => Promise<InsideFailure | 'done' | null>;
+  readonly run: () => Promise<AccountQueryFailure | 'done' | null>;
   /** The connection that it goes over; with it, it ends. */
   readonly link: Transport;
 }
@@ -80,7 +80,7 @@ export class Jobs {
     });
     void begun
       .run()
-      .catch((): InsideFailure => ({ kind: 'unreadable' }))
+      .catch((): AccountQueryFailure => ({ kind: 'unreadable' }))
       .then((failure) => {
         undo();
         if (failure === 'done') job.end = { kind: 'done' };
@@ -91,7 +91,7 @@ export class Jobs {
   }
 
   /** `null`: there is no such job, or nobody asked for too long. */
-  async read(id: JobId, after: number, signal: AbortSignal): Promise<JobNews | null> {
+  async read(id: JobId, after: number, signal: AbortSignal): Promise<JobUpdate | null> {
     const job = this.#jobs.get(id);
     if (job === undefined) return null;
     this.#expect(id, job);

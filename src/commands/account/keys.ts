@@ -1,14 +1,14 @@
 import {
   isKey,
   isKeyFilter,
-  mostKeys,
+  maxKeys,
   type KeyEntry,
   type KeyOperation,
   type KeyRow,
   type KeysReport,
 } from '../../domain/account/queries/buckets';
-import type { BucketArgs, ClientOps, KeyArgs, KeyWriteArgs } from '../../domain/account/queries/client-ops';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { BucketArgs, ClientQueries, KeyArgs, KeyWriteArgs } from '../../domain/account/queries/client-queries';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { serverMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import {
@@ -22,7 +22,9 @@ import type { PipelineDeps } from '../deps';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket } from './own-connection';
 
-type KeyQueryResult<Name extends keyof ClientOps> = Promise<Result<ClientOps[Name]['value'], InsideFailure>>;
+type KeyQueryResult<Name extends keyof ClientQueries> = Promise<
+  Result<ClientQueries[Name]['value'], AccountQueryFailure>
+>;
 
 /** All revisions that the bucket keeps of a key, the newest first. */
 export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): KeyQueryResult<'keyHistory'> {
@@ -54,7 +56,7 @@ export async function keyWrite(deps: PipelineDeps, { stream, key, write }: KeyWr
 export function keysJob(
   deps: PipelineDeps,
   { stream, filter }: BucketArgs & { readonly filter: string },
-): Result<JobStarter, InsideFailure> {
+): Result<JobStarter, AccountQueryFailure> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKeyFilter(filter)) return err({ kind: 'unsendable' });
@@ -63,7 +65,7 @@ export function keysJob(
     const rows = new Map<string, { readonly row: KeyRow; readonly changed: number }>();
     const state = { complete: false, cut: false };
     const key = (entry: StoredKey) => {
-      if (rows.size >= mostKeys && !rows.has(entry.key)) state.cut = true;
+      if (rows.size >= maxKeys && !rows.has(entry.key)) state.cut = true;
       else {
         // Moved to the end: rows stay in the order of their changes.
         rows.delete(entry.key);

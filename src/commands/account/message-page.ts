@@ -1,6 +1,6 @@
 import { previewOf } from '../../domain/account/bodies/preview';
-import type { MessageHead, MessagePage, PageRequest, StreamFacts } from '../../domain/account/queries/messages';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { MessageListItem, MessagePage, PageRequest, StreamFacts } from '../../domain/account/queries/messages';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
@@ -17,14 +17,14 @@ const maxReads = 40;
 const maxPageMessages = 500;
 
 type PageScan = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly ScannedMessage[] };
-type ScanForward = (scan: ScanRequest) => Promise<Result<ScanResult, InsideFailure>>;
+type ScanForward = (scan: ScanRequest) => Promise<Result<ScanResult, AccountQueryFailure>>;
 
 /** Messages from a place on, in either direction. */
 export async function messagePage(
   deps: PipelineDeps,
   request: PageRequest,
   signal: AbortSignal,
-): Promise<Result<MessagePage, InsideFailure>> {
+): Promise<Result<MessagePage, AccountQueryFailure>> {
   if (request.filter !== '' && !isSubject(request.filter)) return err({ kind: 'unsendable' });
   const place = streamPlace(request.stream);
   const facts = await streamFacts(deps, place);
@@ -45,7 +45,7 @@ export async function messagePage(
   return ok({ messages: found.map(headOf), next, ended, from, state });
 }
 
-function headOf({ seq, subject, time, body }: ScannedMessage): MessageHead {
+function headOf({ seq, subject, time, body }: ScannedMessage): MessageListItem {
   return { seq, subject, time, size: body.length, preview: previewOf(body) };
 }
 
@@ -53,7 +53,7 @@ async function oldestFirst(
   scanForward: ScanForward,
   { from, filter, limit }: PageRequest,
   { firstSeq, lastSeq }: StreamFacts,
-): Promise<Result<PageScan, InsideFailure>> {
+): Promise<Result<PageScan, AccountQueryFailure>> {
   const start = max(max(from ?? firstSeq, firstSeq), 1);
   if (compare(start, lastSeq) > 0) return ok({ found: [], next: start, ended: 'end' });
   const read = await scanForward({ from: start, upTo: lastSeq, filter, maxMessages: limit, maxBytes: batchBytes });
@@ -73,7 +73,7 @@ async function newestFirst(
   scanForward: ScanForward,
   { from, filter, limit }: PageRequest,
   state: StreamFacts,
-): Promise<Result<PageScan, InsideFailure>> {
+): Promise<Result<PageScan, AccountQueryFailure>> {
   const first = max(state.firstSeq, 1);
   const found: ScannedMessage[] = [];
   let top = from !== null && compare(from, state.lastSeq) < 0 ? from : state.lastSeq;

@@ -1,5 +1,5 @@
-import type { Message, MessageAt } from '../../domain/account/queries/messages';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { MessageAt, StreamMessage } from '../../domain/account/queries/messages';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
@@ -18,7 +18,7 @@ const messageDeadline = 15_000;
 export async function message(
   deps: PipelineDeps,
   { stream, at }: { readonly stream: StreamKey; readonly at: MessageAt },
-): Promise<Result<Message | null, InsideFailure>> {
+): Promise<Result<StreamMessage | null, AccountQueryFailure>> {
   const found = await getMessage(deps, streamPlace(stream), queryOf(at));
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
@@ -41,7 +41,7 @@ export async function getMessage(
   deps: PipelineDeps,
   place: StreamPlace,
   query: MessageQuery,
-): Promise<Result<StoredMessage | null, InsideFailure>> {
+): Promise<Result<StoredMessage | null, AccountQueryFailure>> {
   const subject = query.last_by_subj ?? query.next_by_subj;
   if (subject !== undefined && !isSubject(subject)) return err({ kind: 'unsendable' });
   const tokens = ['STREAM', 'MSG', 'GET', place.name];
@@ -70,7 +70,7 @@ function queryOf(at: MessageAt): MessageQuery {
 }
 
 /** The word of whoever published it for how the body is packed. */
-function encodingOf(headers: Message['headers']): string {
+function encodingOf(headers: StreamMessage['headers']): string {
   if (headers.kind !== 'read') return '';
   return headers.fields.find(([name]) => name.toLowerCase() === 'content-encoding')?.[1].toLowerCase() ?? '';
 }

@@ -1,14 +1,14 @@
 import {
-  mostDownload,
-  mostEntryBytes,
-  mostObjects,
+  maxDownloadBytes,
+  maxEntryBytes,
+  maxObjects,
   type ObjectList,
   type ObjectRow,
   type TransferReport,
 } from '../../domain/account/queries/buckets';
-import type { BucketArgs } from '../../domain/account/queries/client-ops';
+import type { BucketArgs } from '../../domain/account/queries/client-queries';
 import { entryOf, isPlainToken } from '../../domain/account/queries/object-entry';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { err, ok, type Result } from '../../lib/result';
 import { getObject } from '../../transport/account-objects';
 import type { BucketPlace } from '../../transport/account-stores';
@@ -23,7 +23,7 @@ import { clientFailure, ownBucket, writableObjectStore } from './own-connection'
 export async function objectList(
   deps: PipelineDeps,
   { stream }: BucketArgs,
-): Promise<Result<ObjectList, InsideFailure>> {
+): Promise<Result<ObjectList, AccountQueryFailure>> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -31,7 +31,7 @@ export async function objectList(
   const state = { unreadable: 0, cut: false, bytes: 0 };
   const listed = await listEntries(transport, place, ({ entry, body }) => {
     state.bytes += body.byteLength;
-    state.cut = objects.length >= mostObjects || state.bytes > mostEntryBytes;
+    state.cut = objects.length >= maxObjects || state.bytes > maxEntryBytes;
     if (state.cut) return false;
     // What servers leave where an entry was.
     if (body.byteLength === 0) return true;
@@ -48,7 +48,7 @@ export async function objectList(
 export async function objectDelete(
   deps: PipelineDeps,
   { stream, entry }: BucketArgs & { readonly entry: string },
-): Promise<Result<null, InsideFailure>> {
+): Promise<Result<null, AccountQueryFailure>> {
   const bucket = writableObjectStore(deps, stream);
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
@@ -71,7 +71,7 @@ export async function entryAt(
   transport: Transport,
   place: BucketPlace,
   entry: string,
-): Promise<Result<ObjectInfo | null, InsideFailure>> {
+): Promise<Result<ObjectInfo | null, AccountQueryFailure>> {
   const body = await readEntry(transport, place, entry);
   if (!body.ok) return err(clientFailure(body.error));
   if (body.value === null) return ok(null);
@@ -83,7 +83,7 @@ export async function entryAt(
 export function downloadJob(
   deps: PipelineDeps,
   { stream, entry, name }: BucketArgs & { readonly entry: string; readonly name: string },
-): Result<JobStarter, InsideFailure> {
+): Result<JobStarter, AccountQueryFailure> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
@@ -98,11 +98,11 @@ export function downloadJob(
         const limit = new AbortController();
         const received = (bytes: number, size: number) => {
           transfer.at(bytes, size);
-          if (size > mostDownload || bytes > mostDownload) limit.abort();
+          if (size > maxDownloadBytes || bytes > maxDownloadBytes) limit.abort();
         };
         const both = AbortSignal.any([signal, limit.signal]);
         const got = await getObject(transport, place, { entry, name }, received, both);
-        if (limit.signal.aborted) return { kind: 'tooLarge', limitBytes: mostDownload };
+        if (limit.signal.aborted) return { kind: 'tooLarge', limitBytes: maxDownloadBytes };
         if (!got.ok) return clientFailure(got.error);
         if (got.value === null) return { kind: 'refused', code: null, description: 'object not found' };
         transfer.done(readRow(entry, got.value.info), got.value.content);

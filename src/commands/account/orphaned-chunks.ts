@@ -1,15 +1,15 @@
-import { mostEntryBytes, mostObjects } from '../../domain/account/queries/buckets';
-import type { BucketArgs } from '../../domain/account/queries/client-ops';
+import { maxEntryBytes, maxObjects } from '../../domain/account/queries/buckets';
+import type { BucketArgs } from '../../domain/account/queries/client-queries';
 import { isPlainToken } from '../../domain/account/queries/object-entry';
-import type { InsideFailure } from '../../domain/account/queries/ops';
 import {
-  hasRested,
-  restsFor,
-  sizeOfAll,
-  sumOf,
-  type OwnerlessPieces,
-  type Pieces,
-} from '../../domain/account/queries/pieces';
+  chunkTotalsOf,
+  isIdleLongEnough,
+  orphanIdleTime,
+  totalChunkBytes,
+  type OrphanedChunks,
+  type UploadChunks,
+} from '../../domain/account/queries/orphaned-chunks';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
@@ -33,8 +33,8 @@ const listDeadline = 20_000;
 const noMessage = 10037;
 
 interface OrphanScan {
-  readonly old: readonly Pieces[];
-  readonly young: readonly Pieces[];
+  readonly old: readonly UploadChunks[];
+  readonly young: readonly UploadChunks[];
   readonly isCut: boolean;
 }
 
@@ -42,20 +42,20 @@ interface OrphanScan {
 export async function findOrphanedChunks(
   deps: PipelineDeps,
   { stream }: BucketArgs,
-): Promise<Result<OwnerlessPieces | null, InsideFailure>> {
-  const found = await find(deps, stream, restsFor);
+): Promise<Result<OrphanedChunks | null, AccountQueryFailure>> {
+  const found = await find(deps, stream, orphanIdleTime);
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
   const { old, young, isCut } = found.value;
-  return ok({ old: sumOf(old), young: sumOf(young), isCut });
+  return ok({ old: chunkTotalsOf(old), young: chunkTotalsOf(young), isCut });
 }
 
 /** Removes what has rested, each by the pipe of all deletions; tells how many uploads it was not done of. */
 export async function removeOrphanedChunks(
   deps: PipelineDeps,
   { stream }: BucketArgs,
-  restedFor = restsFor,
-): Promise<Result<{ readonly left: number }, InsideFailure>> {
+  restedFor = orphanIdleTime,
+): Promise<Result<{ readonly left: number }, AccountQueryFailure>> {
   const found = await find(deps, stream, restedFor);
   if (!found.ok) return found;
   if (found.value === null) return err({ kind: 'unreadable' });
@@ -72,7 +72,7 @@ async function find(
   deps: PipelineDeps,
   stream: StreamKey,
   restedFor: number,
-): Promise<Result<OrphanScan | null, InsideFailure>> {
+): Promise<Result<OrphanScan | null, AccountQueryFailure>> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -91,7 +91,7 @@ async function find(
     read.bytes += entry.byteLength;
     const info = entry.byteLength === 0 ? null : objectInfo.read(entry);
     if (info?.ok === true && !info.value.deleted) named.add(piecesSubject(place.bucket, info.value.nuid));
-    read.isWhole &&= info?.ok !== false && read.entries <= mostObjects && read.bytes <= mostEntryBytes;
+    read.isWhole &&= info?.ok !== false && read.entries <= maxObjects && read.bytes <= maxEntryBytes;
     return read.isWhole;
   });
   if (!listed.ok) return err(clientFailure(listed.error));
@@ -102,14 +102,14 @@ async function find(
   const orphaned = subjects.filter(
     ([subject]) => !named.has(subject) && subject.startsWith(prefix) && isPlainToken(subject.slice(prefix.length)),
   );
-  const measured: Pieces[] = [];
+  const measured: UploadChunks[] = [];
   for (const [subject, count] of orphaned.slice(0, maxUploads)) {
     const first = await requestMessageHead(deps, at, JSON.stringify({ seq: 1, next_by_subj: subject }));
     const last = await requestMessageHead(deps, at, JSON.stringify({ last_by_subj: subject }));
     if (first.ok && last.ok) {
-      const bytes = sizeOfAll(Number(count), first.value.bytes, last.value.bytes);
+      const bytes = totalChunkBytes(Number(count), first.value.bytes, last.value.bytes);
       const lastCame = serverMs(Date.parse(last.value.time));
-      measured.push({ subject, bytes, hasRested: hasRested(lastCame, created, now, restedFor) });
+      measured.push({ subject, bytes, hasRested: isIdleLongEnough(lastCame, created, now, restedFor) });
       continue;
     }
     // Gone meanwhile: somebody else cleans up.

@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
 import { err, ok, type Result } from '../../lib/result';
@@ -8,7 +8,7 @@ import type { PipelineDeps } from '../deps';
 import { failureOf } from './api-request';
 
 /** The connection of the account itself. */
-export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Transport, InsideFailure> {
+export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Transport, AccountQueryFailure> {
   const transport = deps.senders.own(account);
   if (transport === null) return err({ kind: 'needsConnection' });
   return transport.state === 'live' ? ok(transport) : err({ kind: 'notLive' });
@@ -24,7 +24,7 @@ export function ownBucket(
   deps: PipelineDeps,
   stream: StreamKey,
   prefix: 'KV_' | 'OBJ_',
-): Result<OwnBucket, InsideFailure> {
+): Result<OwnBucket, AccountQueryFailure> {
   const { account, domain, name } = streamPlace(stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -40,7 +40,7 @@ export function ownBucket(
  * An object store that is safe to write to. The subjects of a store name no domain and cross leaf node connections, so a
  * write would also change a store of the same name in another domain. A mirror listens on no subject.
  */
-export function writableObjectStore(deps: PipelineDeps, stream: StreamKey): Result<OwnBucket, InsideFailure> {
+export function writableObjectStore(deps: PipelineDeps, stream: StreamKey): Result<OwnBucket, AccountQueryFailure> {
   const { account, name } = streamPlace(stream);
   const hasNamesake = [...(deps.model()?.streams.values() ?? [])].some(
     (other) => other.key !== stream && other.account === account && other.name === name && other.mirror === null,
@@ -49,7 +49,7 @@ export function writableObjectStore(deps: PipelineDeps, stream: StreamKey): Resu
 }
 
 /** Of what goes to a stream or consumer itself, and not to the API: nobody is there to take it. */
-export function clientFailure(fault: StoreFault): InsideFailure {
+export function clientFailure(fault: StoreFault): AccountQueryFailure {
   if (fault.code === 'noResponders') return { kind: 'nobodyListens' };
   if (fault.code !== 'refused') return failureOf(fault);
   return { kind: 'refused', code: fault.errorCode, description: withoutPaths(fault.description) };

@@ -1,15 +1,15 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
 import {
   fillTemplate,
   headerFault,
-  mostPublications,
+  maxPublishCount,
   publicationHeaders,
   type Publication,
+  type PublishAck,
   type PublishArgs,
   type PublishManyArgs,
   type PublishManyReport,
-  type Stored,
 } from '../../domain/account/queries/publish';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
@@ -30,7 +30,7 @@ const maxFailures = 40;
 /** After one that was not stored (ms): nobody listens until a leader is elected, and says so at once. */
 const failurePause: DurationMs = 250;
 
-type Sent = Result<Stored, InsideFailure>;
+type Sent = Result<PublishAck, AccountQueryFailure>;
 
 /** Publishes one message, once. */
 export function publish(deps: PipelineDeps, { stream, publication }: PublishArgs): Promise<Sent> {
@@ -53,7 +53,7 @@ async function send(deps: PipelineDeps, transport: Transport, stream: string, pu
 }
 
 /** Publishes one after the other, each once. */
-export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, InsideFailure> {
+export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, AccountQueryFailure> {
   const { account, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -78,14 +78,14 @@ type Counts = Omit<PublishManyReport, 'kind'>;
 class PublishSeries {
   #counts: Counts;
   #failures = 0;
-  #lastFailure: InsideFailure | null = null;
+  #lastFailure: AccountQueryFailure | null = null;
   readonly #waiting = new Set<Promise<void>>();
 
   constructor(
     private readonly args: PublishManyArgs,
     private readonly changed: () => void,
   ) {
-    const count = Math.min(args.count, mostPublications);
+    const count = Math.min(args.count, maxPublishCount);
     this.#counts = {
       ...{ count, next: args.from, sent: 0, stored: 0, duplicates: 0, notStored: 0, unknown: 0 },
       ...{ last: null, refusal: null },
@@ -101,7 +101,7 @@ class PublishSeries {
     now: () => number,
     pause: (ms: DurationMs) => Promise<void>,
     signal: AbortSignal,
-  ): Promise<InsideFailure | null> {
+  ): Promise<AccountQueryFailure | null> {
     const { from, every } = this.args;
     const isOver = () => signal.aborted || this.#failures >= maxFailures;
     for (let index = 0; index < this.#counts.count && !isOver(); index += 1) {

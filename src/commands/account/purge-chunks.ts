@@ -1,4 +1,4 @@
-import type { PiecesLeft } from '../../domain/account/queries/buckets';
+import type { LeftoverChunks } from '../../domain/account/queries/buckets';
 import type { Command } from '../../domain/actions/commands/command';
 import { mayPass, type RefusalReason } from '../../domain/actions/commands/refusal';
 import type { DurationMs } from '../../domain/base/time';
@@ -23,7 +23,7 @@ export async function cleanUpChunks(
   transport: Transport,
   purge: ChunkPurgeCommand,
   isNamed: () => Promise<boolean | null>,
-): Promise<PiecesLeft | 'stored'> {
+): Promise<LeftoverChunks | 'stored'> {
   for (let waited = 0; waited < retryFor && !isClosed(transport); waited += retryInterval) {
     const named = await isNamed();
     if (named === true) return 'stored';
@@ -35,7 +35,7 @@ export async function cleanUpChunks(
 }
 
 /** Through the pipe of all commands. `null`: it was not done, or not seen, and may be later. */
-export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand): Promise<PiecesLeft | null> {
+export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand): Promise<LeftoverChunks | null> {
   const plan = await planNow(deps, purge);
   const { permit } = plan;
   if (permit.kind === 'refused') return refusedFor(permit.reason);
@@ -54,7 +54,7 @@ export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand):
   }
 }
 
-function refusedFor(reason: RefusalReason): PiecesLeft | null {
+function refusedFor(reason: RefusalReason): LeftoverChunks | null {
   if (reason === 'unchanged') return 'nothing';
   return mayPass(reason) || reason === 'accountNotLive' || reason === 'notReported' ? null : 'there';
 }

@@ -16,7 +16,7 @@ import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import type { MessagePage, PageRequest } from '../../domain/account/queries/messages';
-import type { InsideName, InsideOps } from '../../domain/account/queries/ops';
+import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { operate } from '../../testing/engine/operate';
@@ -96,11 +96,11 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     await cluster.dispose();
   });
 
-  async function ask<Name extends InsideName>(page: TestPage, name: Name, args: InsideOps[Name]['args']) {
+  async function ask<Name extends AccountQueryName>(page: TestPage, name: Name, args: AccountQueries[Name]['args']) {
     const told = await page.call('inside', { name, args });
     if (!told.ok) throw new Error(told.error.code);
     if (!told.value.ok) throw new Error(JSON.stringify(told.value.error));
-    return told.value.value as InsideOps[Name]['value'];
+    return told.value.value as AccountQueries[Name]['value'];
   }
 
   /** A page that reaches the account by the prefix, or by a connection of its own. */
@@ -327,7 +327,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
 
   it('what is not there, or cannot be asked, is told as what it is', async () => {
     const { page } = await connected((rows) => rows.length > 0);
-    const tell = async (name: InsideName, args: unknown) => {
+    const tell = async (name: AccountQueryName, args: unknown) => {
       const told = await page.call('inside', { name, args });
       return told.ok ? told.value : told;
     };

@@ -1,6 +1,11 @@
 import type { RestoreReport } from '../../domain/account/backup/backup';
-import { isRest, remainsIn, restoredStream, type RestoreRemains } from '../../domain/account/backup/remains';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import {
+  isPartialRestore,
+  leftoversIn,
+  restoredStream,
+  type RestoreLeftovers,
+} from '../../domain/account/backup/restore-leftovers';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Command, Outcome } from '../../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs, ServerMs } from '../../domain/base/time';
@@ -61,7 +66,7 @@ export async function removeRestoreLeftovers(
     const preflight = await readStream();
     if (preflight.kind === 'streamAgainst' && preflight.held.present !== null) {
       // The name was free when the restore was taken. What is no part of it somebody else has made since.
-      return isRest(preflight.held, preflight.content, { holding, newest }) ? 'ours' : 'there';
+      return isPartialRestore(preflight.held, preflight.content, { holding, newest }) ? 'ours' : 'there';
     }
     // Deleted unseen only where the name is known to be there: a free one may be that of a new stream at any moment.
     const isThere = await isNamed(deps, stream);
@@ -74,7 +79,7 @@ export async function removeRestoreLeftovers(
 export async function findRestoreLeftovers(
   deps: PipelineDeps,
   { command }: { readonly command: InterruptedRestoreCommand },
-): Promise<Result<RestoreRemains, InsideFailure>> {
+): Promise<Result<RestoreLeftovers, AccountQueryFailure>> {
   const stream = restoredStream(command);
   // Nobody can be asked, which says nothing of the stream.
   if (deps.apiPrefix(command.account, command.domain) === null) return err({ kind: 'noAccess' });
@@ -83,7 +88,7 @@ export async function findRestoreLeftovers(
   const preflight = await runPreflight(deps, { kind: 'streamAgainst', stream, config: command.config });
   if (preflight.kind !== 'streamAgainst') return ok({ kind: 'unknown' });
   if (preflight.held.present !== null) {
-    const remains = remainsIn(command, preflight.held, preflight.content);
+    const remains = leftoversIn(command, preflight.held, preflight.content);
     return ok(remains.kind === 'part' && isRunning === null ? { ...remains, isSure: false } : remains);
   }
   const isKept = await isNamed(deps, stream);
@@ -93,7 +98,7 @@ export async function findRestoreLeftovers(
 export async function freeRestoredName(
   deps: PipelineDeps,
   { command }: { readonly command: InterruptedRestoreCommand },
-): Promise<Result<null, InsideFailure>> {
+): Promise<Result<null, AccountQueryFailure>> {
   const left = await remove(deps, restoredStream(command), async () => {
     const remains = await findRestoreLeftovers(deps, { command });
     if (!remains.ok || remains.value.kind === 'unknown') return 'unknown';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RestoreReport } from '../../domain/account/backup/backup';
-import type { JobEnd } from '../../domain/account/queries/client-ops';
+import type { JobEnd } from '../../domain/account/queries/client-queries';
 import { recordedBackup } from '../../testing/backups';
 import { failing, replyOf } from '../../testing/command-session';
 import {

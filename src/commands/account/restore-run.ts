@@ -1,7 +1,7 @@
 import type { ArchiveContents } from '../../domain/account/backup/archive-reader';
 import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
-import { restoredStream } from '../../domain/account/backup/remains';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import { restoredStream } from '../../domain/account/backup/restore-leftovers';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { StreamHolding } from '../../domain/actions/commands/holding';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
@@ -61,11 +61,11 @@ export class RestoreRun {
   }
 
   /** Other pages of the browser can tell that it runs. */
-  run(): Promise<InsideFailure | null> {
+  run(): Promise<AccountQueryFailure | null> {
     return whileRestoring(this.#report.stream, () => this.#run());
   }
 
-  async #run(): Promise<InsideFailure | null> {
+  async #run(): Promise<AccountQueryFailure | null> {
     const file = await openBackup(this.order.files);
     if (!file.ok) return this.#unusable(file.error);
     this.#update({ size: file.value.data.size });
@@ -165,7 +165,7 @@ export class RestoreRun {
     return { messages, firstSeq, lastSeq, consumers, bytes: info.value.stored.bytes };
   }
 
-  #unusable(fault: BackupFault): InsideFailure {
+  #unusable(fault: BackupFault): AccountQueryFailure {
     this.#update({ fault });
     return { kind: 'unreadable' };
   }

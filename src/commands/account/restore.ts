@@ -1,5 +1,5 @@
 import type { RestoreArgs } from '../../domain/account/backup/backup';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import type { JobStarter } from './jobs';
@@ -7,7 +7,7 @@ import { ownConnection } from './own-connection';
 import { RestoreRun } from './restore-run';
 
 /** Makes a stream out of a backup, over the connection of its account. */
-export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Result<JobStarter, InsideFailure> {
+export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Result<JobStarter, AccountQueryFailure> {
   const { command } = plan;
   if (command.kind !== 'streamRestore') return err({ kind: 'unsendable' });
   const transport = ownConnection(deps, command.account);

@@ -1,15 +1,20 @@
-import type { InsideFailure, InsideName, InsideOps, InsideRequest } from '../../domain/account/queries/ops';
+import type {
+  AccountQueries,
+  AccountQueryFailure,
+  AccountQueryName,
+  AccountQueryRequest,
+} from '../../domain/account/queries/queries';
 import { streamPlace } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 
-type QueryResponse<Name extends InsideName> = Promise<Result<InsideOps[Name]['value'], InsideFailure>>;
+type QueryResponse<Name extends AccountQueryName> = Promise<Result<AccountQueries[Name]['value'], AccountQueryFailure>>;
 type QueryHandlers = {
-  readonly [Name in InsideName]: (
+  readonly [Name in AccountQueryName]: (
     deps: PipelineDeps,
-    args: InsideOps[Name]['args'],
+    args: AccountQueries[Name]['args'],
     signal: AbortSignal,
   ) => QueryResponse<Name>;
 };
@@ -49,15 +54,15 @@ const handlers: QueryHandlers = {
 /** Asks the inside of an account. */
 export function runAccountQuery(
   deps: PipelineDeps,
-  { name, args }: InsideRequest,
+  { name, args }: AccountQueryRequest,
   signal: AbortSignal,
-): Promise<Result<unknown, InsideFailure>> {
+): Promise<Result<unknown, AccountQueryFailure>> {
   // The page's side puts both together by the table of questions.
   // oxlint-disable-next-line typescript/consistent-type-assertions
   const handler = handlers[name] as (
     deps: PipelineDeps,
     args: unknown,
     signal: AbortSignal,
-  ) => QueryResponse<InsideName>;
+  ) => QueryResponse<AccountQueryName>;
   return handler(deps, args, signal);
 }

@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, compare, type Count } from '../../domain/base/count';
 import type { StreamPlace } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
@@ -49,7 +49,7 @@ export async function scanReplicas(
   deps: PipelineDeps,
   place: StreamPlace,
   scan: ScanRequest,
-): Promise<Result<ScanResult, InsideFailure> | null> {
+): Promise<Result<ScanResult, AccountQueryFailure> | null> {
   const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
   directGetFailures.set(deps.senders, set);
   const key = `${place.domain}\n${place.account}\n${place.name}`;
@@ -110,7 +110,7 @@ export async function scanLeader(
   place: StreamPlace,
   scan: ScanRequest,
   signal: AbortSignal,
-): Promise<Result<ScanResult, InsideFailure>> {
+): Promise<Result<ScanResult, AccountQueryFailure>> {
   const { from, filter, maxMessages, maxBytes } = scan;
   const found: StoredMessage[] = [];
   let bytes = 0;

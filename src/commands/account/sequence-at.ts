@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, compare, max, subtract, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
@@ -15,7 +15,7 @@ export async function sequenceAt(
   deps: PipelineDeps,
   { stream, time }: { readonly stream: StreamKey; readonly time: ServerMs },
   signal: AbortSignal,
-): Promise<Result<Count | null, InsideFailure>> {
+): Promise<Result<Count | null, AccountQueryFailure>> {
   const place = streamPlace(stream);
   const start = new Date(time);
   if (Number.isNaN(start.getTime())) return err({ kind: 'unsendable' });
@@ -30,7 +30,7 @@ async function binarySearch(
   place: StreamPlace,
   time: ServerMs,
   signal: AbortSignal,
-): Promise<Result<Count | null, InsideFailure>> {
+): Promise<Result<Count | null, AccountQueryFailure>> {
   const facts = await streamFacts(deps, place);
   if (!facts.ok) return facts;
   let low = facts.value.firstSeq;

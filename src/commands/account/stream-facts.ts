@@ -1,5 +1,5 @@
 import type { StreamFacts } from '../../domain/account/queries/messages';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { StreamPlace } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
 import { streamFactsReply } from '../../wire/ops/stream-inside';
@@ -7,7 +7,10 @@ import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 
 /** Asks the leader of a stream where it stands. */
-export async function streamFacts(deps: PipelineDeps, place: StreamPlace): Promise<Result<StreamFacts, InsideFailure>> {
+export async function streamFacts(
+  deps: PipelineDeps,
+  place: StreamPlace,
+): Promise<Result<StreamFacts, AccountQueryFailure>> {
   const answer = await requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamFactsReply);
   return answer.ok ? ok({ ...answer.value, asOf: deps.clock.now() }) : answer;
 }

@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import {
   branchOf,
   searchSubjects,
@@ -6,7 +6,7 @@ import {
   subjectList,
   type SubjectList,
 } from '../../domain/account/queries/subject-list';
-import { mostSubjects, type SubjectsPage, type SubjectsRequest } from '../../domain/account/queries/subjects';
+import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '../../domain/account/queries/subjects';
 import { streamPlace, type StreamPlace } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
@@ -40,7 +40,7 @@ export async function subjects(
   deps: PipelineDeps,
   request: SubjectsRequest,
   signal: AbortSignal,
-): Promise<Result<SubjectsPage, InsideFailure>> {
+): Promise<Result<SubjectsResult, AccountQueryFailure>> {
   const { stream, filter, under, search, sort, offset, limit, notBefore, wanted } = request;
   if (!isSubject(filter)) return err({ kind: 'unsendable' });
   const lists = cache.get(deps.senders) ?? new Map<string, CachedSubjects>();
@@ -48,7 +48,7 @@ export async function subjects(
   const key = `${stream}\n${filter}`;
   const last = lists.get(key);
   const known = last !== undefined && last.asOf >= notBefore ? last : null;
-  const read = await readMore(deps, streamPlace(stream), filter, known, Math.min(wanted, mostSubjects), signal);
+  const read = await readMore(deps, streamPlace(stream), filter, known, Math.min(wanted, maxSubjects), signal);
   if (!read.ok) return read;
   lists.delete(key);
   lists.set(key, read.value);
@@ -74,7 +74,7 @@ async function readMore(
   known: CachedSubjects | null,
   wanted: number,
   signal: AbortSignal,
-): Promise<Result<CachedSubjects, InsideFailure>> {
+): Promise<Result<CachedSubjects, AccountQueryFailure>> {
   if (known !== null && (known.list.subjects.length >= wanted || known.next >= known.total)) return ok(known);
   const tokens = ['STREAM', 'INFO', place.name];
   // Between two pages a subject may have come or gone: each counts once.

@@ -1,6 +1,6 @@
-import type { BucketArgs, UploadArgs } from '../../domain/account/queries/client-ops';
+import type { BucketArgs, UploadArgs } from '../../domain/account/queries/client-queries';
 import { entryOf } from '../../domain/account/queries/object-entry';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { ok, type Result } from '../../lib/result';
 import { putObject } from '../../transport/account-objects';
 import type { BucketPlace } from '../../transport/account-stores';
@@ -12,7 +12,7 @@ import { clientFailure, writableObjectStore } from './own-connection';
 import { cleanUpChunks } from './purge-chunks';
 
 /** Writes a file into a store. One that breaks off leaves nothing there, as far as the store can be asked. */
-export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, InsideFailure> {
+export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryFailure> {
   const bucket = writableObjectStore(deps, args.stream);
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -33,7 +33,7 @@ async function upload(
   { stream, name, description, content }: BucketArgs & UploadArgs,
   transfer: Transfer,
   signal: AbortSignal,
-): Promise<InsideFailure | 'done'> {
+): Promise<AccountQueryFailure | 'done'> {
   const entry = entryOf(name);
   // The pieces of what was there are removed afterwards: they must be told from those of others.
   const before = await entryAt(transport, place, entry);

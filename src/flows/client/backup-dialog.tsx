@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { mostBackup } from '../../domain/account/backup/backup';
+import { maxBackupBytes } from '../../domain/account/backup/backup';
 import { backupCommands } from '../../domain/account/backup/commands';
-import { checksWhileSending, isUnkept } from '../../domain/account/backup/restore-draft';
+import { checksWhileSending, isBackupUnsupported } from '../../domain/account/backup/restore-draft';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/model';
@@ -36,7 +36,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
   const { own, name: accountName } = useOwnConnection(account);
   const model = useStream(stream) ?? null;
   const lowest = useLowestVersion();
-  const refusal = isUnkept(model?.config?.storage ?? null, lowest) ? t('backup:memory') : null;
+  const refusal = isBackupUnsupported(model?.config?.storage ?? null, lowest) ? t('backup:memory') : null;
   const canCheck = !checksWhileSending(lowest);
   const job = useJob('backup', stream);
   const [consumers, setConsumers] = useState(true);
@@ -72,7 +72,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
         {own === 'live' && (
           <>
             <p className="text-text-2">
-              {t('backup:lead', { account: literal(accountName), limit: formatBytes(mostBackup) })}
+              {t('backup:lead', { account: literal(accountName), limit: formatBytes(maxBackupBytes) })}
             </p>
             {refusal !== null && <Notice tone="warn" title={refusal} />}
             {(isIdle || isOver) && (
@@ -116,8 +116,8 @@ function Amount({ model }: { readonly model: StreamModel | null }) {
     <div className="flex flex-col gap-1">
       <h3 className="type-label text-text-3">{t('backup:contents')}</h3>
       <p>{amount}</p>
-      {approximate(state.bytes) > mostBackup && (
-        <Notice tone="warn" title={t('backup:large', { limit: formatBytes(mostBackup) })} />
+      {approximate(state.bytes) > maxBackupBytes && (
+        <Notice tone="warn" title={t('backup:large', { limit: formatBytes(maxBackupBytes) })} />
       )}
     </div>
   );

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { Button } from '../../ui/button';
@@ -14,7 +14,7 @@ export interface ConfirmDialogProps {
   readonly body: string;
   readonly confirm: string;
   /** Done once; it stays open when it fails. */
-  readonly onConfirm: () => Promise<Result<unknown, InsideFailure | OpError>>;
+  readonly onConfirm: () => Promise<Result<unknown, AccountQueryFailure | OpError>>;
   readonly onClose: () => void;
 }
 
@@ -22,7 +22,7 @@ export interface ConfirmDialogProps {
 export function ConfirmDialog({ title, body, confirm, onConfirm, onClose }: ConfirmDialogProps) {
   const { t } = useTranslation();
   const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<InsideFailure | OpError | null>(null);
+  const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const run = async () => {
     setBusy(true);
     setProblem(null);

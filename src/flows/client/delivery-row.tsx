@@ -1,6 +1,6 @@
 import { memo, useState } from 'react';
 import { previewOf } from '../../domain/account/bodies/preview';
-import type { Verdict } from '../../domain/account/queries/consume';
+import type { AckResponse } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
 import { Button } from '../../ui/button';
 import { formatExact, formatMoment } from '../../ui/locale';
@@ -20,15 +20,15 @@ export interface DeliveryRowProps {
   readonly canSettle: boolean;
   /** How long it is waited for, before it is delivered again; `null`: not known, or for ever. */
   readonly ackWait: DurationMs | null;
-  readonly onSettle: (verdict: Verdict) => void;
+  readonly onSettle: (verdict: AckResponse) => void;
 }
 
 /** Later than at once, in ms. */
 const later = 30_000;
 
 const verdicts: readonly {
-  readonly word: Verdict['kind'] | 'negativeDelayed';
-  readonly verdict: Verdict;
+  readonly word: AckResponse['kind'] | 'negativeDelayed';
+  readonly verdict: AckResponse;
 }[] = [
   { word: 'acknowledge', verdict: { kind: 'acknowledge' } },
   { word: 'negative', verdict: { kind: 'negative', delay: 0 } },

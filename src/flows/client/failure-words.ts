@@ -1,5 +1,5 @@
-import { mostBackup, type BackupFault } from '../../domain/account/backup/backup';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import { maxBackupBytes, type BackupFault } from '../../domain/account/backup/backup';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import { joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
@@ -24,7 +24,7 @@ const known = [
 ] as const;
 
 /** Why something was not done, in words; the server's own are shown literally. */
-export function failureWords(t: Translate, failure: InsideFailure | OpError): string {
+export function failureWords(t: Translate, failure: AccountQueryFailure | OpError): string {
   if (!('kind' in failure)) return t('client:failure.lost');
   switch (failure.kind) {
     case 'tooLarge':
@@ -55,5 +55,5 @@ export function failureWords(t: Translate, failure: InsideFailure | OpError): st
 
 /** Why a backup was not made, or cannot be restored. */
 export function backupFaultWords(t: Translate, fault: BackupFault): string {
-  return t(`backup:fault.${fault}`, { limit: formatBytes(mostBackup) });
+  return t(`backup:fault.${fault}`, { limit: formatBytes(maxBackupBytes) });
 }

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { fetchLimits, longestWait, mostFetched } from '../../domain/account/queries/consume';
+import { fetchLimits, maxFetchBatch, maxFetchWaitSeconds } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import { Button } from '../../ui/button';
@@ -89,8 +89,8 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
       {children}
       <p className="w-full text-text-2 empty:hidden">
         {joinSentences([
-          limits.batch < mostFetched ? t('client:fetch.limitedBatch', { count: limits.batch }) : '',
-          limits.wait < longestWait
+          limits.batch < maxFetchBatch ? t('client:fetch.limitedBatch', { count: limits.batch }) : '',
+          limits.wait < maxFetchWaitSeconds
             ? t('client:fetch.limitedWait', { wait: withUnit(formatNumber(limits.wait), 's') })
             : '',
         ])}

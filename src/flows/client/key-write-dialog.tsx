@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import { textOf } from '../../domain/account/bodies/utf8';
 import { bodyOf, lacksContent, type BodyFile } from '../../domain/account/queries/body-file';
 import { isKey } from '../../domain/account/queries/buckets';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
@@ -40,7 +40,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const [file, setFile] = useState<BodyFile | null>(null);
   const [expected, setExpected] = useState(String(revision));
   const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<InsideFailure | OpError | null>(null);
+  const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
   const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
   const refused = lacksContent(file) ? t('client:file.lacking') : fault;

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
-import { isKeyFilter, mostKeys, type KeyRow } from '../../domain/account/queries/buckets';
+import { isKeyFilter, maxKeys, type KeyRow } from '../../domain/account/queries/buckets';
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
@@ -142,7 +142,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
               {failureWords(t, failure)}
             </p>
           )}
-          {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: mostKeys })}</p>}
+          {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: maxKeys })}</p>}
           <DataTable
             label={t('buckets:keys.list')}
             rows={shown}

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useId } from 'react';
-import { mostPublications } from '../../domain/account/queries/publish';
-import { isTaken, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
+import { maxPublishCount } from '../../domain/account/queries/publish';
+import { matchesStreamSubjects, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
 import type { StreamModel } from '../../domain/cluster/model/model';
 import { Button, IconButton } from '../../ui/button';
 import { TextArea, TextField } from '../../ui/field';
@@ -49,7 +49,7 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
   const subjects = model?.config?.subjects ?? [];
   const { subject } = draft;
   const wrong = subject !== '' && faults.fields.subject !== undefined;
-  const foreign = !wrong && subject !== '' && subjects.length > 0 && !isTaken(subjects, subject);
+  const foreign = !wrong && subject !== '' && subjects.length > 0 && !matchesStreamSubjects(subjects, subject);
   const hint =
     subjects.length === 0
       ? t('client:publish.noSubjects')
@@ -115,7 +115,7 @@ function ManyFields({ draft, faults, onChange }: PublishFormProps) {
         label={t('client:publish.count')}
         inputMode="numeric"
         value={draft.count}
-        error={fields.count === undefined ? undefined : t('client:publish.countInvalid', { max: mostPublications })}
+        error={fields.count === undefined ? undefined : t('client:publish.countInvalid', { max: maxPublishCount })}
         onChange={(event) => onChange({ count: event.target.value })}
       />
       <TextField

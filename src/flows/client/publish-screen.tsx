@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import type { InsideFailure } from '../../domain/account/queries/ops';
-import type { Stored } from '../../domain/account/queries/publish';
+import type { PublishAck } from '../../domain/account/queries/publish';
 import {
   emptyDraft,
   faultsOf,
   isFaultless,
-  manyOf,
   publicationOf,
+  publishManyArgsOf,
   type DraftFaults,
   type PublishDraft,
 } from '../../domain/account/queries/publish-draft';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/model';
 import type { OpError } from '../../domain/session/access/errors';
@@ -46,7 +46,7 @@ const mostAnswers = 50;
 interface Answer {
   readonly number: number;
   readonly at: number;
-  readonly result: Result<Stored, InsideFailure | OpError>;
+  readonly result: Result<PublishAck, AccountQueryFailure | OpError>;
 }
 
 /** Publishing to a stream: one message, or many. */
@@ -116,7 +116,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   };
   const isRunning = many.view.state === 'running' || many.view.state === 'starting';
   const start = (part: { readonly from?: number; readonly count?: number } = {}) =>
-    many.start({ kind: 'publishMany', args: { stream, ...manyOf(draft), ...part } });
+    many.start({ kind: 'publishMany', args: { stream, ...publishManyArgsOf(draft), ...part } });
   const refused = refusalOf(t, { canSend, isRunning, faults });
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">

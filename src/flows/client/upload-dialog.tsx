@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { mostDownload } from '../../domain/account/queries/buckets';
+import { maxDownloadBytes } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
@@ -26,7 +26,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const [name, setName] = useState('');
   const [description, setDescription] = useState('');
   const isReady = file !== null && name.trim() !== '';
-  const limit = formatBytes(mostDownload);
+  const limit = formatBytes(maxDownloadBytes);
   return (
     <Dialog
       place="drawer"
@@ -72,7 +72,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
             if (chosen !== null && (name === '' || name === file?.name)) setName(chosen.name);
           }}
         />
-        {file !== null && file.size > mostDownload && (
+        {file !== null && file.size > maxDownloadBytes && (
           <Notice tone="warn" announce title={t('buckets:objects.beyondDownload')}>
             {t('buckets:objects.beyondDownloadBody', { limit })}
           </Notice>

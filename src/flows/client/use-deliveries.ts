@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import type { Delivery, FetchEnd, Verdict } from '../../domain/account/queries/consume';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AckResponse, DeliveredMessage, FetchEnd } from '../../domain/account/queries/consume';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { compare } from '../../domain/base/count';
 import type { ConsumerKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
@@ -10,13 +10,13 @@ import type { FetchOrder } from './fetch-form';
 /** What was said of a delivery from here. */
 export type DeliveryState =
   | { readonly kind: 'open' }
-  | { readonly kind: 'sending'; readonly verdict: Verdict['kind'] }
-  | { readonly kind: 'settled'; readonly verdict: Verdict['kind'] }
-  | { readonly kind: 'failed'; readonly failure: InsideFailure | OpError };
+  | { readonly kind: 'sending'; readonly verdict: AckResponse['kind'] }
+  | { readonly kind: 'settled'; readonly verdict: AckResponse['kind'] }
+  | { readonly kind: 'failed'; readonly failure: AccountQueryFailure | OpError };
 
 export interface DeliveryItem {
   readonly id: number;
-  readonly delivery: Delivery;
+  readonly delivery: DeliveredMessage;
   readonly state: DeliveryState;
   /** When its time to be acknowledged began, by this browser's clock (ms since 1970). */
   readonly since: number;
@@ -25,7 +25,7 @@ export interface DeliveryItem {
 export type FetchOutcome =
   | { readonly kind: 'ended'; readonly end: FetchEnd; readonly count: number; readonly text: string }
   | { readonly kind: 'givenUp' }
-  | { readonly kind: 'failed'; readonly failure: InsideFailure | OpError };
+  | { readonly kind: 'failed'; readonly failure: AccountQueryFailure | OpError };
 
 export interface Deliveries {
   /** The latest first. */
@@ -34,7 +34,7 @@ export interface Deliveries {
   readonly outcome: FetchOutcome | null;
   readonly fetch: (order: FetchOrder) => Promise<void>;
   readonly giveUp: () => void;
-  readonly settle: (row: DeliveryItem, verdict: Verdict) => Promise<void>;
+  readonly settle: (row: DeliveryItem, verdict: AckResponse) => Promise<void>;
   /** Each by itself, the first delivered first. */
   readonly acknowledge: (rows: readonly DeliveryItem[]) => Promise<void>;
   readonly clear: () => void;
@@ -93,7 +93,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
     [ask, consumer],
   );
   const settle = useCallback(
-    async ({ id, delivery }: DeliveryItem, verdict: Verdict) => {
+    async ({ id, delivery }: DeliveryItem, verdict: AckResponse) => {
       if (delivery.reply === null) return;
       mark(id, { kind: 'sending', verdict: verdict.kind });
       const answer = await ask('settle', { consumer, reply: delivery.reply, verdict });
@@ -124,7 +124,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
 }
 
 /** Acknowledged together with a later one. */
-function isSettledBy({ state, delivery }: DeliveryItem, later: Delivery): boolean {
+function isSettledBy({ state, delivery }: DeliveryItem, later: DeliveredMessage): boolean {
   return (state.kind === 'open' || state.kind === 'failed') && compare(delivery.delivery, later.delivery) <= 0;
 }
 

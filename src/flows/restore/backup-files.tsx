@@ -1,5 +1,5 @@
 import { useState, type DragEvent } from 'react';
-import { mostBackup, type BackupFault, type ChosenFile } from '../../domain/account/backup/backup';
+import { maxBackupBytes, type BackupFault, type ChosenFile } from '../../domain/account/backup/backup';
 import { droppedFiles, namedFiles } from '../../ui/dropped-files';
 import { formatList, formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
@@ -44,7 +44,7 @@ export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
       className={`flex flex-col gap-2 rounded-control border border-dashed p-3 ${isOver ? 'border-accent bg-raised' : 'border-line-strong'}`}
     >
       <label className="flex flex-col gap-1.5">
-        <span>{t('restore:fileHint', { limit: formatBytes(mostBackup) })}</span>
+        <span>{t('restore:fileHint', { limit: formatBytes(maxBackupBytes) })}</span>
         <span className="flex flex-wrap items-center gap-2">
           <input
             type="file"

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { BackupFacts } from '../../domain/account/backup/backup';
 import {
-  draftOf,
   isTooNew,
   mayRename,
   restoreCommand,
+  restoreDraftOf,
   type RestoreCommand,
   type RestoreDraft,
 } from '../../domain/account/backup/restore-draft';
@@ -39,7 +39,7 @@ interface RestoreFormProps {
 /** What a backup holds, as what it comes back, and what will happen. */
 export function RestoreForm({ place, isShown, canSend, facts, before, onStart }: RestoreFormProps) {
   const { t } = useTranslation();
-  const [draft, setDraft] = useState(() => draftOf(facts, before));
+  const [draft, setDraft] = useState(() => restoreDraftOf(facts, before));
   const isRefused = isTooNew(facts, useLowestVersion());
   return (
     <>

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { openRestores, restoredStream } from '../../domain/account/backup/remains';
+import { restoredStream, unfinishedRestores } from '../../domain/account/backup/restore-leftovers';
 import { accountId, domainName } from '../../domain/base/ids';
 import { useOwnConnection } from '../../state/use-access';
 import { useJob } from '../../state/use-job';
@@ -24,7 +24,7 @@ export function RestoreScreen() {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [{ account, domain, again }, set] = usePageSearch(search);
-  const before = openRestores(useAudit().rows).find(({ id }) => id === again)?.command ?? null;
+  const before = unfinishedRestores(useAudit().rows).find(({ id }) => id === again)?.command ?? null;
   const job = useJob('restore', `${account}\n${domain}`);
   const { own, name } = useOwnConnection(accountId(account));
   const isIdle = job.view.state === 'idle';

@@ -3,8 +3,8 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { startI18n } from '../../app/i18n/start';
-import type { RestoreRemains } from '../../domain/account/backup/remains';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { RestoreLeftovers } from '../../domain/account/backup/restore-leftovers';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { accountId, domainName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
@@ -27,7 +27,9 @@ const entry: AuditEntry = {
 const listing = { rows: [entry], loaded: true };
 
 /** What is shown of a restore without an end, by what the engine answers. */
-async function shownFor(answer: Result<Result<RestoreRemains, InsideFailure>, OpError>): Promise<string | undefined> {
+async function shownFor(
+  answer: Result<Result<RestoreLeftovers, AccountQueryFailure>, OpError>,
+): Promise<string | undefined> {
   const client = {
     visible: () => undefined,
     subscribe: () => () => undefined,

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { openRestores, restoredStream, type RestoreEntry } from '../../domain/account/backup/remains';
+import { restoredStream, unfinishedRestores, type RestoreEntry } from '../../domain/account/backup/restore-leftovers';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useDismissed } from '../../state/dismissed';
 import { paths } from '../../state/paths';
@@ -29,7 +29,7 @@ interface UnfinishedRestoresProps {
 export function UnfinishedRestores({ stream, isAgain = false }: UnfinishedRestoresProps) {
   const { rows } = useAudit();
   const [dismissed, dismiss] = useDismissed();
-  const open = openRestores(rows).filter(
+  const open = unfinishedRestores(rows).filter(
     ({ id, command }) => !dismissed.includes(id) && (stream === undefined || restoredStream(command) === stream),
   );
   return open

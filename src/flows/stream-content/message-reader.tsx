@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
 import { useCallback, useEffect, useRef } from 'react';
-import type { Message as StoredMessage } from '../../domain/account/queries/messages';
+import type { StreamMessage as StoredMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { forgetInside, useInside } from '../../state/use-inside';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageHead } from '../../domain/account/queries/messages';
+import type { MessageListItem } from '../../domain/account/queries/messages';
 import { serverMs } from '../../domain/base/time';
 import { positionOf } from './position';
 import { rowsOf } from './rows';
@@ -27,7 +27,7 @@ describe('where somebody wants to go', () => {
 });
 
 describe('the rows of a list', () => {
-  const head = (seq: number): MessageHead => ({
+  const head = (seq: number): MessageListItem => ({
     seq,
     subject: 'a',
     time: serverMs(0),

@@ -1,4 +1,4 @@
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { paths } from '../../state/paths';
@@ -11,7 +11,7 @@ import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 
 interface InsideProblemProps {
-  readonly problem: InsideFailure | OpError;
+  readonly problem: AccountQueryFailure | OpError;
   readonly account: AccountId;
   readonly onRetry?: () => void;
 }
@@ -47,7 +47,7 @@ export function InsideProblem({ problem, account, onRetry }: InsideProblemProps)
 const streamNotFound = 10059;
 
 /** One sentence; the server's own text is not in it. */
-function problemWords(t: Translate, problem: InsideFailure | OpError): string {
+function problemWords(t: Translate, problem: AccountQueryFailure | OpError): string {
   if ('code' in problem && !('kind' in problem)) return t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });
   if (problem.kind !== 'refused') return t(`messages:problem.${problem.kind}`);

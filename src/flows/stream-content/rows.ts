@@ -1,9 +1,9 @@
-import type { MessageHead, Order } from '../../domain/account/queries/messages';
+import type { MessageListItem, Order } from '../../domain/account/queries/messages';
 import { add, compare, subtract, type Count } from '../../domain/base/count';
 
 /** What a list of messages is made of. */
 export type Row =
-  | { readonly kind: 'message'; readonly key: string; readonly message: MessageHead }
+  | { readonly kind: 'message'; readonly key: string; readonly message: MessageListItem }
   /** Sequences that hold no message (any more). */
   | { readonly kind: 'deleted'; readonly key: string; readonly from: Count; readonly to: Count }
   /** Sequences that were stepped over to keep up. */
@@ -13,9 +13,9 @@ export type Row =
  * The rows of messages that were read one after the other. Only where all subjects are asked for is a sequence that is
  * missing between two of them one that is deleted.
  */
-export function rowsOf(messages: readonly MessageHead[], order: Order, isWhole: boolean): readonly Row[] {
+export function rowsOf(messages: readonly MessageListItem[], order: Order, isWhole: boolean): readonly Row[] {
   const rows: Row[] = [];
-  let before: MessageHead | undefined;
+  let before: MessageListItem | undefined;
   for (const message of messages) {
     if (isWhole && before !== undefined) {
       const [low, high] = order === 'oldest' ? [before.seq, message.seq] : [message.seq, before.seq];
@@ -29,6 +29,6 @@ export function rowsOf(messages: readonly MessageHead[], order: Order, isWhole: 
   return rows;
 }
 
-function messageRow(message: MessageHead): Row {
+function messageRow(message: MessageListItem): Row {
   return { kind: 'message', key: `m${String(message.seq)}`, message };
 }

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import type { SubjectsPage } from '../../domain/account/queries/subjects';
+import type { SubjectsResult } from '../../domain/account/queries/subjects';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
@@ -17,7 +17,7 @@ it('of a million subjects the first are shown as such, and more are read when th
   const account = accountId('APP');
   const stream = streamKey(domainName(''), account, streamName('S'));
   const query = { stream, filter: '>', under: '', search: '', sort: 'name', notBefore: 0, wanted: 1 } as const;
-  const last: SubjectsPage = {
+  const last: SubjectsResult = {
     ...{ rows: [], count: 0, subjects: 100_000, messages: 100_000 },
     ...{ total: 1_000_000, read: 100_000, asOf: localMs(0) },
   };

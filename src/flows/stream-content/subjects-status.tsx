@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { mostSubjects, type SubjectsPage } from '../../domain/account/queries/subjects';
+import { maxSubjects, type SubjectsResult } from '../../domain/account/queries/subjects';
 import type { AccountId } from '../../domain/base/ids';
 import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
@@ -11,7 +11,7 @@ import { mostRows, type SubjectsQuery } from './use-subjects';
 
 interface StatusProps {
   readonly query: SubjectsQuery;
-  readonly last: SubjectsPage;
+  readonly last: SubjectsResult;
   /** Rows on the screen. */
   readonly rows: number;
   readonly loading: boolean;
@@ -37,7 +37,7 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
         {isPartial && (
           <span className="text-warn-ink">{t('messages:tree.partial', { read: last.read, total: last.total })}</span>
         )}
-        {isPartial && last.read < mostSubjects && (
+        {isPartial && last.read < maxSubjects && (
           <Button size="small" disabled={isReading} onClick={readMore}>
             {t(isReading ? 'messages:tree.loadingMore' : 'messages:loadMore')}
           </Button>

@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { passes, patience } from '../../state/use-inside';
 
-export type Problem = InsideFailure | OpError;
+export type Problem = AccountQueryFailure | OpError;
 
 /** Pages that were read one after the other. */
 export interface Paged<Page> {

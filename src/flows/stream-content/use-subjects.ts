@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react';
-import type { SubjectRow, SubjectsPage, SubjectsRequest } from '../../domain/account/queries/subjects';
+import type { SubjectRow, SubjectsRequest, SubjectsResult } from '../../domain/account/queries/subjects';
 import { useAskInside } from '../../state/use-inside';
 import { usePaged, type Problem } from './use-paged';
 
@@ -9,7 +9,7 @@ export const mostRows = 10_000;
 export interface SubjectsListing {
   readonly rows: readonly SubjectRow[];
   /** The newest page; `null`: none yet. */
-  readonly last: SubjectsPage | null;
+  readonly last: SubjectsResult | null;
   readonly failure: Problem | null;
   readonly loading: boolean;
   readonly more: () => void;
@@ -35,7 +35,7 @@ export function useSubjects({
     },
     [ask, stream, filter, under, search, sort, notBefore, wanted],
   );
-  const { pages, failure, loading, readFrom } = usePaged<SubjectsPage>(read, 0);
+  const { pages, failure, loading, readFrom } = usePaged<SubjectsResult>(read, 0);
   const rows = useMemo(() => pages.flatMap((page) => page.rows), [pages]);
   const last = pages.at(-1) ?? null;
   const isAll = last !== null && (rows.length >= last.count || rows.length >= mostRows);

@@ -2,7 +2,7 @@
 import { act, cleanup, renderHook } from '@testing-library/react';
 import type { PropsWithChildren } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { StreamKey } from '../../domain/base/ids';
 import { err, ok, type Result } from '../../lib/result';
 import type { EngineClient } from '../../state/engine-client';
@@ -11,7 +11,7 @@ import { useTail } from './use-tail';
 
 /** Sequences that the stream holds. */
 let stored: number[] = [];
-let failure: InsideFailure | null = null;
+let failure: AccountQueryFailure | null = null;
 
 function page({
   order,
@@ -19,7 +19,7 @@ function page({
 }: {
   readonly order: string;
   readonly from: number | null;
-}): Result<unknown, InsideFailure> {
+}): Result<unknown, AccountQueryFailure> {
   if (failure !== null) return err(failure);
   const lastSeq = stored.at(-1) ?? 0;
   const found = order === 'newest' ? stored.toReversed() : stored.filter((seq) => seq >= (from ?? 1));

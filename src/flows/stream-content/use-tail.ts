@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { MessagePage, Order } from '../../domain/account/queries/messages';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, approximate, compare, max, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
@@ -20,7 +20,7 @@ export interface Tail {
   /** The newest first. */
   readonly rows: readonly Row[];
   readonly last: MessagePage | null;
-  readonly failure: InsideFailure | OpError | null;
+  readonly failure: AccountQueryFailure | OpError | null;
 }
 
 const nothing: Tail = { rows: [], last: null, failure: null };

@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { InsideName, InsideOps } from '../../domain/account/queries/ops';
+import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import { useInside } from '../../state/use-inside';
@@ -12,14 +12,14 @@ import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 import { failureWords } from './failure-words';
 
-interface ReadFirstProps<Name extends InsideName> extends Omit<AskProps<Name>, 'onFound'> {
+interface ReadFirstProps<Name extends AccountQueryName> extends Omit<AskProps<Name>, 'onFound'> {
   readonly title: string;
-  readonly children: (found: InsideOps[Name]['value']) => ReactNode;
+  readonly children: (found: AccountQueries[Name]['value']) => ReactNode;
 }
 
 /** What a form begins with is read once: what is typed is never replaced by what comes later. */
-export function ReadFirst<Name extends InsideName>({ title, children, ...asked }: ReadFirstProps<Name>) {
-  const [first, setFirst] = useState<{ readonly found: InsideOps[Name]['value'] } | null>(null);
+export function ReadFirst<Name extends AccountQueryName>({ title, children, ...asked }: ReadFirstProps<Name>) {
+  const [first, setFirst] = useState<{ readonly found: AccountQueries[Name]['value'] } | null>(null);
   if (first !== null) return children(first.found);
   return (
     <Page title={title}>
@@ -28,17 +28,17 @@ export function ReadFirst<Name extends InsideName>({ title, children, ...asked }
   );
 }
 
-interface AskProps<Name extends InsideName> {
+interface AskProps<Name extends AccountQueryName> {
   readonly ask: Name;
-  readonly args: InsideOps[Name]['args'];
+  readonly args: AccountQueries[Name]['args'];
   readonly account: AccountId;
-  readonly onFound: (found: InsideOps[Name]['value']) => void;
+  readonly onFound: (found: AccountQueries[Name]['value']) => void;
 }
 
 /** How often it is asked again while there is no answer (ms). */
 const pause = 3_000;
 
-function Ask<Name extends InsideName>({ ask, args, account, onFound }: AskProps<Name>) {
+function Ask<Name extends AccountQueryName>({ ask, args, account, onFound }: AskProps<Name>) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const told = useInside(ask, args, { every: pause });

@@ -1,5 +1,5 @@
-import type { ConsumerDetail } from '../../domain/account/queries/consumer';
-import type { InsideFailure } from '../../domain/account/queries/ops';
+import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/model';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
@@ -20,8 +20,8 @@ import { Name } from '../../widgets/name';
 
 interface ConfigProps {
   readonly consumer: ConsumerModel;
-  readonly detail: ConsumerDetail | null;
-  readonly failure: InsideFailure | OpError | null;
+  readonly detail: ConsumerInfoResult | null;
+  readonly failure: AccountQueryFailure | OpError | null;
 }
 
 /** How it is configured: in words what decides its behaviour, and the rest as the servers name it. */
@@ -47,7 +47,7 @@ export function ConsumerConfigPanel({ consumer, detail, failure }: ConfigProps) 
   );
 }
 
-function Whole({ detail }: { readonly detail: ConsumerDetail }) {
+function Whole({ detail }: { readonly detail: ConsumerInfoResult }) {
   const { t } = useTranslation();
   const others = Object.entries(consumerSettings(detail.config, detail.unknown)).filter(([name]) => !told.has(name));
   return (
@@ -166,7 +166,7 @@ function NotTold({
   failure,
 }: {
   readonly consumer: ConsumerModel;
-  readonly failure: InsideFailure | OpError;
+  readonly failure: AccountQueryFailure | OpError;
 }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

@@ -1,15 +1,18 @@
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import type { JobId, JobNews } from '../../domain/account/queries/client-ops';
-import type { InsideFailure, InsideName, InsideOps } from '../../domain/account/queries/ops';
+import type { JobId, JobUpdate } from '../../domain/account/queries/client-queries';
+import type { AccountQueries, AccountQueryFailure, AccountQueryName } from '../../domain/account/queries/queries';
 import { accountId } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import type { TestPage } from './test-page';
 
-type Ask = <Name extends InsideName>(
+type Ask = <Name extends AccountQueryName>(
   name: Name,
-  args: InsideOps[Name]['args'],
-) => Promise<Result<InsideOps[Name]['value'], InsideFailure>>;
-type Value = <Name extends InsideName>(name: Name, args: InsideOps[Name]['args']) => Promise<InsideOps[Name]['value']>;
+  args: AccountQueries[Name]['args'],
+) => Promise<Result<AccountQueries[Name]['value'], AccountQueryFailure>>;
+type Value = <Name extends AccountQueryName>(
+  name: Name,
+  args: AccountQueries[Name]['args'],
+) => Promise<AccountQueries[Name]['value']>;
 
 /** A page with a connection of an account, which asks about the inside of it. */
 export interface ClientPage {
@@ -57,7 +60,7 @@ export async function clientPage(
 }
 
 /** Reads a job until its news are what is waited for. */
-export async function follow(value: Value, job: JobId, until: (news: JobNews) => boolean): Promise<JobNews> {
+export async function follow(value: Value, job: JobId, until: (news: JobUpdate) => boolean): Promise<JobUpdate> {
   for (let after = 0; ;) {
     const news = await value('readJob', { job, after });
     if (news === null) throw new Error('no such job');
@@ -67,4 +70,4 @@ export async function follow(value: Value, job: JobId, until: (news: JobNews) =>
   }
 }
 
-export const ended = ({ end }: JobNews) => end !== null;
+export const ended = ({ end }: JobUpdate) => end !== null;

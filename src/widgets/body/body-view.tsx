@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
-import { likelyForms, type Form } from '../../domain/account/bodies/form';
-import type { Line } from '../../domain/account/bodies/lines';
+import { likelyFormats, type BodyFormat } from '../../domain/account/bodies/body-format';
+import type { BodyLine } from '../../domain/account/bodies/lines';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -15,13 +15,13 @@ interface BodyViewProps {
   readonly contentType: string;
 }
 
-const forms: readonly Form[] = ['text', 'json', 'msgpack', 'cbor', 'hex'];
+const forms: readonly BodyFormat[] = ['text', 'json', 'msgpack', 'cbor', 'hex'];
 
 /** Bytes as what they most likely are, and as everything else on demand. They come from anybody: never markup. */
 export function BodyView({ body, contentType }: BodyViewProps) {
   const { t } = useTranslation();
-  const [chosen, choose] = useState<Form | null>(null);
-  const likely = useMemo(() => likelyForms(body, contentType), [body, contentType]);
+  const [chosen, choose] = useState<BodyFormat | null>(null);
+  const likely = useMemo(() => likelyFormats(body, contentType), [body, contentType]);
   const read = useRead(body, chosen === null ? likely : [chosen]);
   return (
     <div className="flex min-h-0 flex-col gap-2">
@@ -47,13 +47,13 @@ function Shown({ body, read }: { readonly body: Uint8Array; readonly read: Read 
 }
 
 interface Read {
-  readonly form: Form;
+  readonly form: BodyFormat;
   /** Of a form with a structure; `null`: the bytes do not have it, or it is too large. */
-  readonly lines: readonly Line[] | null;
+  readonly lines: readonly BodyLine[] | null;
 }
 
 /** The first of the forms that the bytes have; the last of them when they have none. `null`: not read yet. */
-function useRead(body: Uint8Array, wanted: readonly Form[]): Read | null {
+function useRead(body: Uint8Array, wanted: readonly BodyFormat[]): Read | null {
   const key = wanted.join(' ');
   const [read, setRead] = useState<{ readonly body: Uint8Array; readonly key: string; readonly value: Read } | null>(
     null,
@@ -72,7 +72,7 @@ function useRead(body: Uint8Array, wanted: readonly Form[]): Read | null {
   return read?.body === body && read.key === key ? read.value : null;
 }
 
-async function firstThatReads(body: Uint8Array, wanted: readonly Form[]): Promise<Read> {
+async function firstThatReads(body: Uint8Array, wanted: readonly BodyFormat[]): Promise<Read> {
   for (const form of wanted) {
     if (form === 'hex' || form === 'text') return { form, lines: null };
     const lines = await linesOf(form, body);

@@ -1,12 +1,12 @@
 import { encode as encodePack } from '@msgpack/msgpack';
 import { encode as encodeCbor } from 'cborg';
 import { describe, expect, it } from 'vitest';
-import type { Line } from '../../domain/account/bodies/lines';
-import { holdsMessagePack } from '../../domain/account/bodies/message-pack';
+import type { BodyLine } from '../../domain/account/bodies/lines';
+import { isCompleteMessagePack } from '../../domain/account/bodies/message-pack';
 import { fc } from '../../testing/property';
 import { linesOf } from './read-form';
 
-const values = (lines: readonly Line[] | null) =>
+const values = (lines: readonly BodyLine[] | null) =>
   lines?.flatMap(({ name, content }) => (content.kind === 'value' ? [`${name ?? ''}=${content.text}`] : [])).sort() ??
   null;
 
@@ -52,7 +52,7 @@ describe('a structured body', () => {
         } catch {
           return;
         }
-        expect(holdsMessagePack(body)).toBe(true);
+        expect(isCompleteMessagePack(body)).toBe(true);
         await linesOf('msgpack', body);
       }),
     );

@@ -1,17 +1,20 @@
-import { mostPacked, mostText } from '../../domain/account/bodies/form';
+import { maxBinaryDecodeBytes, maxTextBytes } from '../../domain/account/bodies/body-format';
 import { jsonLines } from '../../domain/account/bodies/json-lines';
-import type { Line } from '../../domain/account/bodies/lines';
-import { holdsMessagePack } from '../../domain/account/bodies/message-pack';
+import type { BodyLine } from '../../domain/account/bodies/lines';
+import { isCompleteMessagePack } from '../../domain/account/bodies/message-pack';
 import { textOf } from '../../domain/account/bodies/utf8';
 import { valueLines } from '../../domain/account/bodies/value-lines';
 
 /** The lines of bytes of a form with a structure; `null`: they do not have it, or are more than is taken apart. */
-export async function linesOf(form: 'json' | 'msgpack' | 'cbor', body: Uint8Array): Promise<readonly Line[] | null> {
+export async function linesOf(
+  form: 'json' | 'msgpack' | 'cbor',
+  body: Uint8Array,
+): Promise<readonly BodyLine[] | null> {
   if (form === 'json') {
-    const text = body.length > mostText ? null : textOf(body);
+    const text = body.length > maxTextBytes ? null : textOf(body);
     return text === null ? null : jsonLines(text);
   }
-  if (body.length > mostPacked || (form === 'msgpack' && !holdsMessagePack(body))) return null;
+  if (body.length > maxBinaryDecodeBytes || (form === 'msgpack' && !isCompleteMessagePack(body))) return null;
   const read = form === 'msgpack' ? await messagePack() : await cbor();
   try {
     return valueLines(read(body));
@@ -25,8 +28,12 @@ type Read = (body: Uint8Array) => unknown;
 
 async function messagePack(): Promise<Read> {
   const { decode } = await import('@msgpack/msgpack');
-  const limits = { maxStrLength: mostPacked, maxBinLength: mostPacked, maxExtLength: mostPacked };
-  const sizes = { maxArrayLength: mostPacked, maxMapLength: mostPacked };
+  const limits = {
+    maxStrLength: maxBinaryDecodeBytes,
+    maxBinLength: maxBinaryDecodeBytes,
+    maxExtLength: maxBinaryDecodeBytes,
+  };
+  const sizes = { maxArrayLength: maxBinaryDecodeBytes, maxMapLength: maxBinaryDecodeBytes };
   // 64-bit integers keep their digits.
   return (body) => decode(body, { useBigInt64: true, ...limits, ...sizes });
 }

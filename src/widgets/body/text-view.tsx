@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react';
-import { mostText } from '../../domain/account/bodies/form';
+import { maxTextBytes } from '../../domain/account/bodies/body-format';
 import { wrapText } from '../../domain/account/bodies/text-lines';
 import { textOf } from '../../domain/account/bodies/utf8';
 import { useTranslation } from '../../ui/translate';
@@ -17,12 +17,14 @@ export function TextView({ bytes }: { readonly bytes: Uint8Array }) {
   const { t } = useTranslation();
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
-  const text = useMemo(() => (bytes.length > mostText ? null : textOf(bytes)), [bytes]);
+  const text = useMemo(() => (bytes.length > maxTextBytes ? null : textOf(bytes)), [bytes]);
   const columns = Math.max(20, Math.floor((width - frame) / characterWidth));
   const lines = useMemo(() => (text === null ? [] : wrapText(text.replaceAll('\t', '    '), columns)), [text, columns]);
   if (text === null) {
     return (
-      <p className="text-text-2">{t(bytes.length > mostText ? 'messages:body.tooLong' : 'messages:body.notUtf8')}</p>
+      <p className="text-text-2">
+        {t(bytes.length > maxTextBytes ? 'messages:body.tooLong' : 'messages:body.notUtf8')}
+      </p>
     );
   }
   return (

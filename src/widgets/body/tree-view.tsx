@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { firstFolds, visibleLines, type Line } from '../../domain/account/bodies/lines';
+import { initialFolds, visibleLines, type BodyLine } from '../../domain/account/bodies/lines';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { VirtualLines } from '../../ui/virtual-lines';
@@ -11,10 +11,12 @@ const noFolds: ReadonlySet<number> = new Set();
 const mostShown = 2000;
 
 /** A structured value, line by line; what is inside of something can be folded away. */
-export function TreeView({ lines }: { readonly lines: readonly Line[] }) {
+export function TreeView({ lines }: { readonly lines: readonly BodyLine[] }) {
   const { t } = useTranslation();
-  const [folds, setFolds] = useState<{ readonly of: readonly Line[]; readonly set: ReadonlySet<number> } | null>(null);
-  const first = useMemo(() => firstFolds(lines), [lines]);
+  const [folds, setFolds] = useState<{ readonly of: readonly BodyLine[]; readonly set: ReadonlySet<number> } | null>(
+    null,
+  );
+  const first = useMemo(() => initialFolds(lines), [lines]);
   const folded = folds?.of === lines ? folds.set : first;
   const visible = useMemo(() => visibleLines(lines, folded), [lines, folded]);
   const toggle = (index: number) => {
@@ -48,7 +50,7 @@ export function TreeView({ lines }: { readonly lines: readonly Line[] }) {
 }
 
 /** All but the outermost. */
-function containers(lines: readonly Line[]): ReadonlySet<number> {
+function containers(lines: readonly BodyLine[]): ReadonlySet<number> {
   return new Set(
     lines.flatMap(({ content, depth }, index) =>
       content.kind === 'open' && content.size > 0 && depth > 0 ? [index] : [],
@@ -57,7 +59,7 @@ function containers(lines: readonly Line[]): ReadonlySet<number> {
 }
 
 interface TreeLineProps {
-  readonly line: Line;
+  readonly line: BodyLine;
   readonly folded: boolean;
   readonly onToggle: () => void;
 }

@@ -1,4 +1,4 @@
-import type { ConsumerDetail } from '../../domain/account/queries/consumer';
+import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
 import { serverName } from '../../domain/base/ids';
 import type { ConsumerFacts, PriorityGroup } from '../../domain/config/consumer/info';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
@@ -20,7 +20,7 @@ import { exact } from '../exact';
 import { apiFamily } from '../family';
 
 /** `CONSUMER.INFO`: its state and its configuration. */
-export const consumerInfoReply = apiFamily<ConsumerDetail>('CONSUMER.INFO', (reply) => {
+export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', (reply) => {
   const given = field(reply, 'config', fields);
   return { facts: factsOf(reply, given), ...readConsumerConfig(exact(given)) };
 });

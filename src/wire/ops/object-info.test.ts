@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mostDetails } from '../../domain/account/queries/buckets';
+import { maxObjectDetails } from '../../domain/account/queries/buckets';
 import { objectInfo } from './object-info';
 
 const decode = (value: unknown) => {
@@ -95,9 +95,9 @@ describe('what a store holds of an object', () => {
     expect(body.byteLength).toBeGreaterThan(10_000_000);
     const read = objectInfo.read(body);
     const object = read.ok ? read.value.object : null;
-    expect(object?.more).toBe(2000 - mostDetails);
-    expect(Object.keys(object?.metadata ?? {})).toHaveLength(mostDetails);
-    expect(JSON.stringify(object).length).toBeLessThan(mostDetails * 4500);
+    expect(object?.more).toBe(2000 - maxObjectDetails);
+    expect(Object.keys(object?.metadata ?? {})).toHaveLength(maxObjectDetails);
+    expect(JSON.stringify(object).length).toBeLessThan(maxObjectDetails * 4500);
   });
 
   it('keeps markup and directions of writing as the text that they are', () => {

@@ -1,4 +1,4 @@
-import { mostDetails, type ObjectRow } from '../../domain/account/queries/buckets';
+import { maxObjectDetails, type ObjectRow } from '../../domain/account/queries/buckets';
 import { isPlainToken } from '../../domain/account/queries/object-entry';
 import { field, fields, flag, Mismatch, optional, size, text, type Decoder } from '../decode';
 import { family } from '../family';
@@ -25,9 +25,9 @@ export const objectInfo = family<ObjectInfo>('ObjectInfo', (value) => {
       chunks: optional(info, 'chunks', size, 0),
       digest: optional(info, 'digest', text, ''),
       modified: optional(info, 'mtime', text, ''),
-      metadata: Object.fromEntries(metadata.slice(0, mostDetails)),
-      headers: headers.slice(0, Math.max(0, mostDetails - metadata.length)),
-      more: Math.max(0, metadata.length + headers.length - mostDetails),
+      metadata: Object.fromEntries(metadata.slice(0, maxObjectDetails)),
+      headers: headers.slice(0, Math.max(0, maxObjectDetails - metadata.length)),
+      more: Math.max(0, metadata.length + headers.length - maxObjectDetails),
       link,
     },
     deleted: optional(info, 'deleted', flag, false),

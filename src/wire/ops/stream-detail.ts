@@ -1,4 +1,4 @@
-import type { StreamDetail } from '../../domain/account/queries/ops';
+import type { StreamConfigResult } from '../../domain/account/queries/queries';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { field, fields } from '../decode';
 import { exact } from '../exact';
@@ -6,7 +6,7 @@ import { apiFamily } from '../family';
 import { storedOf } from '../stored';
 
 /** The configuration in the reply to `STREAM.INFO`. */
-export const streamDetailReply = apiFamily<StreamDetail>('STREAM.INFO', (reply) => {
+export const streamDetailReply = apiFamily<StreamConfigResult>('STREAM.INFO', (reply) => {
   const { config, unknown } = readStreamConfig(exact(field(reply, 'config', fields)));
   return { config, unknown, stored: storedOf(reply) };
 });

@@ -1,12 +1,12 @@
 import { err, ok, type Result } from '../../../lib/result';
 import {
-  nothingRead,
+  initialArchiveProgress,
   readArchive,
   type ArchiveContents,
   type ArchiveFault,
   type ArchiveProgress,
 } from './archive-reader';
-import { Feed } from './feed';
+import { ByteFeeder } from './byte-feeder';
 import { S2Reader } from './s2-reader';
 
 /**
@@ -14,8 +14,8 @@ import { S2Reader } from './s2-reader';
  * 2.15 ends a transfer that failed like any other, and a link may lose the rest: only the contents tell whether it is whole.
  */
 export class ArchiveCheck {
-  readonly #progress: ArchiveProgress = { ...nothingRead };
-  readonly #entries = new Feed(readArchive(this.#progress));
+  readonly #progress: ArchiveProgress = { ...initialArchiveProgress };
+  readonly #entries = new ByteFeeder(readArchive(this.#progress));
   readonly #packed = new S2Reader((block) => {
     this.#unpacked += block.length;
     this.#entries.push(block);

@@ -1,6 +1,6 @@
 import { count, type Count } from '../../base/count';
-import type { Reader } from './feed';
-import { readTarHead, tarBlock, tarPadding, type TarHead } from './tar';
+import type { ByteParser } from './byte-feeder';
+import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar';
 
 /** How the servers write a backup: as messages from 2.15 on, before that as the files of a store, in a tar. */
 export type ArchiveFormat = 'messages' | 'files';
@@ -34,19 +34,19 @@ export interface ArchiveProgress {
   ended: boolean;
 }
 
-export const nothingRead: ArchiveProgress = {
+export const initialArchiveProgress: ArchiveProgress = {
   ...{ format: null, messages: 0, firstSeq: 0, lastSeq: 0, consumers: 0, ended: false },
 };
 
 /** Before the entries of the archive of 2.15 (server/archive). */
 const magic = 'NATSARC1';
 /** Longer names are none (server/archive). */
-const longestName = 1024 * 1024;
+const maxNameLength = 1024 * 1024;
 /** Where the magic of a tar stands. */
 const tarMagicAt = 257;
 
 /** Reads what the packed data of a backup unpack to. Ends with a fault alone: of what is whole it waits for more, which is one. */
-export function* readArchive(progress: ArchiveProgress): Reader<ArchiveFault> {
+export function* readArchive(progress: ArchiveProgress): ByteParser<ArchiveFault> {
   const first = text(yield { kind: 'take', bytes: magic.length });
   if (first === magic) {
     progress.format = 'messages';
@@ -58,11 +58,11 @@ export function* readArchive(progress: ArchiveProgress): Reader<ArchiveFault> {
   head.set(new TextEncoder().encode(first));
   head.set(rest, magic.length);
   progress.format = 'files';
-  return yield* readFiles(progress, readTarHead(head));
+  return yield* readFiles(progress, readTarHeader(head));
 }
 
 /** `state.json`, the consumers, each message, and an entry of nothing but zeros at the end (server/stream_backup.go, 2.15). */
-function* readMessages(progress: ArchiveProgress): Reader<ArchiveFault> {
+function* readMessages(progress: ArchiveProgress): ByteParser<ArchiveFault> {
   for (;;) {
     const nameLength = approximate(yield { kind: 'varint' });
     const time = approximate(yield { kind: 'varint' });
@@ -70,7 +70,7 @@ function* readMessages(progress: ArchiveProgress): Reader<ArchiveFault> {
     const headerSize = approximate(yield { kind: 'varint' });
     const payloadSize = approximate(yield { kind: 'varint' });
     const size = headerSize + payloadSize;
-    if (nameLength > longestName || !Number.isSafeInteger(size)) return 'damaged';
+    if (nameLength > maxNameLength || !Number.isSafeInteger(size)) return 'damaged';
     if (nameLength === 0 && time === 0 && sequence === 0 && size === 0) break;
     if (sequence !== 0) {
       yield { kind: 'skip', bytes: nameLength };
@@ -91,9 +91,9 @@ const consumerFile = /^obs[/\\][^/\\]+[/\\]meta\.inf$/;
 /** What a server writes in place of the rest when it cannot read the stream. */
 const errorFile = 'errors.txt';
 /** Bytes of a name that is too long for the head of a tar: in front of the file, in an entry of its own. */
-const longestRecord = 64 * 1024;
+const maxExtendedRecordBytes = 64 * 1024;
 
-function* readFiles(progress: ArchiveProgress, first: TarHead | null): Reader<ArchiveFault> {
+function* readFiles(progress: ArchiveProgress, first: TarHeader | null): ByteParser<ArchiveFault> {
   let longName: string | null = null;
   let isDescribed = false;
   let head = first;
@@ -101,7 +101,7 @@ function* readFiles(progress: ArchiveProgress, first: TarHead | null): Reader<Ar
     if (head === null) return 'damaged';
     if (head.kind === 'end') break;
     const size = head.size + tarPadding(head.size);
-    if (head.kind === 'extended' && head.size <= longestRecord) {
+    if (head.kind === 'extended' && head.size <= maxExtendedRecordBytes) {
       const records = text((yield { kind: 'take', bytes: size }).subarray(0, head.size));
       longName = /^\d+ path=(.*)$/m.exec(records)?.[1] ?? longName;
     } else {
@@ -112,7 +112,7 @@ function* readFiles(progress: ArchiveProgress, first: TarHead | null): Reader<Ar
       if (consumerFile.test(name)) progress.consumers += 1;
       yield { kind: 'skip', bytes: size };
     }
-    head = readTarHead(yield { kind: 'take', bytes: tarBlock });
+    head = readTarHeader(yield { kind: 'take', bytes: tarBlock });
   }
   if (!isDescribed) return 'notArchive';
   progress.ended = true;

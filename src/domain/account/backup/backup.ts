@@ -5,19 +5,19 @@ import type { ServerMs } from '../../base/time';
 import type { Unknown } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
-import type { RestoreRemains } from './remains';
+import type { RestoreLeftovers } from './restore-leftovers';
 
 /**
  * The two files of a backup, as the `nats` tool names them in its folder. From 0.5 on it calls data of 2.15 `stream.arc.s2`, and
  * takes them under either name; earlier ones look for this name alone.
  */
-export const descriptionFile = 'backup.json';
+export const backupJsonFile = 'backup.json';
 export const dataFile = 'stream.tar.s2';
 
 /** Bytes of a backup that a browser is given to keep or read: it holds the file on disk, within a part of what is free there. */
-export const mostBackup = 4 * 1024 ** 3;
+export const maxBackupBytes = 4 * 1024 ** 3;
 /** Bytes of `backup.json`: a configuration with as many subjects as a request holds. */
-export const mostDescription = 1024 * 1024;
+export const maxBackupJsonBytes = 1024 * 1024;
 
 /** Name of the one file that holds both, such as `ORDERS-20261121T183000Z.tar`. */
 export function backupName(stream: string, at: Date): string {
@@ -104,7 +104,7 @@ export interface BackupFacts {
   readonly size: number;
 }
 
-export interface BackupOps {
+export interface BackupQueries {
   /** Reads the description and the beginning of the data. No server is asked. */
   readonly readBackup: {
     readonly args: { readonly files: readonly ChosenFile[] };
@@ -117,13 +117,13 @@ export interface BackupOps {
 }
 
 /** What is there of a restore that was written down without an end. */
-export interface RemainsOps {
+export interface RestoreLeftoverQueries {
   readonly restoreRemains: {
     readonly args: { readonly command: Extract<Command, { kind: 'streamRestore' }> };
-    readonly value: RestoreRemains;
+    readonly value: RestoreLeftovers;
   };
   /** Frees a name that servers keep without a stream. */
-  readonly freeRestoredName: { readonly args: RemainsOps['restoreRemains']['args']; readonly value: null };
+  readonly freeRestoredName: { readonly args: RestoreLeftoverQueries['restoreRemains']['args']; readonly value: null };
 }
 
 export interface RestoreArgs {

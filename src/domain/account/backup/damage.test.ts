@@ -12,10 +12,10 @@ import {
 } from '../../../testing/backups';
 import { fc, test } from '../../../testing/property';
 import { ArchiveCheck } from './archive-check';
-import { nothingRead, readArchive } from './archive-reader';
-import { Feed } from './feed';
+import { initialArchiveProgress, readArchive } from './archive-reader';
+import { ByteFeeder } from './byte-feeder';
 import { S2Reader } from './s2-reader';
-import { readTarHead, tarBlock, tarHead } from './tar';
+import { readTarHeader, tarBlock, tarHeader } from './tar';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const message = (sequence: bigint, payload = 'body') => archiveEntry('a.b', sequence, payload);
@@ -131,7 +131,7 @@ describe('what is packed with the right checksums', () => {
   test.prop([fc.uint8Array({ maxLength: 3000 }), fc.constantFrom('', 'NATSARC1')])(
     'is read to an end or asks for more, whatever it is',
     (noise, begin) => {
-      const feed = new Feed(readArchive({ ...nothingRead }));
+      const feed = new ByteFeeder(readArchive({ ...initialArchiveProgress }));
       feed.push(joined(bytes(begin), noise));
       expect([null, 'notArchive', 'damaged', 'serverFailed']).toContain(feed.result);
     },
@@ -154,26 +154,26 @@ describe('what is packed with the right checksums', () => {
 
 describe('the head of a file in a tar', () => {
   it('with a bit that is another is none, or says the same', () => {
-    const whole = tarHead('stream.tar.s2', 1234, 1_700_000_000);
-    const head = readTarHead(whole);
+    const whole = tarHeader('stream.tar.s2', 1234, 1_700_000_000);
+    const head = readTarHeader(whole);
     const others: unknown[] = [];
     for (let at = 0; at < tarBlock; at += 1)
       for (let bit = 0; bit < 8; bit += 1) {
-        const read = readTarHead(flipped(whole, at, bit));
+        const read = readTarHeader(flipped(whole, at, bit));
         if (read !== null && JSON.stringify(read) !== JSON.stringify(head)) others.push({ at, bit, read });
       }
     expect(others).toEqual([]);
   });
 
   test.prop([fc.uint8Array({ minLength: tarBlock, maxLength: tarBlock })])('never throws, whatever it is', (block) => {
-    const head = readTarHead(block);
+    const head = readTarHeader(block);
     if (head !== null && head.kind !== 'end') expect(Number.isSafeInteger(head.size) && head.size >= 0).toBe(true);
   });
 
   test.prop([fc.stringMatching(/^[\w.-]{1,99}$/), fc.nat({ max: 8 ** 11 - 1 }), fc.nat({ max: 8 ** 11 - 1 })])(
     'is read back as it was written',
     (name, size, seconds) => {
-      expect(readTarHead(tarHead(name, size, seconds))).toEqual({ kind: 'file', name, size });
+      expect(readTarHeader(tarHeader(name, size, seconds))).toEqual({ kind: 'file', name, size });
     },
   );
 });

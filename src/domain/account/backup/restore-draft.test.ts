@@ -4,12 +4,12 @@ import { streamConfig } from '../../config/stream/fields';
 import type { BackupFacts } from './backup';
 import {
   checksWhileSending,
-  draftOf,
   isBackupOf,
+  isBackupUnsupported,
   isTooNew,
-  isUnkept,
   mayRename,
   restoreCommand,
+  restoreDraftOf,
   type RestoreDraft,
 } from './restore-draft';
 
@@ -26,11 +26,11 @@ const facts: BackupFacts = {
 };
 const place = { account: accountId('APP'), domain: domainName('hub') };
 const configOf = (draft: Partial<RestoreDraft>, of = facts): unknown =>
-  JSON.parse(restoreCommand(of, { ...draftOf(of), ...draft }, place).config);
+  JSON.parse(restoreCommand(of, { ...restoreDraftOf(of), ...draft }, place).config);
 
 describe('the stream that a backup becomes', () => {
   it('is what it was, unless something is changed', () => {
-    const command = restoreCommand(facts, draftOf(facts), place);
+    const command = restoreCommand(facts, restoreDraftOf(facts), place);
     expect(command).toMatchObject({
       ...place,
       kind: 'streamRestore',
@@ -79,20 +79,20 @@ describe('what servers take', () => {
   });
 
   it('a stream in memory is kept from 2.15 on', () => {
-    expect(isUnkept('memory', version(14))).toBe(true);
-    expect(isUnkept('memory', version(15))).toBe(false);
-    expect(isUnkept('memory', null)).toBe(false);
-    expect(isUnkept('file', version(9))).toBe(false);
-    expect(isUnkept(null, version(9))).toBe(false);
+    expect(isBackupUnsupported('memory', version(14))).toBe(true);
+    expect(isBackupUnsupported('memory', version(15))).toBe(false);
+    expect(isBackupUnsupported('memory', null)).toBe(false);
+    expect(isBackupUnsupported('file', version(9))).toBe(false);
+    expect(isBackupUnsupported(null, version(9))).toBe(false);
   });
 });
 
 describe('a restore that is made again', () => {
   it('comes back as it was to come back, out of its own backup alone', () => {
-    const draft = { ...draftOf(facts), name: 'COPY', subjects: 'own', replicas: 1 } as const;
+    const draft = { ...restoreDraftOf(facts), name: 'COPY', subjects: 'own', replicas: 1 } as const;
     const command = restoreCommand(facts, draft, place);
-    expect(draftOf(facts, command)).toEqual(draft);
-    expect(draftOf(facts, restoreCommand(facts, draftOf(facts), place))).toEqual(draftOf(facts));
+    expect(restoreDraftOf(facts, command)).toEqual(draft);
+    expect(restoreDraftOf(facts, restoreCommand(facts, restoreDraftOf(facts), place))).toEqual(restoreDraftOf(facts));
     expect(isBackupOf(facts, command)).toBe(true);
     expect(isBackupOf({ ...facts, state: '{"messages":2}' }, command)).toBe(false);
   });

@@ -17,7 +17,7 @@ export interface RestoreDraft {
 export type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
 /** As it was, or as it was to come back the last time. */
-export function draftOf({ config }: BackupFacts, before: RestoreCommand | null = null): RestoreDraft {
+export function restoreDraftOf({ config }: BackupFacts, before: RestoreCommand | null = null): RestoreDraft {
   const draft = {
     name: config.name,
     subjects: 'kept',
@@ -62,7 +62,7 @@ export function checksWhileSending(lowest: Version | null): boolean {
 }
 
 /** Can servers of that version not write it? Before 2.15 only a stream on disk. */
-export function isUnkept(storage: string | null, lowest: Version | null): boolean {
+export function isBackupUnsupported(storage: string | null, lowest: Version | null): boolean {
   return storage === 'memory' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
 }
 

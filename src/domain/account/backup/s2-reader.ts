@@ -2,13 +2,13 @@ import { crc32c } from './crc32c';
 import { littleEndian, unpackBlock, unpackedLength } from './s2-block';
 
 /** Of an unpacked block (bytes): writers make none larger. */
-const mostUnpacked = 4 * 1024 * 1024;
+const maxBlockBytes = 4 * 1024 * 1024;
 /** Bytes before each chunk: its type and length. */
-const chunkHead = 4;
+const chunkHeaderBytes = 4;
 /** Bytes before the contents of a chunk of data: their checksum. */
 const checksumSize = 4;
 /** Padding, and an index. The format lets any of 0x80 and above be skipped: then one wrong bit would hide a chunk of data. */
-const skipped: ReadonlySet<number> = new Set([0xfe, 0x99]);
+const skippableChunkTypes: ReadonlySet<number> = new Set([0xfe, 0x99]);
 
 /**
  * Unpacks a stream of S2, chunk by chunk, as it comes. Each block is handed on once its checksum is right, and is the
@@ -33,15 +33,15 @@ export class S2Reader {
     let at = 0;
     for (;;) {
       const rest = this.#length - at;
-      if (rest < chunkHead) break;
+      if (rest < chunkHeaderBytes) break;
       const size = littleEndian(this.#kept, at + 1, 3);
-      if (rest < chunkHead + size) break;
-      const contents = this.#kept.subarray(at + chunkHead, at + chunkHead + size);
+      if (rest < chunkHeaderBytes + size) break;
+      const contents = this.#kept.subarray(at + chunkHeaderBytes, at + chunkHeaderBytes + size);
       if (!this.#chunk(this.#kept[at] ?? 0, contents)) {
         this.#damaged = true;
         return false;
       }
-      at += chunkHead + size;
+      at += chunkHeaderBytes + size;
     }
     this.#kept.copyWithin(0, at, this.#length);
     this.#length -= at;
@@ -78,20 +78,20 @@ export class S2Reader {
     if (!this.#begun) return false;
     if (type === 0x00) return this.#packed(contents);
     if (type === 0x01) return this.#checked(contents, contents.subarray(checksumSize));
-    return skipped.has(type);
+    return skippableChunkTypes.has(type);
   }
 
   #packed(contents: Uint8Array): boolean {
     const packed = contents.subarray(checksumSize);
     const found = unpackedLength(packed);
-    if (found === null || found.length > mostUnpacked) return false;
+    if (found === null || found.length > maxBlockBytes) return false;
     if (found.length > this.#block.length) this.#block = new Uint8Array(found.length);
     const block = this.#block.subarray(0, found.length);
     return unpackBlock(packed, found.start, block) && this.#checked(contents, block);
   }
 
   #checked(contents: Uint8Array, block: Uint8Array): boolean {
-    if (contents.length < checksumSize || block.length > mostUnpacked) return false;
+    if (contents.length < checksumSize || block.length > maxBlockBytes) return false;
     const crc = crc32c(block);
     const masked = (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;
     if (littleEndian(contents, 0, checksumSize) !== masked) return false;

@@ -2,7 +2,7 @@
 export const tarBlock = 512;
 
 /** The head of one entry, as far as a backup needs it. */
-export type TarHead =
+export type TarHeader =
   | { readonly kind: 'file'; readonly name: string; readonly size: number }
   /** Records about the entry after it, such as a long name. */
   | { readonly kind: 'extended'; readonly name: string; readonly size: number }
@@ -12,14 +12,14 @@ export type TarHead =
   | { readonly kind: 'end' };
 
 /** Larger sizes do not fit the eleven octal digits (bytes). */
-const mostOctal = 8 ** 11 - 1;
+const maxOctalSize = 8 ** 11 - 1;
 
 /** The head of a file (POSIX ustar). `seconds`: when it was written, since 1970. */
-export function tarHead(name: string, size: number, seconds: number): Uint8Array<ArrayBuffer> {
+export function tarHeader(name: string, size: number, seconds: number): Uint8Array<ArrayBuffer> {
   const block = new Uint8Array(tarBlock);
   const put = (at: number, text: string) => block.set(new TextEncoder().encode(text), at);
   const octal = (value: number, digits: number) => value.toString(8).padStart(digits, '0');
-  if (name.length > 99 || size > mostOctal) throw new Error('does not fit the head of a tar');
+  if (name.length > 99 || size > maxOctalSize) throw new Error('does not fit the head of a tar');
   put(0, name);
   put(100, '0000600\0');
   put(108, '0000000\0');
@@ -34,7 +34,7 @@ export function tarHead(name: string, size: number, seconds: number): Uint8Array
 }
 
 /** `null`: its checksum is wrong, or it is none. */
-export function readTarHead(block: Uint8Array): TarHead | null {
+export function readTarHeader(block: Uint8Array): TarHeader | null {
   if (block.every((byte) => byte === 0)) return { kind: 'end' };
   const stated = octalAt(block, 148, 8);
   const spaced = block.slice();

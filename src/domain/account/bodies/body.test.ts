@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
-import { likelyForms } from './form';
+import { likelyFormats } from './body-format';
+import { detectCompression } from './compression';
 import { hexRow, hexRows } from './hex';
 import { jsonLines } from './json-lines';
-import { firstFolds, visibleLines, type Line } from './lines';
-import { packingOf } from './packing';
+import { initialFolds, visibleLines, type BodyLine } from './lines';
 import { previewOf } from './preview';
 import { wrapText } from './text-lines';
 import { isReadable, textOf, textStart } from './utf8';
@@ -15,7 +15,7 @@ const bytes = (text: string) => new TextEncoder().encode(text);
 const of = (...values: number[]) => new Uint8Array(values);
 
 /** As a parser would write them again. */
-function written(lines: readonly Line[]): string {
+function written(lines: readonly BodyLine[]): string {
   return lines
     .map(({ name, content, comma }) => {
       const value =
@@ -69,10 +69,10 @@ describe('the beginning of a body', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), fc.string(), (body, type) => {
         previewOf(body);
-        packingOf(body, type);
+        detectCompression(body, type);
         zstdFrame(body);
         expect([...zstdParts(body, 2 ** 32)].every((end) => end <= body.length)).toBe(true);
-        expect(likelyForms(body, type).length).toBeGreaterThan(0);
+        expect(likelyFormats(body, type).length).toBeGreaterThan(0);
       }),
     );
   });
@@ -80,30 +80,30 @@ describe('the beginning of a body', () => {
 
 describe('the form of a body', () => {
   it('is told by its bytes, and before them by what its header says', () => {
-    expect(likelyForms(bytes('{"a":1}'), '')).toEqual(['json', 'text']);
-    expect(likelyForms(bytes('plain'), '')).toEqual(['text']);
-    expect(likelyForms(bytes('plain'), 'application/x-msgpack')).toEqual(['msgpack', 'text']);
-    expect(likelyForms(of(0x81, 0xa1, 0x61, 0x01, 0xff), '')).toEqual(['msgpack', 'cbor', 'hex']);
-    expect(likelyForms(of(0xa1, 0x61, 0x61, 0xff), '')).toEqual(['cbor', 'hex']);
-    expect(likelyForms(of(0xff, 0xfe), 'application/cbor')).toEqual(['cbor', 'hex']);
-    expect(likelyForms(of(0x00, 0x01), '')).toEqual(['hex']);
+    expect(likelyFormats(bytes('{"a":1}'), '')).toEqual(['json', 'text']);
+    expect(likelyFormats(bytes('plain'), '')).toEqual(['text']);
+    expect(likelyFormats(bytes('plain'), 'application/x-msgpack')).toEqual(['msgpack', 'text']);
+    expect(likelyFormats(of(0x81, 0xa1, 0x61, 0x01, 0xff), '')).toEqual(['msgpack', 'cbor', 'hex']);
+    expect(likelyFormats(of(0xa1, 0x61, 0x61, 0xff), '')).toEqual(['cbor', 'hex']);
+    expect(likelyFormats(of(0xff, 0xfe), 'application/cbor')).toEqual(['cbor', 'hex']);
+    expect(likelyFormats(of(0x00, 0x01), '')).toEqual(['hex']);
   });
 });
 
 describe('the packing of a body', () => {
   it('is told by its first bytes', () => {
-    expect(packingOf(of(0x1f, 0x8b, 0x08, 0), '')).toBe('gzip');
-    expect(packingOf(of(0x28, 0xb5, 0x2f, 0xfd), '')).toBe('zstd');
-    expect(packingOf(of(0xff, 6, 0, 0, ...bytes('S2sTwO')), '')).toBe('s2');
-    expect(packingOf(of(0xff, 6, 0, 0, ...bytes('sNaPpY')), '')).toBe('snappy');
-    expect(packingOf(of(0x78, 0x9c, 0xff), '')).toBe('zlib');
+    expect(detectCompression(of(0x1f, 0x8b, 0x08, 0), '')).toBe('gzip');
+    expect(detectCompression(of(0x28, 0xb5, 0x2f, 0xfd), '')).toBe('zstd');
+    expect(detectCompression(of(0xff, 6, 0, 0, ...bytes('S2sTwO')), '')).toBe('s2');
+    expect(detectCompression(of(0xff, 6, 0, 0, ...bytes('sNaPpY')), '')).toBe('snappy');
+    expect(detectCompression(of(0x78, 0x9c, 0xff), '')).toBe('zlib');
   });
 
   it('is none of a text that only looks like it, whatever its header says', () => {
-    expect(packingOf(bytes('x^2 + y^2'), '')).toBeNull();
-    expect(packingOf(bytes('plain'), 'gzip')).toBeNull();
-    expect(packingOf(of(0xff, 0xfe), 'zstd')).toBe('zstd');
-    expect(packingOf(of(0xff, 0xfe), '')).toBeNull();
+    expect(detectCompression(bytes('x^2 + y^2'), '')).toBeNull();
+    expect(detectCompression(bytes('plain'), 'gzip')).toBeNull();
+    expect(detectCompression(of(0xff, 0xfe), 'zstd')).toBe('zstd');
+    expect(detectCompression(of(0xff, 0xfe), '')).toBeNull();
   });
 });
 
@@ -134,11 +134,11 @@ describe('the lines of a JSON', () => {
   it('of a large one are folded at first, and a folded part is one line', () => {
     const large = JSON.stringify({ rows: Array.from({ length: 300 }, (_, id) => ({ id, list: [1, 2] })) });
     const lines = jsonLines(large) ?? [];
-    const folds = firstFolds(lines);
+    const folds = initialFolds(lines);
     const visible = visibleLines(lines, folds);
     expect(visible).toHaveLength(2 + 2 + 300);
     expect(visibleLines(lines, new Set())).toHaveLength(lines.length);
-    expect(firstFolds(jsonLines('{"a":{"b":{"c":1}}}') ?? []).size).toBe(0);
+    expect(initialFolds(jsonLines('{"a":{"b":{"c":1}}}') ?? []).size).toBe(0);
   });
 });
 

@@ -1,7 +1,7 @@
-import { LineWriter, TooLarge, type Line } from './lines';
+import { LineWriter, TooLarge, type BodyLine } from './lines';
 
 /** Characters of a JSON that is taken apart; a longer one is shown as text. */
-const mostJson = 4_000_000;
+const maxJsonLength = 4_000_000;
 
 const token =
   /[ \t\n\r]*(?:([{}[\],:])|"([^"\\]*(?:\\.[^"\\]*)*)"|(-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)|(true|false|null))/y;
@@ -11,8 +11,8 @@ const token =
  * the language, which rounds the one and drops the other, says first that it is JSON at all. `null`: it is not, or is
  * larger than can be drawn.
  */
-export function jsonLines(text: string): readonly Line[] | null {
-  if (text.length > mostJson || !isJson(text)) return null;
+export function jsonLines(text: string): readonly BodyLine[] | null {
+  if (text.length > maxJsonLength || !isJson(text)) return null;
   const writer = new LineWriter();
   const inObject: boolean[] = [];
   let name: string | null = null;

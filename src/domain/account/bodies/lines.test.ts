@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
 import { jsonLines } from './json-lines';
-import { firstFolds, LineWriter, TooLarge, visibleLines, type Line } from './lines';
+import { initialFolds, LineWriter, TooLarge, visibleLines, type BodyLine } from './lines';
 import { valueLines } from './value-lines';
 
-const openings = (lines: readonly Line[]) =>
+const openings = (lines: readonly BodyLine[]) =>
   lines.flatMap(({ content }, index) => (content.kind === 'open' ? [{ index, ...content }] : []));
 const nested = (depth: number) => `${'['.repeat(depth)}${']'.repeat(depth)}`;
 
@@ -77,7 +77,7 @@ describe('what is folded', () => {
   it('at first is what lies below the second level, of more than four hundred lines', () => {
     const list = (length: number) => JSON.stringify({ rows: Array.from({ length }, () => [1]), none: [[]] });
     // Two lines of the object, two of the list and three of each row; four of the empty list in a list.
-    expect(firstFolds(jsonLines(list(130)) ?? []).size).toBe(0);
-    expect(firstFolds(jsonLines(list(131)) ?? []).size).toBe(131);
+    expect(initialFolds(jsonLines(list(130)) ?? []).size).toBe(0);
+    expect(initialFolds(jsonLines(list(131)) ?? []).size).toBe(131);
   });
 });

@@ -2,7 +2,7 @@
  * A value as the lines it is written in, so that any part of a large one can be drawn without the rest. Texts are as they
  * came: what draws them makes hidden characters visible.
  */
-export interface Line {
+export interface BodyLine {
   readonly depth: number;
   /** Name of the member; `null` in a list, at the top, and where it closes. */
   readonly name: string | null;
@@ -17,9 +17,9 @@ export type LineContent =
   | { readonly kind: 'close'; readonly bracket: '}' | ']' };
 
 /** Lines of one body; more are not drawn. */
-const mostLines = 200_000;
+const maxLines = 200_000;
 /** Levels of nesting; deeper ones are shown as text only. */
-const mostDepth = 200;
+const maxDepth = 200;
 
 /** More lines, or deeper ones, than are drawn. */
 export class TooLarge extends Error {
@@ -36,7 +36,7 @@ export class LineWriter {
   }
 
   open(name: string | null, bracket: '{' | '['): void {
-    if (this.#open.length >= mostDepth) throw new TooLarge();
+    if (this.#open.length >= maxDepth) throw new TooLarge();
     this.#add(name, { kind: 'open', bracket, close: -1, size: 0 });
     this.#open.push({ line: this.#lines.length - 1, size: 0 });
   }
@@ -50,7 +50,7 @@ export class LineWriter {
     this.#push(null, { kind: 'close', bracket: bracket === '{' ? '}' : ']' });
   }
 
-  lines(): readonly Line[] {
+  lines(): readonly BodyLine[] {
     return this.#lines;
   }
 
@@ -65,7 +65,7 @@ export class LineWriter {
   }
 
   #push(name: string | null, content: LineContent): void {
-    if (this.#lines.length >= mostLines) throw new TooLarge();
+    if (this.#lines.length >= maxLines) throw new TooLarge();
     this.#lines.push({ depth: this.#open.length, name, content, comma: false });
   }
 }
@@ -73,7 +73,7 @@ export class LineWriter {
 /** Containers that are folded at first: those of a value with more lines than that, below its first two levels. */
 const unfoldedLines = 400;
 
-export function firstFolds(lines: readonly Line[]): ReadonlySet<number> {
+export function initialFolds(lines: readonly BodyLine[]): ReadonlySet<number> {
   const folds = new Set<number>();
   if (lines.length <= unfoldedLines) return folds;
   for (const [index, { depth, content }] of lines.entries()) {
@@ -83,7 +83,7 @@ export function firstFolds(lines: readonly Line[]): ReadonlySet<number> {
 }
 
 /** Indexes of the lines that are drawn: of a folded container its first line only. */
-export function visibleLines(lines: readonly Line[], folds: ReadonlySet<number>): readonly number[] {
+export function visibleLines(lines: readonly BodyLine[], folds: ReadonlySet<number>): readonly number[] {
   const visible: number[] = [];
   for (let index = 0; index < lines.length; index += 1) {
     visible.push(index);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, tries } from '../../../testing/property';
-import { holdsMessagePack } from './message-pack';
+import { isCompleteMessagePack } from './message-pack';
 
 const of = (...values: number[]) => new Uint8Array(values);
 const zeros = (count: number) => Array<number>(count).fill(0);
@@ -43,25 +43,26 @@ const least: readonly (readonly [string, readonly number[]])[] = [
 
 describe('bytes of MessagePack', () => {
   it.each(least)('hold %s, and neither a part of it nor more than it', (_, bytes) => {
-    expect(holdsMessagePack(of(...bytes))).toBe(true);
-    for (let cut = 0; cut < bytes.length; cut += 1) expect(holdsMessagePack(of(...bytes.slice(0, cut)))).toBe(false);
-    expect(holdsMessagePack(of(...bytes, 0))).toBe(false);
+    expect(isCompleteMessagePack(of(...bytes))).toBe(true);
+    for (let cut = 0; cut < bytes.length; cut += 1)
+      expect(isCompleteMessagePack(of(...bytes.slice(0, cut)))).toBe(false);
+    expect(isCompleteMessagePack(of(...bytes, 0))).toBe(false);
     // Within another, too, and anywhere in a buffer.
-    expect(holdsMessagePack(of(0x92, ...bytes, 0xc0))).toBe(true);
-    expect(holdsMessagePack(of(9, 9, ...bytes).subarray(2))).toBe(true);
+    expect(isCompleteMessagePack(of(0x92, ...bytes, 0xc0))).toBe(true);
+    expect(isCompleteMessagePack(of(9, 9, ...bytes).subarray(2))).toBe(true);
   });
 
   it('hold nothing where they are none, or begin with what is never used', () => {
-    expect(holdsMessagePack(of())).toBe(false);
-    expect(holdsMessagePack(of(0xc1))).toBe(false);
-    expect(holdsMessagePack(of(0x91, 0xc1))).toBe(false);
+    expect(isCompleteMessagePack(of())).toBe(false);
+    expect(isCompleteMessagePack(of(0xc1))).toBe(false);
+    expect(isCompleteMessagePack(of(0x91, 0xc1))).toBe(false);
   });
 
   it('hold lists within lists to any depth', () => {
     const deep = new Uint8Array(1_000_000).fill(0x91);
-    expect(holdsMessagePack(deep)).toBe(false);
+    expect(isCompleteMessagePack(deep)).toBe(false);
     deep[999_999] = 0xc0;
-    expect(holdsMessagePack(deep)).toBe(true);
+    expect(isCompleteMessagePack(deep)).toBe(true);
   });
 
   it.each([
@@ -71,14 +72,14 @@ describe('bytes of MessagePack', () => {
     ['small lists', [0x9f]],
   ])('do not hold %s that each announce more than there is, and that is seen at once', (_, head) => {
     const body = Uint8Array.from({ length: 1_000_000 }, (_, index) => head[index % head.length] ?? 0);
-    expect(holdsMessagePack(body)).toBe(false);
+    expect(isCompleteMessagePack(body)).toBe(false);
   });
 
   it('hold it or not, of any bytes, and never look beyond them', () => {
     const tokens = fc.constantFrom(...Array.from({ length: 256 }, (_, first) => first), 0xdd, 0xdf, 0xc9, 0);
     fc.assert(
       fc.property(fc.array(tokens, { maxLength: 30 }), (bytes) => {
-        expect(typeof holdsMessagePack(of(...bytes))).toBe('boolean');
+        expect(typeof isCompleteMessagePack(of(...bytes))).toBe('boolean');
       }),
       tries(2_000),
     );

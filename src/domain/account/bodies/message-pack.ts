@@ -1,5 +1,5 @@
 /** What follows the first byte of a value, or of a container the bytes that say how many values it holds. */
-interface Kind {
+interface ValueLayout {
   /** Bytes with the number of what comes behind them; 0: `fixed` is it. */
   readonly counted: 0 | 1 | 2 | 4;
   readonly fixed: number;
@@ -7,12 +7,12 @@ interface Kind {
   readonly of: 'bytes' | 'items' | 'pairs';
 }
 
-const bytes = (fixed: number, counted: Kind['counted'] = 0): Kind => ({ counted, fixed, of: 'bytes' });
-const items = (fixed: number, counted: Kind['counted'] = 0): Kind => ({ counted, fixed, of: 'items' });
-const pairs = (fixed: number, counted: Kind['counted'] = 0): Kind => ({ counted, fixed, of: 'pairs' });
+const bytes = (fixed: number, counted: ValueLayout['counted'] = 0): ValueLayout => ({ counted, fixed, of: 'bytes' });
+const items = (fixed: number, counted: ValueLayout['counted'] = 0): ValueLayout => ({ counted, fixed, of: 'items' });
+const pairs = (fixed: number, counted: ValueLayout['counted'] = 0): ValueLayout => ({ counted, fixed, of: 'pairs' });
 
 /** From 0xc0 on; `null` is never used. The bytes of an extension's type are `fixed`. */
-const marked: readonly (Kind | null)[] = [
+const marked: readonly (ValueLayout | null)[] = [
   ...[bytes(0), null, bytes(0), bytes(0)],
   ...[bytes(0, 1), bytes(0, 2), bytes(0, 4)],
   ...[bytes(1, 1), bytes(1, 2), bytes(1, 4)],
@@ -28,7 +28,7 @@ const marked: readonly (Kind | null)[] = [
  * Is all that bytes of MessagePack announce within them? Every value takes at least one byte, so that lists within lists that
  * each say they are large, which a decoder sets aside room for, are told from those that are.
  */
-export function holdsMessagePack(body: Uint8Array): boolean {
+export function isCompleteMessagePack(body: Uint8Array): boolean {
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);
   let at = 0;
   for (let awaited = 1; awaited > 0; awaited -= 1) {
@@ -44,14 +44,14 @@ export function holdsMessagePack(body: Uint8Array): boolean {
   return at === body.length;
 }
 
-function kindOf(first: number): Kind | null {
+function kindOf(first: number): ValueLayout | null {
   if (first <= 0x7f || first >= 0xe0) return bytes(0);
   if (first <= 0x8f) return pairs(first & 0x0f);
   if (first <= 0x9f) return items(first & 0x0f);
   return first <= 0xbf ? bytes(first & 0x1f) : (marked[first - 0xc0] ?? null);
 }
 
-function numberAt(view: DataView, at: number, size: Kind['counted']): number {
+function numberAt(view: DataView, at: number, size: ValueLayout['counted']): number {
   if (size === 0) return 0;
   if (size === 1) return view.getUint8(at);
   return size === 2 ? view.getUint16(at) : view.getUint32(at);

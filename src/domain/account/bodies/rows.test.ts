@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
-import { likelyForms } from './form';
+import { likelyFormats } from './body-format';
 import { hexRow, hexRows } from './hex';
 import { previewOf } from './preview';
 import { wrapText } from './text-lines';
@@ -75,15 +75,15 @@ describe('the beginning of a body', () => {
 describe('the forms of a body', () => {
   const opaque = (first: number) => new Uint8Array([first, 0xff, 0xff]);
   const firsts = (form: 'msgpack' | 'cbor') =>
-    Array.from({ length: 256 }, (_, first) => first).filter((first) => likelyForms(opaque(first), '').includes(form));
+    Array.from({ length: 256 }, (_, first) => first).filter((first) => likelyFormats(opaque(first), '').includes(form));
   const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
 
   it('begin with a list or a map, in the one way of writing and in the other', () => {
     expect(firsts('msgpack')).toEqual([...range(0x80, 0x9f), ...range(0xdc, 0xdf)]);
     expect(firsts('cbor')).toEqual(range(0x80, 0xbf));
-    expect(likelyForms(new Uint8Array([0xd9, 0xd9, 0xf7]), '')).toEqual(['cbor', 'hex']);
-    expect(likelyForms(new Uint8Array([0xd9, 0xd9, 0xf6]), '')).toEqual(['hex']);
-    expect(likelyForms(new Uint8Array([0xd9]), '')).toEqual(['hex']);
+    expect(likelyFormats(new Uint8Array([0xd9, 0xd9, 0xf7]), '')).toEqual(['cbor', 'hex']);
+    expect(likelyFormats(new Uint8Array([0xd9, 0xd9, 0xf6]), '')).toEqual(['hex']);
+    expect(likelyFormats(new Uint8Array([0xd9]), '')).toEqual(['hex']);
   });
 
   it.each([
@@ -95,19 +95,19 @@ describe('the forms of a body', () => {
     ['text/plain', ['hex']],
     ['', ['hex']],
   ])('of bytes that are no text are said by %j', (type, forms) => {
-    expect(likelyForms(opaque(0x01), type)).toEqual(forms);
+    expect(likelyFormats(opaque(0x01), type)).toEqual(forms);
   });
 
   it('of more than is taken for a text are its bytes', () => {
     const text = (length: number) => new Uint8Array(length).fill(0x61);
-    expect(likelyForms(text(4 * 1024 * 1024), '')).toEqual(['text']);
-    expect(likelyForms(text(4 * 1024 * 1024 + 1), '')).toEqual(['hex']);
+    expect(likelyFormats(text(4 * 1024 * 1024), '')).toEqual(['text']);
+    expect(likelyFormats(text(4 * 1024 * 1024 + 1), '')).toEqual(['hex']);
   });
 
   it('are each told once, and there is always one that shows every byte', () => {
     fc.assert(
       fc.property(anyBytes, fc.constantFrom('', 'application/cbor', 'a/msgpack'), (body, type) => {
-        const forms = likelyForms(body, type);
+        const forms = likelyFormats(body, type);
         expect(new Set(forms).size).toBe(forms.length);
         expect(['text', 'hex']).toContain(forms.at(-1));
       }),

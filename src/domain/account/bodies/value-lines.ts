@@ -1,9 +1,9 @@
-import { LineWriter, TooLarge, type Line } from './lines';
+import { LineWriter, TooLarge, type BodyLine } from './lines';
 
 const bytesShown = 64;
 
 /** The lines of a decoded value (MessagePack, CBOR); `null`: larger than can be drawn. */
-export function valueLines(value: unknown): readonly Line[] | null {
+export function valueLines(value: unknown): readonly BodyLine[] | null {
   const writer = new LineWriter();
   try {
     write(writer, null, value);

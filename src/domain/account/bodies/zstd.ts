@@ -8,13 +8,13 @@ interface ZstdFrame {
 }
 
 /** A block becomes that many bytes at most, and no more than the window has. */
-const mostInBlock = 128 * 1024;
+const maxBlockBytes = 128 * 1024;
 /** Bytes of windows that are moved in all: `fzstd` moves a whole one for each block, and a block may be of three bytes. */
-const mostMoved = 8 * 2 ** 30;
+const maxMovedBytes = 8 * 2 ** 30;
 
 /** `null`: none begins there, or its header is cut. */
 export function zstdFrame(body: Uint8Array, at = 0): ZstdFrame | null {
-  if (body.length < at + 6 || word(body, at) !== 0xfd2fb528) return null;
+  if (body.length < at + 6 || uint32At(body, at) !== 0xfd2fb528) return null;
   const view = viewOf(body);
   const descriptor = view.getUint8(at + 4);
   const isSingle = (descriptor & 0x20) !== 0;
@@ -30,17 +30,17 @@ export function zstdFrame(body: Uint8Array, at = 0): ZstdFrame | null {
  * Where parts end that become one block each, so that whoever unpacks them may stop after any. Ends before the bytes do
  * where they break the form, want a larger window than `mostWindow`, or come in more blocks than anybody means to read.
  */
-export function* zstdParts(body: Uint8Array, mostWindow: number): Generator<number, void> {
+export function* zstdParts(body: Uint8Array, maxWindow: number): Generator<number, void> {
   let moved = 0;
   for (let at = 0; at < body.length;) {
     const skipped = skippable(body, at);
     const frame = skipped === null ? zstdFrame(body, at) : null;
-    if (skipped === null && (frame === null || frame.window > mostWindow)) return;
+    if (skipped === null && (frame === null || frame.window > maxWindow)) return;
     at = skipped ?? at + (frame?.length ?? 0);
     for (let isOpen = frame !== null; frame !== null && isOpen;) {
       const block = blockAt(body, at, frame);
       moved += frame.window;
-      if (block === null || moved > mostMoved) return;
+      if (block === null || moved > maxMovedBytes) return;
       isOpen = !block.isLast;
       at = block.end;
       if (at <= body.length) yield at;
@@ -55,15 +55,15 @@ function blockAt(body: Uint8Array, at: number, { window, hasChecksum }: ZstdFram
   if (body.length < at + 3) return null;
   const header = (body[at] ?? 0) | ((body[at + 1] ?? 0) << 8) | ((body[at + 2] ?? 0) << 16);
   const [isLast, kind, size] = [(header & 1) === 1, (header >> 1) & 3, header >> 3];
-  if (kind === 3 || size > Math.min(window, mostInBlock)) return null;
+  if (kind === 3 || size > Math.min(window, maxBlockBytes)) return null;
   const isRun = kind === 1;
   return { isLast, end: at + 3 + (isRun ? 1 : size) + (isLast && hasChecksum ? 4 : 0) };
 }
 
 /** The end of a frame that holds no data (3.1.2); `null`: none begins there. */
 function skippable(body: Uint8Array, at: number): number | null {
-  if (body.length < at + 8 || word(body, at) >>> 4 !== 0x184d2a5) return null;
-  return at + 8 + word(body, at + 4);
+  if (body.length < at + 8 || uint32At(body, at) >>> 4 !== 0x184d2a5) return null;
+  return at + 8 + uint32At(body, at + 4);
 }
 
 function windowSize(descriptor: number): number {
@@ -77,7 +77,7 @@ function contentSize(view: DataView, at: number, bytes: number): number {
   return bytes === 4 ? view.getUint32(at, true) : Number(view.getBigUint64(at, true));
 }
 
-function word(body: Uint8Array, at: number): number {
+function uint32At(body: Uint8Array, at: number): number {
   return viewOf(body).getUint32(at, true);
 }
 

@@ -3,7 +3,7 @@ import type { ConsumerConfig } from '../../config/consumer/fields';
 import type { ExistingStream, Limits } from '../../config/stream/context';
 
 /** What an account has, so that what is to be made can be held against it. */
-export interface AccountOps {
+export interface AccountInfoQueries {
   readonly accountStreams: {
     readonly args: { readonly account: AccountId; readonly domain: DomainName };
     readonly value: AccountStreams;

@@ -32,7 +32,7 @@ export function isKeyFilter(text: string): boolean {
 }
 
 /** Keys of one list. */
-export const mostKeys = 200_000;
+export const maxKeys = 200_000;
 
 /** The keys of a bucket, as far as they changed since the last answer. */
 export interface KeysReport {
@@ -40,7 +40,7 @@ export interface KeysReport {
   readonly changed: readonly KeyRow[];
   /** All that were there at the beginning have come. */
   readonly complete: boolean;
-  /** There are more than {@link mostKeys}: the others are left out. */
+  /** There are more than {@link maxKeys}: the others are left out. */
   readonly cut: boolean;
 }
 
@@ -60,18 +60,18 @@ export interface ObjectRow {
   readonly modified: string;
   readonly metadata: Readonly<Record<string, string>>;
   readonly headers: readonly (readonly [string, string])[];
-  /** Metadata and headers beyond {@link mostDetails}, which are left out. */
+  /** Metadata and headers beyond {@link maxObjectDetails}, which are left out. */
   readonly more: number;
   /** Another object that it stands for: bucket and name. */
   readonly link: { readonly bucket: string; readonly name: string } | null;
 }
 
 /** Metadata and headers that are shown of one object. */
-export const mostDetails = 100;
+export const maxObjectDetails = 100;
 
 /** Entries of one list, and bytes of them all: each may be as large as a message may. */
-export const mostObjects = 20_000;
-export const mostEntryBytes = 64 * 1024 * 1024;
+export const maxObjects = 20_000;
+export const maxEntryBytes = 64 * 1024 * 1024;
 
 /** What is in a store. */
 export interface ObjectList {
@@ -94,11 +94,11 @@ export interface TransferReport {
   /** What was read, at the end. */
   readonly content: Blob | null;
   /** Of an upload that broke off: what has become of the pieces that had arrived. `removing`: it waits for the store to answer. */
-  readonly left?: PiecesLeft | 'removing';
+  readonly left?: LeftoverChunks | 'removing';
 }
 
 /** What an upload without an end has left in its store. */
-export type PiecesLeft = 'nothing' | 'removed' | 'there' | 'unknown';
+export type LeftoverChunks = 'nothing' | 'removed' | 'there' | 'unknown';
 
 /** Bytes of a file that is read into memory to be saved. */
-export const mostDownload = 512 * 1024 * 1024;
+export const maxDownloadBytes = 512 * 1024 * 1024;

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
 import { count } from '../../base/count';
-import { ackFacts, fetchLimits, verdictBody } from './consume';
+import { ackBody, fetchLimits, parseAckSubject } from './consume';
 
 describe('the subject to which a delivery is acknowledged', () => {
   const facts = { times: 2, sequence: 7, delivery: 9, at: 1_795_275_542_755, pending: 498 };
 
   it('tells the delivery, with the domain and the account before it or without', () => {
-    expect(ackFacts('$JS.ACK.S.C.2.7.9.1795275542755735181.498')).toEqual(facts);
-    expect(ackFacts('$JS.ACK.hub.hash.S.C.2.7.9.1795275542755735181.498')).toEqual(facts);
-    expect(ackFacts('$JS.ACK._.hash.S.C.2.7.9.1795275542755735181.498.random')).toEqual(facts);
+    expect(parseAckSubject('$JS.ACK.S.C.2.7.9.1795275542755735181.498')).toEqual(facts);
+    expect(parseAckSubject('$JS.ACK.hub.hash.S.C.2.7.9.1795275542755735181.498')).toEqual(facts);
+    expect(parseAckSubject('$JS.ACK._.hash.S.C.2.7.9.1795275542755735181.498.random')).toEqual(facts);
   });
 
   it('keeps sequences beyond 2^53 exact', () => {
-    expect(ackFacts(`$JS.ACK.S.C.1.${2n ** 60n}.1.0.0`)?.sequence).toBe(2n ** 60n);
+    expect(parseAckSubject(`$JS.ACK.S.C.1.${2n ** 60n}.1.0.0`)?.sequence).toBe(2n ** 60n);
   });
 
   it('is nothing else', () => {
@@ -25,18 +25,18 @@ describe('the subject to which a delivery is acknowledged', () => {
       '$JS.NAK.S.C.2.7.9.1.498',
       '_INBOX.S.C.1.1.1.1.1.1',
     ])
-      expect(ackFacts(text)).toBeNull();
+      expect(parseAckSubject(text)).toBeNull();
   });
 });
 
 describe('a verdict', () => {
   it('is what the server reads', () => {
-    expect(verdictBody({ kind: 'acknowledge' })).toBe('+ACK');
-    expect(verdictBody({ kind: 'negative', delay: 0 })).toBe('-NAK');
-    expect(verdictBody({ kind: 'negative', delay: 1500 })).toBe('-NAK {"delay": 1500000000}');
-    expect(verdictBody({ kind: 'terminate', reason: '' })).toBe('+TERM');
-    expect(verdictBody({ kind: 'terminate', reason: 'bad' })).toBe('+TERM bad');
-    expect(verdictBody({ kind: 'inProgress' })).toBe('+WPI');
+    expect(ackBody({ kind: 'acknowledge' })).toBe('+ACK');
+    expect(ackBody({ kind: 'negative', delay: 0 })).toBe('-NAK');
+    expect(ackBody({ kind: 'negative', delay: 1500 })).toBe('-NAK {"delay": 1500000000}');
+    expect(ackBody({ kind: 'terminate', reason: '' })).toBe('+TERM');
+    expect(ackBody({ kind: 'terminate', reason: 'bad' })).toBe('+TERM bad');
+    expect(ackBody({ kind: 'inProgress' })).toBe('+WPI');
   });
 });
 
@@ -50,7 +50,7 @@ describe('what a delivery tells, at the limits', () => {
       const numbers = [times, sequence, delivery, nanoseconds, pending].join('.');
       const names = `${stream}.${consumer}`;
       const reply = [`$JS.ACK.${names}.${numbers}`, `$JS.ACK._.hash.${names}.${numbers}`, `$JS.ACK.hub.hash.${names}.${numbers}.rnd`][form]; // oxfmt-ignore
-      expect(ackFacts(reply ?? '')).toEqual({
+      expect(parseAckSubject(reply ?? '')).toEqual({
         times,
         sequence: count(sequence),
         delivery: count(delivery),
@@ -72,17 +72,17 @@ describe('what a delivery tells, at the limits', () => {
     '$js.ack.S.C.1.2.3.4.5',
     ' $JS.ACK.S.C.1.2.3.4.5',
   ])('is nothing of %s', (reply) => {
-    expect(ackFacts(reply)).toBeNull();
+    expect(parseAckSubject(reply)).toBeNull();
   });
 
   test.prop([fc.string(), fc.array(fc.string())])('is something or nothing of any text', (text, rest) => {
-    expect(() => ackFacts(`$JS.ACK.${[text, ...rest].join('.')}`)).not.toThrow();
+    expect(() => parseAckSubject(`$JS.ACK.${[text, ...rest].join('.')}`)).not.toThrow();
   });
 
   test.prop([fc.oneof(fc.nat(), fc.double({ min: 0, max: 86_400_000, noNaN: true }))])(
     'is negative with a whole number of nanoseconds',
     (delay) => {
-      const body = verdictBody({ kind: 'negative', delay });
+      const body = ackBody({ kind: 'negative', delay });
       expect(body).toMatch(/^-NAK( \{"delay": \d+\})?$/);
       const sent = Number(/\d+/.exec(body)?.[0] ?? 0);
       expect(Math.abs(sent - delay * 1_000_000)).toBeLessThanOrEqual(0.5);

@@ -11,19 +11,19 @@ export interface FetchArgs {
   /** How long to wait for messages; 0: only what is there. */
   readonly wait: DurationMs;
   /** `null`: the consumer has none. */
-  readonly group: GroupTurn | null;
+  readonly group: PriorityGroupPin | null;
 }
 
-/** A priority group (2.11+), and by what the server knows the client that it is pinned to: {@link Fetched.pin} of the last fetch. */
-export interface GroupTurn {
+/** A priority group (2.11+), and by what the server knows the client that it is pinned to: {@link FetchResult.pin} of the last fetch. */
+export interface PriorityGroupPin {
   readonly name: string;
   readonly pin: string | null;
 }
 
 /** Messages of one fetch, at most; each may be as large as the server allows. */
-export const mostFetched = 100;
+export const maxFetchBatch = 100;
 /** Longer than that (s) nobody waits before a screen. */
-export const longestWait = 30;
+export const maxFetchWaitSeconds = 30;
 
 /** What one fetch may ask for: more than its own limits a consumer refuses (409). */
 export function fetchLimits(config: Pick<ConsumerConfig, 'maxRequestBatch' | 'maxRequestExpires'> | null): {
@@ -31,16 +31,16 @@ export function fetchLimits(config: Pick<ConsumerConfig, 'maxRequestBatch' | 'ma
   /** Whole seconds. */
   readonly wait: number;
 } {
-  const most = (own: Count | undefined, unit: number, ours: number) =>
+  const capped = (own: Count | undefined, unit: number, ours: number) =>
     own === undefined || own <= 0 ? ours : Math.min(ours, Math.floor(Number(own) / unit));
   return {
-    batch: most(config?.maxRequestBatch, 1, mostFetched),
-    wait: most(config?.maxRequestExpires, second, longestWait),
+    batch: capped(config?.maxRequestBatch, 1, maxFetchBatch),
+    wait: capped(config?.maxRequestExpires, second, maxFetchWaitSeconds),
   };
 }
 
 /** A message as a consumer delivered it to us, and to no other client until it is due again. */
-export interface Delivery {
+export interface DeliveredMessage {
   readonly subject: string;
   /** `null`: there are some that cannot be read. */
   readonly headers: HeaderLines | null;
@@ -81,8 +81,8 @@ export type FetchEnd =
   /** Something else; in the server's words. */
   | 'refused';
 
-export interface Fetched {
-  readonly deliveries: readonly Delivery[];
+export interface FetchResult {
+  readonly deliveries: readonly DeliveredMessage[];
   readonly end: FetchEnd;
   /** The server's own words at the end; empty where it had none. */
   readonly text: string;
@@ -93,7 +93,7 @@ export interface Fetched {
 }
 
 /** What is said of a delivery. */
-export type Verdict =
+export type AckResponse =
   /** Done with: never delivered again. */
   | { readonly kind: 'acknowledge' }
   /** To be delivered again, at once or after a while (ms). */
@@ -103,30 +103,32 @@ export type Verdict =
   /** Still at it: the time to acknowledge begins anew. */
   | { readonly kind: 'inProgress' };
 
-export interface SettleArgs {
+export interface AckArgs {
   readonly consumer: ConsumerKey;
-  /** {@link Delivery.reply} */
+  /** {@link DeliveredMessage.reply} */
   readonly reply: string;
-  readonly verdict: Verdict;
+  readonly verdict: AckResponse;
 }
 
 /** What is sent to settle a delivery. */
-export function verdictBody(verdict: Verdict): string {
-  switch (verdict.kind) {
+export function ackBody(response: AckResponse): string {
+  switch (response.kind) {
     case 'acknowledge':
       return '+ACK';
     case 'negative':
       // The server reads nanoseconds.
-      return verdict.delay > 0 ? `-NAK {"delay": ${Math.round(verdict.delay * 1_000_000)}}` : '-NAK';
+      return response.delay > 0 ? `-NAK {"delay": ${Math.round(response.delay * 1_000_000)}}` : '-NAK';
     case 'terminate':
-      return verdict.reason === '' ? '+TERM' : `+TERM ${verdict.reason}`;
+      return response.reason === '' ? '+TERM' : `+TERM ${response.reason}`;
     case 'inProgress':
       return '+WPI';
   }
 }
 
 /** The metadata in the subject to which a delivery is acknowledged; `null`: it is none. */
-export function ackFacts(reply: string): Pick<Delivery, 'sequence' | 'delivery' | 'times' | 'at' | 'pending'> | null {
+export function parseAckSubject(
+  reply: string,
+): Pick<DeliveredMessage, 'sequence' | 'delivery' | 'times' | 'at' | 'pending'> | null {
   const tokens = reply.split('.');
   if (tokens[0] !== '$JS' || tokens[1] !== 'ACK') return null;
   // $JS.ACK.<stream>.<consumer>.<5 numbers>, or with <domain>.<hash of the account> before and a random token behind.

@@ -4,12 +4,12 @@ import type { ConsumerFacts } from '../../config/consumer/info';
 import type { Reading } from '../../config/schema/read';
 
 /** Questions about one consumer. */
-export interface ConsumerOps {
+export interface ConsumerQueries {
   /** `CONSUMER.INFO`. A consumer that is not there is `refused` with code 10014, a stream with 10059. */
-  readonly consumerDetail: { readonly args: { readonly consumer: ConsumerKey }; readonly value: ConsumerDetail };
+  readonly consumerDetail: { readonly args: { readonly consumer: ConsumerKey }; readonly value: ConsumerInfoResult };
 }
 
 /** Both halves of one answer: its state, and its configuration as it was read. */
-export interface ConsumerDetail extends Reading<ConsumerConfig> {
+export interface ConsumerInfoResult extends Reading<ConsumerConfig> {
   readonly facts: ConsumerFacts;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
 import { add, count } from '../../base/count';
-import { binCount, binsOf, lengthOf, longest, rangesOf } from './deleted';
+import { binCount, binsOf, lengthOf, longestRanges, rangesOf } from './deleted';
 
 describe('deleted sequences', () => {
   it('are told as ranges', () => {
@@ -23,11 +23,11 @@ describe('deleted sequences', () => {
 
   it('are told by the longest ranges where there are many, still in their order', () => {
     const ranges = rangesOf([1, 3, 4, 6, 8, 9, 10]);
-    expect(longest(ranges, 2)).toEqual([
+    expect(longestRanges(ranges, 2)).toEqual([
       { from: 3, to: 4 },
       { from: 8, to: 10 },
     ]);
-    expect(longest(ranges, 9)).toBe(ranges);
+    expect(longestRanges(ranges, 9)).toBe(ranges);
   });
 
   it('are drawn as the share of each part', () => {
@@ -70,7 +70,7 @@ describe('deleted sequences of any stream', () => {
     'are told by no range that is shorter than one that is left out',
     (deleted, most) => {
       const ranges = rangesOf(deleted);
-      const kept = longest(ranges, most);
+      const kept = longestRanges(ranges, most);
       expect(kept).toHaveLength(Math.min(most, ranges.length));
       expect(kept).toEqual(ranges.filter((range) => kept.includes(range)));
       const left = ranges.filter((range) => !kept.includes(range)).map((range) => Number(lengthOf(range)));

@@ -6,7 +6,7 @@ export const rangesShown = 100;
 /** Parts of the drawn range. */
 export const binCount = 200;
 /** Deleted messages that are asked for one by one: a reply of some 4 MB. */
-export const mostListed = 500_000;
+export const maxDeletedListed = 500_000;
 
 /** Runs of sequences without a break, of a list in ascending order. */
 export function rangesOf(deleted: readonly Count[]): readonly SequenceRange[] {
@@ -25,9 +25,9 @@ export function lengthOf({ from, to }: SequenceRange): Count {
 }
 
 /** The longest ranges, in the order of their sequences. */
-export function longest(ranges: readonly SequenceRange[], most: number): readonly SequenceRange[] {
-  if (ranges.length <= most) return ranges;
-  const kept = new Set([...ranges].sort((a, b) => compare(lengthOf(b), lengthOf(a))).slice(0, most));
+export function longestRanges(ranges: readonly SequenceRange[], maxRanges: number): readonly SequenceRange[] {
+  if (ranges.length <= maxRanges) return ranges;
+  const kept = new Set([...ranges].sort((a, b) => compare(lengthOf(b), lengthOf(a))).slice(0, maxRanges));
   return ranges.filter((range) => kept.has(range));
 }
 

@@ -2,16 +2,16 @@ import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
-import type { Packing } from '../bodies/packing';
+import type { BodyCompression } from '../bodies/compression';
 import type { Preview } from '../bodies/preview';
 
 /** Questions about what is in a stream. */
-export interface MessageOps {
+export interface MessageQueries {
   readonly messagePage: { readonly args: PageRequest; readonly value: MessagePage };
   /** `null`: there is no such message (any more). */
   readonly message: {
     readonly args: { readonly stream: StreamKey; readonly at: MessageAt };
-    readonly value: Message | null;
+    readonly value: StreamMessage | null;
   };
   /** The first sequence that was stored at that time or later; `null`: none was. */
   readonly sequenceAt: {
@@ -44,7 +44,7 @@ export interface PageRequest {
 
 /** Some messages in the order asked for, one after the other: what is missing between two of one page is not there. */
 export interface MessagePage {
-  readonly messages: readonly MessageHead[];
+  readonly messages: readonly MessageListItem[];
   /** Sequence that the next page begins at. */
   readonly next: Count;
   /** `end`: nothing further now. `bytes`, `requests`: as much was read as one look may read; there may be more. */
@@ -55,7 +55,7 @@ export interface MessagePage {
 }
 
 /** What a list shows of a message. */
-export interface MessageHead {
+export interface MessageListItem {
   readonly seq: Count;
   readonly subject: string;
   readonly time: ServerMs;
@@ -65,7 +65,7 @@ export interface MessageHead {
 }
 
 /** A whole message, as the stream's leader has it. */
-export interface Message {
+export interface StreamMessage {
   readonly seq: Count;
   readonly subject: string;
   readonly time: ServerMs;
@@ -74,7 +74,7 @@ export interface Message {
   readonly headers: MessageHeaders;
   readonly body: Uint8Array;
   /** The body as it was before it was compressed, as far as that is plain from its first bytes. */
-  readonly opened: Opened | null;
+  readonly opened: DecompressedBody | null;
 }
 
 /** All headers in their order, names as they were written, a name as often as it stands there. */
@@ -84,13 +84,13 @@ export type MessageHeaders =
   | { readonly kind: 'unreadable'; readonly block: Uint8Array };
 
 /** What became of opening a compressed body. */
-export type Opened =
+export type DecompressedBody =
   /** `whole`: false when more was in it than is opened here. */
-  | { readonly kind: 'opened'; readonly packing: Packing; readonly bytes: Uint8Array; readonly whole: boolean }
+  | { readonly kind: 'opened'; readonly packing: BodyCompression; readonly bytes: Uint8Array; readonly whole: boolean }
   /** It says that it is packed so, and is not. */
-  | { readonly kind: 'damaged'; readonly packing: Packing }
+  | { readonly kind: 'damaged'; readonly packing: BodyCompression }
   /** Nothing here opens it. */
-  | { readonly kind: 'notOpened'; readonly packing: Packing };
+  | { readonly kind: 'notOpened'; readonly packing: BodyCompression };
 
 /** A stream as its leader tells it now. */
 export interface StreamFacts extends StreamState {

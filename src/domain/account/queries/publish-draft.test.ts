@@ -6,9 +6,9 @@ import {
   faultsOf,
   isFaultless,
   isPublishable,
-  isTaken,
-  manyOf,
+  matchesStreamSubjects,
   publicationOf,
+  publishManyArgsOf,
   type PublishDraft,
 } from './publish-draft';
 
@@ -24,11 +24,11 @@ describe('a draft', () => {
   });
 
   it('tells whether the stream takes its subject', () => {
-    expect(isTaken(['foo', 'a.*', 'b.>'], 'foo')).toBe(true);
-    expect(isTaken(['a.*'], 'a.b')).toBe(true);
-    expect(isTaken(['b.>'], 'b.c.d')).toBe(true);
-    expect(isTaken(['foo', 'a.*', 'b.>'], 'a.b.c')).toBe(false);
-    expect(isTaken([], 'foo')).toBe(false);
+    expect(matchesStreamSubjects(['foo', 'a.*', 'b.>'], 'foo')).toBe(true);
+    expect(matchesStreamSubjects(['a.*'], 'a.b')).toBe(true);
+    expect(matchesStreamSubjects(['b.>'], 'b.c.d')).toBe(true);
+    expect(matchesStreamSubjects(['foo', 'a.*', 'b.>'], 'a.b.c')).toBe(false);
+    expect(matchesStreamSubjects([], 'foo')).toBe(false);
   });
 
   it('says which field is wrong, and asks only for those of its kind', () => {
@@ -84,7 +84,7 @@ describe('a draft', () => {
 
   it('of many is a template with a count and an interval', () => {
     const typed = draft({ mode: 'many', body: '{{n}}', from: '5', count: '10', every: '0', id: 'x{{n}}' });
-    expect(manyOf(typed)).toEqual({
+    expect(publishManyArgsOf(typed)).toEqual({
       ...{ subject: 'foo', body: '{{n}}', headers: [], id: 'x{{n}}' },
       ...{ from: 5, count: 10, every: 0 },
     });
@@ -155,7 +155,7 @@ describe('a draft of any kind', () => {
     if (!isFaultless(faults)) return;
     expect(isPublishable(typed.subject)).toBe(true);
     if (typed.mode === 'many') {
-      const { from, count, every } = manyOf(typed);
+      const { from, count, every } = publishManyArgsOf(typed);
       expect([from, count, every]).toEqual([typed.from, typed.count, typed.every].map(Number));
       return;
     }
@@ -174,17 +174,17 @@ describe('a draft of any kind', () => {
       const subject = tokens.join('.');
       if (!isPublishable(subject)) return;
       const parts = subject.split('.');
-      expect(isTaken(['>'], subject)).toBe(true);
-      expect(isTaken([subject], subject)).toBe(true);
-      expect(isTaken([parts.map(() => '*').join('.')], subject)).toBe(true);
-      expect(isTaken([`${subject}.>`], subject)).toBe(false);
-      expect(isTaken([`${subject}.*`, `*.${subject}`], subject)).toBe(false);
+      expect(matchesStreamSubjects(['>'], subject)).toBe(true);
+      expect(matchesStreamSubjects([subject], subject)).toBe(true);
+      expect(matchesStreamSubjects([parts.map(() => '*').join('.')], subject)).toBe(true);
+      expect(matchesStreamSubjects([`${subject}.>`], subject)).toBe(false);
+      expect(matchesStreamSubjects([`${subject}.*`, `*.${subject}`], subject)).toBe(false);
     },
   );
 
   it('has the numbers that are meant where nothing is typed', () => {
     expect(isFaultless(faultsOf(many({})))).toBe(true);
-    expect(manyOf(many({}))).toMatchObject({ from: 1, count: 60, every: 1_000 });
+    expect(publishManyArgsOf(many({}))).toMatchObject({ from: 1, count: 60, every: 1_000 });
     expect(publicationOf(draft({}))).toMatchObject({ id: null, lastSequence: null, ttl: null });
     // Nothing at all stored yet: another thing than nothing asked for.
     expect(publicationOf(draft({ lastSequence: '0' })).lastSequence).toBe(0);

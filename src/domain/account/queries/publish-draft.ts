@@ -1,7 +1,7 @@
 import { count, type Count } from '../../base/count';
 import { covers } from '../../session/access/rights';
 import { bodyOf, lacksContent, type BodyFile } from './body-file';
-import { headerFault, mostPublications, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
+import { headerFault, maxPublishCount, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
 
 /** What a person typed to publish, as it was typed. */
 export interface PublishDraft {
@@ -27,11 +27,11 @@ export const emptyDraft: PublishDraft = {
 };
 
 type DraftField = Exclude<keyof PublishDraft, 'mode' | 'headers' | 'body' | 'id'>;
-type FieldFault = 'subject' | 'number' | 'ttl' | 'count' | 'file';
+type PublishFieldFault = 'subject' | 'number' | 'ttl' | 'count' | 'file';
 
 /** What is wrong with a draft, by field; of headers by their place in the list. */
 export interface DraftFaults {
-  readonly fields: Partial<Readonly<Record<DraftField, FieldFault>>>;
+  readonly fields: Partial<Readonly<Record<DraftField, PublishFieldFault>>>;
   readonly headers: readonly ('name' | 'value' | 'reserved' | null)[];
 }
 
@@ -47,12 +47,12 @@ export function isPublishable(subject: string): boolean {
 }
 
 /** Does one of a stream's subjects take it? */
-export function isTaken(subjects: readonly string[], subject: string): boolean {
+export function matchesStreamSubjects(subjects: readonly string[], subject: string): boolean {
   return subjects.some((pattern) => covers(pattern, subject.split('.')));
 }
 
 export function faultsOf(draft: PublishDraft): DraftFaults {
-  const fields: Partial<Record<DraftField, FieldFault>> = {};
+  const fields: Partial<Record<DraftField, PublishFieldFault>> = {};
   if (!isPublishable(draft.subject)) fields.subject = 'subject';
   if (draft.mode === 'one') {
     if (lacksContent(draft.file)) fields.file = 'file';
@@ -60,10 +60,10 @@ export function faultsOf(draft: PublishDraft): DraftFaults {
     if (sequence(draft.lastSubjectSequence) === undefined) fields.lastSubjectSequence = 'number';
     if (timeToLive(draft.ttl) === undefined) fields.ttl = 'ttl';
   } else {
-    if (whole(draft.from) === null) fields.from = 'number';
-    if (whole(draft.every) === null) fields.every = 'number';
-    const many = whole(draft.count);
-    if (many === null || many < 1 || many > mostPublications) fields.count = 'count';
+    if (parseInteger(draft.from) === null) fields.from = 'number';
+    if (parseInteger(draft.every) === null) fields.every = 'number';
+    const messageCount = parseInteger(draft.count);
+    if (messageCount === null || messageCount < 1 || messageCount > maxPublishCount) fields.count = 'count';
   }
   return { fields, headers: draft.headers.map(({ name, value }) => headerFault(name.trim(), value)) };
 }
@@ -86,13 +86,13 @@ export function publicationOf(draft: PublishDraft): Publication {
 }
 
 /** Of a draft without faults. */
-export function manyOf(draft: PublishDraft): Omit<PublishManyArgs, 'stream'> {
+export function publishManyArgsOf(draft: PublishDraft): Omit<PublishManyArgs, 'stream'> {
   const { subject, body } = draft;
   return {
     ...{ subject, body, headers: linesOf(draft), id: draft.id === '' ? null : draft.id },
-    from: whole(draft.from) ?? 1,
-    count: whole(draft.count) ?? 1,
-    every: whole(draft.every) ?? 0,
+    from: parseInteger(draft.from) ?? 1,
+    count: parseInteger(draft.count) ?? 1,
+    every: parseInteger(draft.every) ?? 0,
   };
 }
 
@@ -110,10 +110,10 @@ function sequence(text: string): Count | null | undefined {
 function timeToLive(text: string): number | 'never' | null | undefined {
   const word = text.trim().toLowerCase();
   if (word === '' || word === 'never') return word === '' ? null : 'never';
-  const seconds = whole(word.replace(/s$/, ''));
+  const seconds = parseInteger(word.replace(/s$/, ''));
   return seconds === null || seconds < 1 ? undefined : seconds;
 }
 
-function whole(text: string): number | null {
+function parseInteger(text: string): number | null {
   return /^\d{1,9}$/.test(text.trim()) ? Number(text) : null;
 }

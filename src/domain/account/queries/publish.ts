@@ -26,7 +26,7 @@ export interface PublishArgs {
 }
 
 /** A stream has the message. A lost acknowledgement is a failure: `outcomeUnknown`. */
-export interface Stored {
+export interface PublishAck {
   readonly stream: string;
   readonly sequence: Count;
   /** It had one of the same id already: this is the sequence of that one. */
@@ -69,7 +69,7 @@ export interface PublishManyReport {
 }
 
 /** Messages in one go: a stop button is no help against a slip of the finger. */
-export const mostPublications = 1_000_000;
+export const maxPublishCount = 1_000_000;
 
 /** A header that a message cannot have; `null`: it can. */
 export function headerFault(name: string, value: string): 'name' | 'value' | 'reserved' | null {

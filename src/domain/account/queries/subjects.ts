@@ -3,8 +3,8 @@ import type { StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 
 /** Questions about the subjects of a stream. */
-export interface SubjectOps {
-  readonly subjects: { readonly args: SubjectsRequest; readonly value: SubjectsPage };
+export interface SubjectQueries {
+  readonly subjects: { readonly args: SubjectsRequest; readonly value: SubjectsResult };
 }
 
 export interface SubjectsRequest {
@@ -25,9 +25,9 @@ export interface SubjectsRequest {
 }
 
 /** Subjects that are read at most. */
-export const mostSubjects = 1_000_000;
+export const maxSubjects = 1_000_000;
 
-export interface SubjectsPage {
+export interface SubjectsResult {
   readonly rows: readonly SubjectRow[];
   /** Rows in all. */
   readonly count: number;

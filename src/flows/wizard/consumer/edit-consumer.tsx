@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { ConsumerDetail } from '../../../domain/account/queries/consumer';
+import type { ConsumerInfoResult } from '../../../domain/account/queries/consumer';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/base/ids';
 import { consumerFields } from '../../../domain/config/consumer/fields';
 import { consumerSettings } from '../../../domain/config/consumer/wire';
@@ -44,7 +44,7 @@ export function EditConsumer({ consumer }: { readonly consumer: ConsumerKey }) {
 interface EditProps {
   readonly consumer: ConsumerKey;
   readonly streamConfig: StreamConfig;
-  readonly detail: ConsumerDetail;
+  readonly detail: ConsumerInfoResult;
   readonly keys: DraftKeys;
   readonly title: string;
 }

@@ -1,5 +1,5 @@
 import { useLayoutEffect, type ReactNode } from 'react';
-import type { InsideName, InsideOps } from '../../../domain/account/queries/ops';
+import type { AccountQueries, AccountQueryName } from '../../../domain/account/queries/queries';
 import { useToldInside } from '../../../state/use-inside';
 import { formatClock } from '../../../ui/locale';
 import { Notice } from '../../../ui/notice';
@@ -7,11 +7,11 @@ import { Skeleton } from '../../../ui/skeleton';
 import { useTranslation } from '../../../ui/translate';
 import { failureWords } from '../failure-words';
 
-interface ReadAgainProps<Name extends InsideName> {
+interface ReadAgainProps<Name extends AccountQueryName> {
   readonly ask: Name;
-  readonly args: InsideOps[Name]['args'];
+  readonly args: AccountQueries[Name]['args'];
   /** Told again with each drawing: what is done with it must be done once. */
-  readonly onTold: (found: InsideOps[Name]['value']) => void;
+  readonly onTold: (found: AccountQueries[Name]['value']) => void;
   readonly children: ReactNode;
 }
 
@@ -19,7 +19,7 @@ interface ReadAgainProps<Name extends InsideName> {
 const pause = 2_000;
 
 /** What is reviewed is held against what is there now: nothing is shown before that was read, and it is read on and on. */
-export function ReadAgain<Name extends InsideName>({ ask, args, onTold, children }: ReadAgainProps<Name>) {
+export function ReadAgain<Name extends AccountQueryName>({ ask, args, onTold, children }: ReadAgainProps<Name>) {
   const { t } = useTranslation();
   const { answer, told } = useToldInside(ask, args, { every: pause });
   useLayoutEffect(() => {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { StreamDetail } from '../../../domain/account/queries/ops';
+import type { StreamConfigResult } from '../../../domain/account/queries/queries';
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import { defaults } from '../../../domain/config/schema/config';
 import { streamFields } from '../../../domain/config/stream/fields';
@@ -66,7 +66,7 @@ export function CreateStream() {
 }
 
 interface CopyProps {
-  readonly detail: StreamDetail;
+  readonly detail: StreamConfigResult;
   readonly keys: DraftKeys;
 }
 

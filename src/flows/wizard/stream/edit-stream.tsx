@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { StreamDetail } from '../../../domain/account/queries/ops';
+import type { StreamConfigResult } from '../../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import type { StreamModel } from '../../../domain/cluster/model/model';
 import { jsonText } from '../../../domain/config/schema/json-text';
@@ -40,7 +40,7 @@ export function EditStream({ stream }: { readonly stream: StreamKey }) {
 
 interface EditProps {
   readonly stream: StreamKey;
-  readonly detail: StreamDetail;
+  readonly detail: StreamConfigResult;
   readonly keys: DraftKeys;
   readonly title: string;
 }

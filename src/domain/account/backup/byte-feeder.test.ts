@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Feed, type Reader } from './feed';
+import { ByteFeeder, type ByteParser } from './byte-feeder';
 
 const bytes = (...values: readonly number[]) => new Uint8Array(values);
 
-function* readAll(got: number[][]): Reader<'done'> {
+function* readAll(got: number[][]): ByteParser<'done'> {
   got.push([...(yield { kind: 'take', bytes: 2 })]);
   yield { kind: 'skip', bytes: 3 };
   got.push([...(yield { kind: 'varint' })]);
@@ -19,7 +19,7 @@ describe('bytes as a reader asks for them', () => {
   it('are the same, however the blocks are cut', () => {
     for (const size of [9, 4, 3, 2, 1]) {
       const got: number[][] = [];
-      const feed = new Feed(readAll(got));
+      const feed = new ByteFeeder(readAll(got));
       for (let at = 0; at < whole.length; at += size) {
         expect(feed.result).toBeNull();
         feed.push(whole.subarray(at, at + size));
@@ -31,7 +31,7 @@ describe('bytes as a reader asks for them', () => {
 
   it('are not looked at after the end', () => {
     const got: number[][] = [];
-    const feed = new Feed(readAll(got));
+    const feed = new ByteFeeder(readAll(got));
     feed.push(whole);
     feed.push(bytes(7));
     expect(got).toEqual(wanted);
@@ -39,7 +39,7 @@ describe('bytes as a reader asks for them', () => {
 
   it('of a block that is used again are kept as they were', () => {
     const got: number[][] = [];
-    const feed = new Feed(readAll(got));
+    const feed = new ByteFeeder(readAll(got));
     const block = bytes(1);
     feed.push(block);
     block[0] = 77;
@@ -49,8 +49,8 @@ describe('bytes as a reader asks for them', () => {
 
   it('a varint without an end is cut at ten bytes', () => {
     const got: number[][] = [];
-    const feed = new Feed(
-      (function* (): Reader<'done'> {
+    const feed = new ByteFeeder(
+      (function* (): ByteParser<'done'> {
         got.push([...(yield { kind: 'varint' })]);
         return 'done';
       })(),

@@ -1,5 +1,5 @@
 /** What a reader wants next of the bytes that come. Answered with bytes, which are its own only until it asks again. */
-export type Want =
+export type ByteRequest =
   | { readonly kind: 'take'; readonly bytes: number }
   /** Passed over. */
   | { readonly kind: 'skip'; readonly bytes: number }
@@ -7,21 +7,21 @@ export type Want =
   | { readonly kind: 'varint' };
 
 /** Reads by asking; a wrong shape ends it by itself. */
-export type Reader<T> = Generator<Want, T, Uint8Array>;
+export type ByteParser<T> = Generator<ByteRequest, T, Uint8Array>;
 
 /** Encoders of 64 bits write no more. */
-const longestVarint = 10;
+const maxVarintBytes = 10;
 const nothing = new Uint8Array();
 
 /** Gives a reader the bytes that it asks for, of blocks as they come. */
-export class Feed<T> {
-  readonly #reader: Reader<T>;
-  #want: Want | null = null;
+export class ByteFeeder<T> {
+  readonly #reader: ByteParser<T>;
+  #want: ByteRequest | null = null;
   #kept: Uint8Array = nothing;
   #skipped = 0;
   #result: T | null = null;
 
-  constructor(reader: Reader<T>) {
+  constructor(reader: ByteParser<T>) {
     this.#reader = reader;
     this.#next(nothing);
   }
@@ -46,14 +46,14 @@ export class Feed<T> {
     }
   }
 
-  #keep(want: Want, rest: Uint8Array): void {
+  #keep(want: ByteRequest, rest: Uint8Array): void {
     if (want.kind === 'skip') this.#skipped += rest.length;
     // Of its own: the block is not.
     this.#kept = want.kind === 'skip' ? nothing : rest.slice();
   }
 
   /** Bytes of `bytes` from `at` on that answer it; `null`: not all have come. */
-  #given(want: Want, bytes: Uint8Array, at: number): number | null {
+  #given(want: ByteRequest, bytes: Uint8Array, at: number): number | null {
     const rest = bytes.length - at;
     switch (want.kind) {
       case 'take':
@@ -62,7 +62,7 @@ export class Feed<T> {
         return rest < want.bytes - this.#skipped ? null : want.bytes - this.#skipped;
       case 'varint':
         for (let size = 1; size <= rest; size += 1) {
-          if ((bytes[at + size - 1] ?? 0) < 0x80 || size === longestVarint) return size;
+          if ((bytes[at + size - 1] ?? 0) < 0x80 || size === maxVarintBytes) return size;
         }
         return null;
     }

@@ -1,8 +1,8 @@
 import { isReadable, textStart } from './utf8';
 
-export type Packing = 'gzip' | 'zlib' | 'zstd' | 'snappy' | 's2' | 'lz4';
+export type BodyCompression = 'gzip' | 'zlib' | 'zstd' | 'snappy' | 's2' | 'lz4';
 
-const magics: readonly (readonly [Packing, readonly number[]])[] = [
+const magics: readonly (readonly [BodyCompression, readonly number[]])[] = [
   ['gzip', [0x1f, 0x8b, 0x08]],
   ['zstd', [0x28, 0xb5, 0x2f, 0xfd]],
   // Both: a chunk of ten bytes that names the format.
@@ -12,7 +12,7 @@ const magics: readonly (readonly [Packing, readonly number[]])[] = [
 ];
 
 /** A map: the header may say any word, also those that every object of the language has. */
-const named: ReadonlyMap<string, Packing> = new Map([
+const named: ReadonlyMap<string, BodyCompression> = new Map([
   ['gzip', 'gzip'],
   ['x-gzip', 'gzip'],
   ['deflate', 'zlib'],
@@ -27,7 +27,7 @@ const named: ReadonlyMap<string, Packing> = new Map([
  * How a body is packed: by its first bytes, or by the word of a `Content-Encoding` header for bytes that are no text.
  * `null`: not at all, as far as that can be told.
  */
-export function packingOf(body: Uint8Array, encoding: string): Packing | null {
+export function detectCompression(body: Uint8Array, encoding: string): BodyCompression | null {
   const magic = magics.find(([, bytes]) => bytes.every((byte, index) => body[index] === byte));
   if (magic !== undefined) return magic[0];
   const start = textStart(body, 4096);

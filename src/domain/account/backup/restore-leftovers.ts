@@ -11,7 +11,7 @@ import type { HeldConfig } from '../../config/schema/hold';
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
 /** What is there now of a restore whose end nobody saw. */
-export type RestoreRemains =
+export type RestoreLeftovers =
   /** It goes on, in this page or another one of this browser. */
   | { readonly kind: 'running' }
   /** Nothing, all of it, or a stream that somebody made since. */
@@ -24,34 +24,35 @@ export type RestoreRemains =
   | { readonly kind: 'unknown' };
 
 /** Servers make the stream when the first data come, within seconds of the request, each by its own clock (ms). */
-const sameBirth: DurationMs = 60_000;
+const creationTolerance: DurationMs = 60_000;
 
 export function restoredStream({ account, domain, config }: Pick<RestoreCommand, 'account' | 'domain' | 'config'>) {
   return streamKey(domain, account, streamName(nameIn(config, 'name')));
 }
 
 /** Is what is there nothing but a part of the backup? Messages come back with their times: one after all of those was published since. */
-export function isRest(
-  held: Pick<HeldConfig, 'differing'>,
+export function isPartialRestore(
+  comparison: Pick<HeldConfig, 'differing'>,
   content: StreamContent | null | undefined,
   { holding, newest }: { readonly holding: StreamHolding; readonly newest: ServerMs | null },
 ): content is StreamContent {
-  if (content == null || held.differing.length > 0 || !isPartOf(content, holding)) return false;
+  if (content == null || comparison.differing.length > 0 || !isPartOf(content, holding)) return false;
   const { messages, lastTime = null } = content;
   return lastTime === null ? messages === 0 : newest !== null && lastTime <= newest;
 }
 
 /** The stream that is there, held against the restore. */
-export function remainsIn(
+export function leftoversIn(
   { holding, begun = null, newest }: RestoreCommand,
-  held: Pick<HeldConfig, 'differing'>,
+  comparison: Pick<HeldConfig, 'differing'>,
   content: StreamContent | null | undefined,
-): RestoreRemains {
+): RestoreLeftovers {
   // Up to 0.1 neither time was written down.
   const isKnown = newest !== undefined && begun !== null;
   const latest = newest === undefined ? (content?.lastTime ?? null) : newest;
-  if (!isRest(held, content, { holding, newest: latest }) || cameWhole(content, holding)) return { kind: 'settled' };
-  if (isKnown && Math.abs(Date.parse(content.created) - begun) > sameBirth) return { kind: 'settled' };
+  if (!isPartialRestore(comparison, content, { holding, newest: latest }) || wasFullyRestored(content, holding))
+    return { kind: 'settled' };
+  if (isKnown && Math.abs(Date.parse(content.created) - begun) > creationTolerance) return { kind: 'settled' };
   const { messages, firstSeq, lastSeq, consumers } = content;
   return { kind: 'part', found: { messages, firstSeq, lastSeq, consumers }, isSure: isKnown };
 }
@@ -60,7 +61,7 @@ export function remainsIn(
  * Messages are worked off and age away, and consumers expire: the last sequence stays. A part has not reached it. Of a stream
  * that never had a message only its consumers tell.
  */
-function cameWhole(content: StreamContent, holding: StreamHolding): boolean {
+function wasFullyRestored(content: StreamContent, holding: StreamHolding): boolean {
   return compare(holding.lastSeq, 0) > 0 ? compare(content.lastSeq, holding.lastSeq) >= 0 : holdsAll(content, holding);
 }
 
@@ -70,7 +71,7 @@ export interface RestoreEntry extends AuditEntry {
 }
 
 /** The last restore of each stream, where nobody saw it end well; the newest first. */
-export function openRestores(entries: readonly AuditEntry[]): readonly RestoreEntry[] {
+export function unfinishedRestores(entries: readonly AuditEntry[]): readonly RestoreEntry[] {
   const last = new Map<StreamKey, RestoreEntry>();
   for (const entry of entries) {
     if (!isRestore(entry) || entry.end?.outcome.kind === 'aborted') continue;
@@ -78,7 +79,7 @@ export function openRestores(entries: readonly AuditEntry[]): readonly RestoreEn
     const known = last.get(key);
     if (known === undefined || known.id < entry.id) last.set(key, entry);
   }
-  return [...last.values()].filter(isOpen).sort((a, b) => (a.id < b.id ? 1 : -1));
+  return [...last.values()].filter(isUnfinished).sort((a, b) => (a.id < b.id ? 1 : -1));
 }
 
 function isRestore(entry: AuditEntry): entry is RestoreEntry {
@@ -86,7 +87,7 @@ function isRestore(entry: AuditEntry): entry is RestoreEntry {
 }
 
 /** One that holds less came to its end: the limits of the stream took the rest. */
-function isOpen({ end }: RestoreEntry): boolean {
+function isUnfinished({ end }: RestoreEntry): boolean {
   if (end === null || end.outcome.kind === 'failed') return true;
   return end.outcome.kind === 'notVerified' && end.outcome.reason !== 'holdsLess';
 }

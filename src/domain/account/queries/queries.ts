@@ -2,33 +2,41 @@ import type { StreamKey } from '../../base/ids';
 import type { Unknown } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { Stored } from '../../config/stream/stored';
-import type { BackupOps, RemainsOps } from '../backup/backup';
-import type { AccountOps } from './account';
-import type { ClientOps } from './client-ops';
-import type { ConsumerOps } from './consumer';
-import type { MessageOps } from './messages';
-import type { PieceOps } from './pieces';
-import type { SubjectOps } from './subjects';
+import type { BackupQueries, RestoreLeftoverQueries } from '../backup/backup';
+import type { AccountInfoQueries } from './account';
+import type { ClientQueries } from './client-queries';
+import type { ConsumerQueries } from './consumer';
+import type { MessageQueries } from './messages';
+import type { ChunkQueries } from './orphaned-chunks';
+import type { SubjectQueries } from './subjects';
 
 /**
  * What is asked of the inside of one account, beyond the picture of the cluster: name to arguments and value. Answered by
  * `commands/inside`, over the account's own connection or under its prefix. Nothing here changes the configuration of
  * anything: that is a `Command`.
  */
-export interface InsideOps
-  extends AccountOps, BackupOps, ConsumerOps, ClientOps, MessageOps, PieceOps, RemainsOps, SubjectOps {
-  readonly streamConfig: { readonly args: { readonly stream: StreamKey }; readonly value: StreamDetail };
+export interface AccountQueries
+  extends
+    AccountInfoQueries,
+    BackupQueries,
+    ConsumerQueries,
+    ClientQueries,
+    MessageQueries,
+    ChunkQueries,
+    RestoreLeftoverQueries,
+    SubjectQueries {
+  readonly streamConfig: { readonly args: { readonly stream: StreamKey }; readonly value: StreamConfigResult };
 }
-export type InsideName = keyof InsideOps;
+export type AccountQueryName = keyof AccountQueries;
 
 /** One question, as it travels; `args` are of the type that the table gives them. */
-export interface InsideRequest {
-  readonly name: InsideName;
+export interface AccountQueryRequest {
+  readonly name: AccountQueryName;
   readonly args: unknown;
 }
 
 /** A stream's configuration, as its leader tells it now. */
-export interface StreamDetail {
+export interface StreamConfigResult {
   readonly config: StreamConfig;
   /** Fields that this console does not know; an update has to send them back. */
   readonly unknown: readonly Unknown[];
@@ -36,7 +44,7 @@ export interface StreamDetail {
 }
 
 /** Why there is no answer. */
-export type InsideFailure =
+export type AccountQueryFailure =
   /** The API of the account is not reached from here. */
   | { readonly kind: 'noAccess' }
   /** Only a connection of the account itself can do this. */

@@ -4,7 +4,7 @@ import type { Command, Outcome } from '../../actions/commands/command';
 import type { StreamContent } from '../../actions/commands/looked';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import { localMs, serverMs } from '../../base/time';
-import { openRestores, remainsIn } from './remains';
+import { leftoversIn, unfinishedRestores } from './restore-leftovers';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
@@ -29,13 +29,13 @@ const whole = { messages: 8144, lastSeq: 8144, consumers: 2, lastTime: newest };
 describe('what is there under the name of a restore without an end', () => {
   it('is a part of its backup, and so is a stream whose leader has nothing of it', () => {
     const found = { messages: 238, firstSeq: 1, lastSeq: 238, consumers: 0 };
-    expect(remainsIn(command, asWanted, content)).toEqual({ kind: 'part', found, isSure: true });
+    expect(leftoversIn(command, asWanted, content)).toEqual({ kind: 'part', found, isSure: true });
     const empty = { ...content, messages: 0, firstSeq: 0, lastSeq: 0, lastTime: null };
-    expect(remainsIn(command, asWanted, empty)).toMatchObject({ kind: 'part', found: { messages: 0 } });
+    expect(leftoversIn(command, asWanted, empty)).toMatchObject({ kind: 'part', found: { messages: 0 } });
     // Of one that never had a message only the consumers tell.
     const ofNone = { ...command, holding: { ...command.holding, messages: 0, firstSeq: 0, lastSeq: 0 } };
-    expect(remainsIn(ofNone, asWanted, empty)).toMatchObject({ kind: 'part', found: { consumers: 0 } });
-    expect(remainsIn(ofNone, asWanted, { ...empty, consumers: 2 })).toEqual({ kind: 'settled' });
+    expect(leftoversIn(ofNone, asWanted, empty)).toMatchObject({ kind: 'part', found: { consumers: 0 } });
+    expect(leftoversIn(ofNone, asWanted, { ...empty, consumers: 2 })).toEqual({ kind: 'settled' });
   });
 
   it.each<[string, Partial<StreamContent>, readonly string[]]>([
@@ -47,12 +47,12 @@ describe('what is there under the name of a restore without an end', () => {
     ['was made later, of the same messages', { created: '2026-12-19T00:10:00Z' }, []],
     ['is configured otherwise', {}, ['subjects']],
   ])('is no concern any more where it %s', (_, change, differing) => {
-    expect(remainsIn(command, { differing }, { ...content, ...change })).toEqual({ kind: 'settled' });
+    expect(leftoversIn(command, { differing }, { ...content, ...change })).toEqual({ kind: 'settled' });
   });
 
   it('may be that of somebody else where its beginning was not written down', () => {
-    expect(remainsIn(old, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
-    expect(remainsIn({ ...command, begun: null }, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
+    expect(leftoversIn(old, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
+    expect(leftoversIn({ ...command, begun: null }, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
   });
 });
 
@@ -63,7 +63,7 @@ describe('restores that were written down', () => {
     const of = { ...command, config: JSON.stringify({ name }) };
     return { id, at: localMs(1), actor: { user: null, account: null }, command: of, request: null, before: basis, end };
   };
-  const openOf = (...entries: readonly AuditEntry[]) => openRestores(entries).map(({ id }) => id);
+  const openOf = (...entries: readonly AuditEntry[]) => unfinishedRestores(entries).map(({ id }) => id);
   const done: Outcome = { kind: 'verified', result: { kind: 'restored', messages: 1 }, tookMs: 1 };
 
   it('are open without an end, and with one that nobody could read', () => {

@@ -2,25 +2,28 @@ import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backup/backup';
 import type { KeyEntry, KeysReport, ObjectList, TransferReport } from './buckets';
-import type { FetchArgs, Fetched, SettleArgs } from './consume';
-import type { InsideFailure } from './ops';
-import type { PublishArgs, PublishManyArgs, PublishManyReport, Stored } from './publish';
+import type { AckArgs, FetchArgs, FetchResult } from './consume';
+import type { PublishAck, PublishArgs, PublishManyArgs, PublishManyReport } from './publish';
+import type { AccountQueryFailure } from './queries';
 
 /** What only a connection of the account itself does; else `needsConnection`. */
-export interface ClientOps {
-  readonly publish: { readonly args: PublishArgs; readonly value: Stored };
+export interface ClientQueries {
+  readonly publish: { readonly args: PublishArgs; readonly value: PublishAck };
   /** Also under a prefix, where nothing can be acknowledged. */
-  readonly fetchNext: { readonly args: FetchArgs; readonly value: Fetched };
+  readonly fetchNext: { readonly args: FetchArgs; readonly value: FetchResult };
   /** Confirmed by the consumer's leader. */
-  readonly settle: { readonly args: SettleArgs; readonly value: null };
+  readonly settle: { readonly args: AckArgs; readonly value: null };
   /** All revisions that are kept of a key, the newest first. `seen`: so that a page asks again when it has another one. */
   readonly keyHistory: { readonly args: KeyArgs & { readonly seen?: string }; readonly value: readonly KeyEntry[] };
   readonly keyWrite: { readonly args: KeyWriteArgs; readonly value: { readonly revision: Count | null } };
   readonly objectList: { readonly args: BucketArgs; readonly value: ObjectList };
   readonly objectDelete: { readonly args: BucketArgs & { readonly entry: string }; readonly value: null };
-  readonly startJob: { readonly args: JobOrder; readonly value: JobId };
+  readonly startJob: { readonly args: JobRequest; readonly value: JobId };
   /** Answers when there is something newer than `after`, and after some seconds in any case. `null`: no such job any more. */
-  readonly readJob: { readonly args: { readonly job: JobId; readonly after: number }; readonly value: JobNews | null };
+  readonly readJob: {
+    readonly args: { readonly job: JobId; readonly after: number };
+    readonly value: JobUpdate | null;
+  };
   readonly stopJob: { readonly args: JobId; readonly value: null };
 }
 
@@ -41,7 +44,7 @@ export interface KeyWriteArgs extends KeyArgs {
 }
 
 /** Something that goes on until it is done, stopped, or its connection ends. */
-export type JobOrder =
+export type JobRequest =
   | { readonly kind: 'publishMany'; readonly args: PublishManyArgs }
   | { readonly kind: 'keys'; readonly args: BucketArgs & { readonly filter: string } }
   | { readonly kind: 'upload'; readonly args: BucketArgs & UploadArgs }
@@ -59,7 +62,7 @@ export type JobId = number;
 export type JobReport = PublishManyReport | KeysReport | TransferReport | BackupReport | RestoreReport;
 
 /** How far a job is. */
-export interface JobNews {
+export interface JobUpdate {
   /** To be given back as `after`. */
   readonly revision: number;
   readonly report: JobReport;
@@ -70,4 +73,4 @@ export interface JobNews {
 export type JobEnd =
   | { readonly kind: 'done' }
   | { readonly kind: 'stopped' }
-  | { readonly kind: 'failed'; readonly failure: InsideFailure };
+  | { readonly kind: 'failed'; readonly failure: AccountQueryFailure };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
-import { packingOf } from './packing';
+import { detectCompression } from './compression';
 
 const of = (...values: number[]) => new Uint8Array(values);
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -15,9 +15,9 @@ describe('what a body is packed with', () => {
     ['s2', of(0xff, 6, 0, 0, ...bytes('S2sTwO'))],
     ['snappy', of(0xff, 6, 0, 0, ...bytes('sNaPpY'))],
   ])('is %s by all of its mark, and not by the mark without its last byte', (packing, mark) => {
-    expect(packingOf(mark, '')).toBe(packing);
-    expect(packingOf(of(...mark, 0xff, 0xff), 'zlib')).toBe(packing);
-    expect(packingOf(mark.subarray(0, -1), '')).not.toBe(packing);
+    expect(detectCompression(mark, '')).toBe(packing);
+    expect(detectCompression(of(...mark, 0xff, 0xff), 'zlib')).toBe(packing);
+    expect(detectCompression(mark.subarray(0, -1), '')).not.toBe(packing);
   });
 
   it.each([
@@ -34,22 +34,22 @@ describe('what a body is packed with', () => {
     ['gzip, zstd', null],
     ['', null],
   ])('is said by the header %j of bytes that have no mark: %s', (encoding, packing) => {
-    expect(packingOf(opaque, encoding)).toBe(packing);
-    expect(packingOf(bytes('a text'), encoding)).toBeNull();
-    expect(packingOf(of(), encoding)).toBeNull();
+    expect(detectCompression(opaque, encoding)).toBe(packing);
+    expect(detectCompression(bytes('a text'), encoding)).toBeNull();
+    expect(detectCompression(of(), encoding)).toBeNull();
   });
 
   it.each(['constructor', '__proto__', 'tostring', 'toString', 'valueOf', 'hasOwnProperty'])(
     'is not a word of the language itself: %s',
     (encoding) => {
-      expect(packingOf(opaque, encoding)).toBeNull();
+      expect(detectCompression(opaque, encoding)).toBeNull();
     },
   );
 
   it('is zlib by a header that holds: eight sizes of window, four levels, one check each', () => {
     const methods = [...Array.from({ length: 16 }, (_, size) => (size << 4) | 8), 0x70, 0x77, 0x79];
     const pairs = methods.flatMap((method) => Array.from({ length: 256 }, (_, flags) => [method, flags]));
-    const taken = pairs.filter((pair) => packingOf(of(...pair, 0xff), '') === 'zlib');
+    const taken = pairs.filter((pair) => detectCompression(of(...pair, 0xff), '') === 'zlib');
     expect(taken).toHaveLength(32);
     for (const [method = 0, flags = 0] of taken) expect(((method << 8) | flags) % 31).toBe(0);
     expect(taken).toEqual(expect.arrayContaining([[0x78, 0x01], [0x78, 0x9c], [0x78, 0xda], [0x08, 0x1d]])); // oxfmt-ignore
@@ -60,7 +60,7 @@ describe('what a body is packed with', () => {
     const packings = ['gzip', 'zlib', 'zstd', 'snappy', 's2', 'lz4', null];
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), fc.string(), (body, encoding) => {
-        expect(packings).toContain(packingOf(body, encoding));
+        expect(packings).toContain(detectCompression(body, encoding));
       }),
     );
   });

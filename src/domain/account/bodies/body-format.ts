@@ -1,27 +1,32 @@
 import { isReadable, textOf } from './utf8';
 
 /** A way to read a body. */
-export type Form = 'text' | 'json' | 'msgpack' | 'cbor' | 'hex';
+export type BodyFormat = 'text' | 'json' | 'msgpack' | 'cbor' | 'hex';
 
 /** Bytes that are taken for a text; of more, only the bytes are shown. */
-export const mostText = 4 * 1024 * 1024;
+export const maxTextBytes = 4 * 1024 * 1024;
 /** Bytes of MessagePack or CBOR that are decoded. */
-export const mostPacked = 1024 * 1024;
+export const maxBinaryDecodeBytes = 1024 * 1024;
 
 /**
  * The forms that a body may have, the likeliest first, by the word of a `Content-Type` header and by the bytes. MessagePack
  * and CBOR have no mark of their own: what is no text and begins with a map or a list is tried.
  */
-export function likelyForms(body: Uint8Array, contentType: string): readonly Form[] {
+export function likelyFormats(body: Uint8Array, contentType: string): readonly BodyFormat[] {
   const type = contentType.toLowerCase();
-  const said: readonly Form[] = /\b(x-)?msgpack\b/.test(type) ? ['msgpack'] : /\bcbor\b/.test(type) ? ['cbor'] : [];
-  const text = body.length > mostText ? null : textOf(body);
-  if (text !== null && isReadable(text)) return [...said, ...(/^\s*[[{]/.test(text) ? ['json' as const] : []), 'text'];
-  const packed: readonly Form[] = [
+  const declared: readonly BodyFormat[] = /\b(x-)?msgpack\b/.test(type)
+    ? ['msgpack']
+    : /\bcbor\b/.test(type)
+      ? ['cbor']
+      : [];
+  const text = body.length > maxTextBytes ? null : textOf(body);
+  if (text !== null && isReadable(text))
+    return [...declared, ...(/^\s*[[{]/.test(text) ? ['json' as const] : []), 'text'];
+  const packed: readonly BodyFormat[] = [
     ...(beginsMessagePack(body) ? ['msgpack' as const] : []),
     ...(beginsCbor(body) ? ['cbor' as const] : []),
   ];
-  return [...new Set([...said, ...packed, 'hex' as const])];
+  return [...new Set([...declared, ...packed, 'hex' as const])];
 }
 
 /** fixmap, fixarray, array 16 or 32, map 16 or 32. */
