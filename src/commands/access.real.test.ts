@@ -7,7 +7,7 @@ import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
 import type { Command, Plan } from '../domain/actions/commands/command';
-import { mayPass } from '../domain/actions/commands/refusal';
+import { isTransientRefusal } from '../domain/actions/commands/refusal';
 import { accountId, type AccountId } from '../domain/base/ids';
 import type { Credentials } from '../domain/session/access/credentials';
 import { routeOf, type AccountReach } from '../domain/session/access/route';
@@ -110,7 +110,7 @@ function planOf(page: TestPage, command: Command): Promise<Plan> {
       const plan = await page.call('planCommand', command);
       if (!plan.ok) throw new Error(plan.error.code);
       const { permit } = plan.value;
-      if (permit.kind === 'refused' && mayPass(permit.reason)) throw new Error(permit.reason);
+      if (permit.kind === 'refused' && isTransientRefusal(permit.reason)) throw new Error(permit.reason);
       return plan.value;
     },
     { what: 'a plan made of fresh answers', timeoutMs: 30_000 },

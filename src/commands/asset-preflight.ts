@@ -1,6 +1,11 @@
 import type { AccountQueryFailure } from '../domain/account/queries/queries';
-import { nothingLooked, type AssetLook, type Looked, type StreamContent } from '../domain/actions/commands/looked';
-import { membersOf } from '../domain/actions/preconditions/group';
+import {
+  noPreflightResult,
+  type AssetPreflight,
+  type PreflightResult,
+  type StreamContent,
+} from '../domain/actions/commands/preflight';
+import { peersOf } from '../domain/actions/preconditions/group';
 import { subtract } from '../domain/base/count';
 import {
   consumerPlace,
@@ -33,7 +38,7 @@ const streamNotFound = 10059;
 const noMessage = 10037;
 
 /** Reads a stream, a consumer or a message, and holds what is asked for against it. What is not answered is `nothing`. */
-export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetLook): Promise<Looked> {
+export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPreflight): Promise<PreflightResult> {
   switch (preflight.kind) {
     case 'streamAgainst':
       return compareWithStream(deps, preflight.stream, preflight.config);
@@ -53,35 +58,35 @@ export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetLook
       if (message.ok) return { kind: 'message', content: content.value, message: message.value };
       return isRefusal(message.error, noMessage)
         ? { kind: 'message', content: content.value, message: null }
-        : nothingLooked;
+        : noPreflightResult;
     }
   }
 }
 
 async function runConsumerPreflight(
   deps: PipelineDeps,
-  { consumer, start }: Extract<AssetLook, { kind: 'consumer' }>,
-): Promise<Looked> {
+  { consumer, start }: Extract<AssetPreflight, { kind: 'consumer' }>,
+): Promise<PreflightResult> {
   const info = await requestConsumerInfo(deps, consumer);
   if (!info.ok) return goneOrNothing(info.error);
   const { facts, config } = info.value;
   if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts };
   const since = JSON.stringify({ start_time: config.optStartTime, next_by_subj: '>' });
   const first = await requestMessageHead(deps, streamPlace(consumerPlace(consumer).stream), since);
-  if (!first.ok && !isRefusal(first.error, noMessage)) return nothingLooked;
+  if (!first.ok && !isRefusal(first.error, noMessage)) return noPreflightResult;
   return { kind: 'consumer', facts, first: first.ok ? first.value.sequence : null };
 }
 
-async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: string): Promise<Looked> {
+async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: string): Promise<PreflightResult> {
   const place = streamPlace(key);
   const info = await requestStreamInfo(deps, place);
   const model = deps.model();
   // A name that no subject can hold is none of a stream that is there: what is wrong with it is told by its own rule.
   const isNew = !info.ok && (isRefusal(info.error, streamNotFound) || info.error.kind === 'unsendable');
-  if (model === null || (!info.ok && !isNew)) return nothingLooked;
+  if (model === null || (!info.ok && !isNew)) return noPreflightResult;
   const present = info.ok ? { ...info.value, stored: await withExpiredCount(deps, place, info.value, config) } : null;
   const comparison = holdStream(config, present, streamEnvironmentOf(model, place));
-  return { kind: 'streamAgainst', held: comparison, content: info.ok ? info.value.content : null };
+  return { kind: 'streamAgainst', comparison, content: info.ok ? info.value.content : null };
 }
 
 /**
@@ -110,18 +115,18 @@ function streamEnvironmentOf(model: ClusterModel, place: StreamPlace): StreamWor
     version: lowestVersion(model.servers.values()),
     streams: existingStreams(model, place).filter((other) => other.name !== name),
     room: { fit: fitContext([...model.servers.values()]), domain, cluster: null },
-    members: stream ? membersOf(stream) : [],
+    members: stream ? peersOf(stream) : [],
   };
 }
 
-async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config: string): Promise<Looked> {
+async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config: string): Promise<PreflightResult> {
   const { stream } = consumerPlace(key);
   const place = streamPlace(stream);
   const [info, own] = await Promise.all([requestStreamInfo(deps, place), requestConsumerInfo(deps, key)]);
   const model = deps.model();
   if (!info.ok) return goneOrNothing(info.error);
   const isNew = !own.ok && (isRefusal(own.error, consumerNotFound) || own.error.kind === 'unsendable');
-  if (model === null || (!own.ok && !isNew)) return nothingLooked;
+  if (model === null || (!own.ok && !isNew)) return noPreflightResult;
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
   const comparison: HeldConfig = holdConsumer(config, present, place.name, {
     version: lowestVersion(model.servers.values()),
@@ -130,7 +135,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
     limits: null,
     serverLimits: serverLimits({ fit: fitContext([...model.servers.values()]), domain: place.domain }),
   });
-  return { kind: 'consumerAgainst', held: comparison, facts: own.ok ? own.value.facts : null };
+  return { kind: 'consumerAgainst', comparison, facts: own.ok ? own.value.facts : null };
 }
 
 /** The other consumers of a stream that the picture has, in what decides who gets a message of a work queue. */
@@ -172,9 +177,9 @@ export function requestMessageHead(
   return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
 }
 
-function goneOrNothing(failure: AccountQueryFailure): Looked {
+function goneOrNothing(failure: AccountQueryFailure): PreflightResult {
   if (isRefusal(failure, streamNotFound)) return { kind: 'streamGone' };
-  return isRefusal(failure, consumerNotFound) ? { kind: 'consumerGone' } : nothingLooked;
+  return isRefusal(failure, consumerNotFound) ? { kind: 'consumerGone' } : noPreflightResult;
 }
 
 function isRefusal(failure: AccountQueryFailure, code: number): boolean {

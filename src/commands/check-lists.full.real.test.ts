@@ -5,12 +5,12 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { leadersAway, stepOf } from '../domain/actions/balance/leaders';
+import { planLeadersOff, stepOf } from '../domain/actions/balance/leaders';
 import { runSteps } from '../domain/actions/balance/run-steps';
-import type { CheckStep, StepState } from '../domain/actions/checklists/model';
+import type { ChecklistStep, ChecklistStepState } from '../domain/actions/checklists/checklist';
+import { decommissionChecklist } from '../domain/actions/checklists/decommission';
 import { newestStart, rollingRestart } from '../domain/actions/checklists/rolling-restart';
-import { takeOut } from '../domain/actions/checklists/take-out';
-import type { EvacuationCluster } from '../domain/actions/evacuation/model';
+import type { EvacuationCluster } from '../domain/actions/evacuation/evacuation';
 import { domainName, type ServerName } from '../domain/base/ids';
 import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
 import { only } from '../testing/engine/test-page';
@@ -63,10 +63,10 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
       const { link, metas, accounts } = only(whole.rows());
       return { link, metas, accounts, servers: servers.rows(), streams: streams.rows() };
     };
-    const listOf = (server: ServerName) => takeOut(picture(), server, runs.rows()[0] ?? null, isReached);
-    const stateOf = (server: ServerName, id: CheckStep['id']) =>
+    const listOf = (server: ServerName) => decommissionChecklist(picture(), server, runs.rows()[0] ?? null, isReached);
+    const stateOf = (server: ServerName, id: ChecklistStep['id']) =>
       listOf(server).steps.find((one) => one.id === id)?.state;
-    const becomes = (server: ServerName, id: CheckStep['id'], state: StepState) =>
+    const becomes = (server: ServerName, id: ChecklistStep['id'], state: ChecklistStepState) =>
       waitFor(() => Promise.resolve(stateOf(server, id) === state), { what: `${id} ${state}`, timeoutMs: 60_000 });
     return { page, row, picture, listOf, stateOf, becomes };
   }
@@ -75,7 +75,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     const { picture } = await looking();
     const since = newestStart(picture(), hub);
     const list = () => rollingRestart(picture(), hub, since, isReached);
-    const state = (id: CheckStep['id']) => list().steps.find((one) => one.id === id)?.state;
+    const state = (id: ChecklistStep['id']) => list().steps.find((one) => one.id === id)?.state;
     const until = (what: () => boolean, text: string) =>
       waitFor(() => Promise.resolve(what()), { what: text, timeoutMs: 60_000 });
     await until(() => state('whole') === 'done', 'that everything is whole');
@@ -100,7 +100,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     const leadersAreGone = async () => {
       if ((await cluster.waitForMetaLeader()) === server)
         await run(page, { kind: 'metaStepDown', domain: hub, preferred: null });
-      const plan = leadersAway({ ...picture(), consumers: [], rateOf: () => null, isReached }, server);
+      const plan = planLeadersOff({ ...picture(), consumers: [], rateOf: () => null, isReached }, server);
       const steps = plan.moves.map((move) => stepOf(move, isAtLeast(line, 2, 11)));
       await runSteps(steps, sequencePort(page), () => undefined);
       return stateOf(server, 'leaders') === 'done';
@@ -110,7 +110,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     await becomes(server, 'copies', 'open');
     expect(listOf(server).steps.find(({ id }) => id === 'copies')).toMatchObject({
       state: 'open',
-      verdict: { kind: 'left', onlyCopies: 1 },
+      verdict: { kind: 'left', singleReplicas: 1 },
     });
 
     const begin = { kind: 'start', server, domain: hub, pace: 'paced' } as const;
@@ -144,7 +144,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     const clusterRow = later.page.watch('cluster');
     await clusterRow.until(([one]) => one?.metas[0]?.quorum.of === 4, 'four members');
     const { link, metas, accounts } = only(clusterRow.rows());
-    const found = takeOut(
+    const found = decommissionChecklist(
       { link, metas, accounts, servers: [], streams: later.streams.rows() },
       server,
       null,

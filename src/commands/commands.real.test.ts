@@ -9,8 +9,8 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { leadersAway, stepOf } from '../domain/actions/balance/leaders';
-import { runSteps, type StepState } from '../domain/actions/balance/run-steps';
+import { planLeadersOff, stepOf } from '../domain/actions/balance/leaders';
+import { runSteps, type SequenceStepState } from '../domain/actions/balance/run-steps';
 import type { Command } from '../domain/actions/commands/command';
 import { clusterName, serverName, type ServerName } from '../domain/base/ids';
 import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
@@ -184,7 +184,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       const consumers = page.watch('consumers');
       const [consumer] = await consumers.until(([one]) => leaderOf(one) !== null, 'consumers, of whatever stream');
       const from = leaderOf(consumer)!;
-      const plan = leadersAway(
+      const plan = planLeadersOff(
         {
           servers: servers.rows(),
           streams: streams.rows(),
@@ -196,7 +196,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       );
       expect(plan.moves.map((move) => move.consumer?.name)).toContain(consumer!.name);
       const steps = plan.moves.map((move) => stepOf(move, knowsPreferred));
-      const ends: StepState[] = [];
+      const ends: SequenceStepState[] = [];
       await runSteps(steps, sequencePort(page), (index, state) => void (ends[index] = state));
       expect(ends.map(({ kind }) => kind)).toEqual(steps.map(() => 'verified'));
       for (const { stream, consumer: own, to } of plan.moves) {

@@ -1,8 +1,8 @@
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
-import type { EvacuationRun } from '../domain/actions/evacuation/model';
-import { changesMembers } from '../domain/actions/rules/actions';
+import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
+import { changesPeers } from '../domain/actions/rules/actions';
 import type { ServerId } from '../domain/base/ids';
 import { err, ok, type Result } from '../lib/result';
 import { AccountConnections } from './account-connections';
@@ -78,7 +78,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
           ? runRescue(deps, plan, sending)
           : runCommand(deps, plan, undefined, deliver);
       return runAudited(deps, plan, async () => {
-        if (!changesMembers(plan.command, plan.effect)) return ok(await run());
+        if (!changesPeers(plan.command, plan.effect)) return ok(await run());
         const outcome = await deps.exclusively(run);
         return ok(outcome ?? { kind: 'aborted', reason: 'anotherRunning' });
       });

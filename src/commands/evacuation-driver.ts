@@ -1,15 +1,15 @@
 import type { Outcome } from '../domain/actions/commands/command';
 import {
-  clusterOf,
-  type Alarm,
+  evacuationClusterOf,
+  type EvacuationAlarm,
   type EvacuationRefusal,
   type EvacuationRequest,
   type EvacuationRow,
   type EvacuationRun,
-  type RunState,
-} from '../domain/actions/evacuation/model';
-import { alarmIn, nextStep } from '../domain/actions/evacuation/next';
-import { evacuation, isLeaving } from '../domain/actions/evacuation/plan';
+  type EvacuationRunState,
+} from '../domain/actions/evacuation/evacuation';
+import { alarmIn, nextStep } from '../domain/actions/evacuation/next-step';
+import { evacuation, isMovingOff } from '../domain/actions/evacuation/plan';
 import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
@@ -95,11 +95,11 @@ export class EvacuationDriver {
     return this.#begin({ ...run, state: { kind: 'running' } });
   }
 
-  #alarm({ server, domain }: EvacuationTarget): Alarm | null {
+  #alarm({ server, domain }: EvacuationTarget): EvacuationAlarm | null {
     const model = this.#deps.model();
     if (model === null) return { kind: 'linkNotLive' };
     if (model.servers.get(server)?.presence.kind !== 'answering') return { kind: 'serverSilent', server };
-    const cluster = clusterOf(model);
+    const cluster = evacuationClusterOf(model);
     const { rows } = evacuation(cluster, server, domain, null);
     return alarmIn(cluster, domain, new Set(rows.filter(isMoving).map(keyOf)));
   }
@@ -152,7 +152,7 @@ export class EvacuationDriver {
   #act(): void {
     const model = this.#deps.model();
     if (!model) return;
-    const cluster = clusterOf(model);
+    const cluster = evacuationClusterOf(model);
     const { server, domain, streams, state } = this.#known;
     const now = evacuation(cluster, server, domain, this.#known);
     const keys = [...new Set([...streams, ...now.rows.map(keyOf)])];
@@ -283,7 +283,7 @@ export class EvacuationDriver {
 
   #isLeaving(stream: StreamKey): boolean {
     const row = this.#deps.model()?.streams.get(stream);
-    return row !== undefined && isLeaving(row, this.#known.server);
+    return row !== undefined && isMovingOff(row, this.#known.server);
   }
 
   /** What was sent last may have been carried out since it was looked at. */
@@ -306,7 +306,7 @@ export class EvacuationDriver {
     const model = this.#deps.model();
     if (!model || this.#ended) return;
     const { server, domain, sent } = this.#known;
-    const { rows } = evacuation(clusterOf(model), server, domain, this.#known);
+    const { rows } = evacuation(evacuationClusterOf(model), server, domain, this.#known);
     const isPolled = now - (model.rounds.get('placement')?.endedAt ?? 0) < pollingStoppedAfter;
     const open = rows.filter((row) => !sent.includes(row.stream.key) && (isMoving(row) || !isPolled));
     for (const account of new Set(open.map(({ stream }) => stream.account))) {
@@ -332,7 +332,7 @@ export class EvacuationDriver {
     });
   }
 
-  #become(state: RunState): void {
+  #become(state: EvacuationRunState): void {
     this.#change({ state });
   }
 

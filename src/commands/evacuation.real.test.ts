@@ -5,7 +5,7 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import type { Evacuation, EvacuationRequest } from '../domain/actions/evacuation/model';
+import type { Evacuation, EvacuationRequest } from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName, type ServerName } from '../domain/base/ids';
 import { memoryLocks } from '../testing/engine/locks';

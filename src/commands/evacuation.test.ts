@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clusterOf, type EvacuationRequest } from '../domain/actions/evacuation/model';
+import { evacuationClusterOf, type EvacuationRequest } from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName } from '../domain/base/ids';
 import { err } from '../lib/result';
@@ -37,7 +37,7 @@ async function session(isReadOnly = false) {
     expect(what()).toBe(true);
   };
   const becomes = (kind: string) => until(() => driver.run?.state.kind === kind);
-  const verdict = () => evacuation(clusterOf(base.model()), server, hub, driver.run).verdict;
+  const verdict = () => evacuation(evacuationClusterOf(base.model()), server, hub, driver.run).verdict;
   return { ...base, driver, move, until, becomes, verdict };
 }
 

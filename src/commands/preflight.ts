@@ -1,5 +1,5 @@
 import type { ClientList } from '../domain/actions/commands/clients';
-import { nothingLooked, type Look, type Looked } from '../domain/actions/commands/looked';
+import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
 import { serverId, type ServerId } from '../domain/base/ids';
 import type { DurationMs, ServerMs } from '../domain/base/time';
 import { isToken } from '../transport/subject';
@@ -19,29 +19,29 @@ const streamNotFound = 10059;
 const maxClients = 256;
 
 /** Asks what only one command needs. Reads; what is not answered or not understood is `nothing`. */
-export async function runPreflight(deps: PipelineDeps, preflight: Look): Promise<Looked> {
+export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Promise<PreflightResult> {
   switch (preflight.kind) {
     case 'nothing':
-      return nothingLooked;
+      return noPreflightResult;
     case 'streamConfig': {
       const prefix = deps.apiPrefix(preflight.account, preflight.domain);
-      if (prefix === null || !isToken(preflight.stream)) return nothingLooked;
+      if (prefix === null || !isToken(preflight.stream)) return noPreflightResult;
       const request = { subject: [...prefix, 'STREAM', 'INFO', preflight.stream], body: '' };
       const answer = await deps.senders.ask(preflight.account, request, preflightDeadline);
       const reply = answer.ok ? streamConfigReply.read(answer.value.payload) : null;
       if (reply?.ok === true) return reply.value;
       const isGone = reply?.error.kind === 'refused' && reply.error.refusal.errorCode === streamNotFound;
-      return isGone ? { kind: 'streamGone' } : nothingLooked;
+      return isGone ? { kind: 'streamGone' } : noPreflightResult;
     }
     case 'serverConfig': {
       const reply = varzReply.read(await system(deps, preflight.server, 'VARZ', ''));
       return reply.ok
         ? { kind: 'serverConfig', loadedAt: reply.value.configLoaded, digest: reply.value.configDigest }
-        : nothingLooked;
+        : noPreflightResult;
     }
     case 'client': {
       const reply = connzReply.read(await system(deps, preflight.server, 'CONNZ', connzBody({ cid: preflight.cid })));
-      if (!reply.ok) return nothingLooked;
+      if (!reply.ok) return noPreflightResult;
       const client = reply.value.connections.find(({ cid }) => cid === preflight.cid) ?? null;
       return { kind: 'client', client, own: deps.senders.isOwn(preflight.server, preflight.cid) };
     }

@@ -1,15 +1,15 @@
 import { accountOf } from '../domain/actions/commands/account-of';
-import { defaultMaxAge, type Verdict } from '../domain/actions/commands/action';
+import { defaultMaxAge, type Verification } from '../domain/actions/commands/action';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import { nothingLooked, type Looked } from '../domain/actions/commands/looked';
-import { mayPass, type RefusalReason } from '../domain/actions/commands/refusal';
+import { noPreflightResult, type PreflightResult } from '../domain/actions/commands/preflight';
+import { isTransientRefusal, type RefusalReason } from '../domain/actions/commands/refusal';
 import { withoutPaths } from '../domain/actions/commands/without-paths';
 import {
-  changesMembers,
-  lookOf,
+  changesPeers,
+  isPlanStillValid,
   planCommand,
+  preflightOf,
   replyKindOf,
-  stillHolds,
   verdictOf,
   verifyDeadlineOf,
 } from '../domain/actions/rules/actions';
@@ -41,7 +41,7 @@ export async function planNow(deps: PipelineDeps, command: Command, maxAge = def
   const now = deps.clock.now();
   const model = deps.model();
   if (!model) return unknown(command, now);
-  const plan = planCommand(model, command, { readOnly: isReadOnly(), now, maxAge, apiPrefix, looked: preflight });
+  const plan = planCommand(model, command, { readOnly: isReadOnly(), now, maxAge, apiPrefix, preflight });
   return withConnection(deps, plan);
 }
 
@@ -68,7 +68,7 @@ export async function runCommand(
   while (
     !checked.ok &&
     checked.error !== 'planChanged' &&
-    mayPass(checked.error) &&
+    isTransientRefusal(checked.error) &&
     deps.clock.now() < waitsUntil &&
     !isCancelled()
   ) {
@@ -83,7 +83,7 @@ export async function runCommand(
   // A reply may come late, and what takes as long as its data do is looked for when they are there.
   const since = deps.clock.now();
   if (refused === null) return verify(deps, fresh, scope, { sentAt, since }, isCancelled);
-  return refused.kind === 'failed' && changesMembers(plan.command, fresh.effect)
+  return refused.kind === 'failed' && changesPeers(plan.command, fresh.effect)
     ? verifyAfterError(deps, fresh, scope, refused)
     : refused;
 }
@@ -97,7 +97,7 @@ async function check(
   const answered = await deps.read(scope);
   const fresh = await planNow(deps, plan.command, freshAge);
   if (fresh.permit.kind === 'refused') return err(fresh.permit.reason);
-  if (!stillHolds(plan, fresh)) return err('planChanged');
+  if (!isPlanStillValid(plan, fresh)) return err('planChanged');
   const { leader } = fresh.basis;
   return leader !== null && !answered.has(leader) ? err('leaderSilent') : ok(fresh);
 }
@@ -115,9 +115,9 @@ async function verifyAfterError(
   return same ? refused : { kind: 'notVerified', reason: 'refusedYetChanged' };
 }
 
-async function runCommandPreflight(deps: PipelineDeps, command: Command): Promise<Looked> {
+async function runCommandPreflight(deps: PipelineDeps, command: Command): Promise<PreflightResult> {
   const model = deps.model();
-  return model ? runPreflight(deps, lookOf(model, command)) : nothingLooked;
+  return model ? runPreflight(deps, preflightOf(model, command)) : noPreflightResult;
 }
 
 /** Sends a plan that is more than one request. `null`: accepted, or nothing known of it. Then only reading tells. */
@@ -193,7 +193,7 @@ export function pause({ clock }: PipelineDeps, ms: DurationMs): Promise<void> {
 }
 
 /** Without a verdict nothing could be read. */
-function stillOpen(verdict: Extract<Verdict, { kind: 'open' }> | null): Outcome {
+function stillOpen(verdict: Extract<Verification, { kind: 'open' }> | null): Outcome {
   const { reason, fields } = verdict ?? { reason: 'connectionLost' };
   return { kind: 'notVerified', reason, ...(fields === undefined ? {} : { fields }) };
 }

@@ -5,7 +5,7 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Command } from '../domain/actions/commands/command';
-import { isShort } from '../domain/actions/preconditions/group';
+import { isUnderReplicated } from '../domain/actions/preconditions/group';
 import { domainName, serverName } from '../domain/base/ids';
 import { operate } from '../testing/engine/operate';
 import { only } from '../testing/engine/test-page';
@@ -41,12 +41,12 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
       const { key, copies: all } = row('KEPT')!;
       const peer = all.find(({ role }) => role === 'follower')!.server;
       await ask('$JS.API.STREAM.PEER.REMOVE.KEPT', { peer });
-      await until(isShort, 'KEPT', 'a stream that is short of a copy');
+      await until(isUnderReplicated, 'KEPT', 'a stream that is short of a copy');
       for (const replicas of [1, 3])
         expect(await run(page, { kind: 'streamScale', stream: key, replicas })).toMatchObject({ kind: 'verified' });
       const held = await copiesOn('KEPT', ['n1', 'n2', 'n3'].map(serverName));
       expect(held.map(({ messages }) => messages)).toEqual([50, 50, 50]);
-      await until((stream) => !isShort(stream), 'KEPT', 'a whole stream');
+      await until((stream) => !isUnderReplicated(stream), 'KEPT', 'a whole stream');
     }, 120_000);
   }
 

@@ -4,7 +4,7 @@ import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { notLoaded, type Command } from '../domain/actions/commands/command';
+import { unloadedAccountsMarker, type Command } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
 import { peerIdOf } from '../domain/cluster/raft/peer-id';
 import { systemClock } from '../engine/system-clock';
@@ -80,12 +80,15 @@ it('an account without clients, whose only copy is on a dead server, is not hear
   };
   // The streams of another account may not be listed yet, and a server that is asked for its health loads this one.
   const isKept = (accounts: readonly string[]) =>
-    accounts.at(-1) === notLoaded && accounts.every((name) => name === notLoaded || name === 'ORDERS');
+    accounts.at(-1) === unloadedAccountsMarker &&
+    accounts.every((name) => name === unloadedAccountsMarker || name === 'ORDERS');
   await expect
     .poll(async () => {
       const { permit, lost, unknownAccounts } = await planned([]);
       return { permit, lost, isKept: isKept(unknownAccounts) };
     }, within)
     .toEqual({ permit: { kind: 'refused', reason: 'streamsUnknown' }, lost: [], isKept: true });
-  await expect.poll(async () => (await planned(['ORDERS', notLoaded])).permit, within).toEqual({ kind: 'allowed' });
+  await expect
+    .poll(async () => (await planned(['ORDERS', unloadedAccountsMarker])).permit, within)
+    .toEqual({ kind: 'allowed' });
 }, 180_000);

@@ -1,4 +1,4 @@
-import type { EvacuationRun, RunState } from '../domain/actions/evacuation/model';
+import type { EvacuationRun, EvacuationRunState } from '../domain/actions/evacuation/evacuation';
 import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import type { ActivityRow } from '../domain/cluster/model/activity';
@@ -21,7 +21,7 @@ const strands: readonly (readonly Kind[])[] = [
   ['clientPinned', 'clientUnpinned'],
 ];
 
-const ofEvacuation: Readonly<Record<RunState['kind'], Kind>> = {
+const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], Kind>> = {
   running: 'evacuationBegun',
   paused: 'evacuationPaused',
   stopped: 'evacuationStopped',

@@ -1,4 +1,4 @@
-import { auditSurplus, type AuditEntry } from '../domain/actions/audit/entry';
+import { auditIdsToEvict, type AuditEntry } from '../domain/actions/audit/entry';
 import { deleteMany, openDatabase, putMany, readRange } from './indexed-db';
 
 /** Where the audit of a cluster outlives the page. */
@@ -30,7 +30,7 @@ export function indexedDbAuditStore(): AuditStore {
     async load(cluster) {
       const database = await openDatabase();
       const entries = (await readRange(database, table, [version, cluster])).filter(isEntry);
-      const surplus = auditSurplus(entries.map(({ id }) => id));
+      const surplus = auditIdsToEvict(entries.map(({ id }) => id));
       await deleteMany(
         database,
         table,

@@ -2,7 +2,7 @@ import type { CommandDeps } from '../commands/deps';
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/model';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ServerId } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';

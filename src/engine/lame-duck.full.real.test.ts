@@ -5,7 +5,7 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import type { RollingRestart } from '../domain/actions/checklists/model';
+import type { RollingRestart } from '../domain/actions/checklists/checklist';
 import { newestStart, rollingRestart } from '../domain/actions/checklists/rolling-restart';
 import { domainName } from '../domain/base/ids';
 import type { ServerMs } from '../domain/base/time';

@@ -2,7 +2,7 @@ import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/model';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';

@@ -1,5 +1,5 @@
 import type { AuditEntry } from '../domain/actions/audit/entry';
-import type { EvacuationRun } from '../domain/actions/evacuation/model';
+import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { DomainName, StreamKey } from '../domain/base/ids';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
 import type { Leaderships } from '../domain/cluster/meta/leaderships';

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react';
-import type { GivenUp } from '../domain/actions/commands/command';
+import type { AcceptedLoss } from '../domain/actions/commands/command';
 import { isChanging } from '../domain/actions/preconditions/group';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
 import { isStuck } from '../domain/cluster/raft/leadership';
@@ -18,7 +18,7 @@ import { SealButton } from './stream-content/seal-button';
 import type { Target } from './target-choice';
 
 /** Nothing is given up until it is typed. */
-const nothing: GivenUp = { streams: 0, accounts: [] };
+const nothing: AcceptedLoss = { streams: 0, accounts: [] };
 
 /** What can be done to a meta group. */
 export function MetaActions({ meta }: { readonly meta: MetaGroup }) {

@@ -1,5 +1,5 @@
 import { isLeafNode } from '../domain/actions/commands/clients';
-import { notLoaded, type Outcome, type Plan } from '../domain/actions/commands/command';
+import { unloadedAccountsMarker, type Outcome, type Plan } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
 import { streamPlace, type ServerName } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';
@@ -111,7 +111,7 @@ export function effectWords(
 function serverWords(t: Translate, effect: Extract<Plan['effect'], { kind: 'serverGoes' }>): readonly string[] {
   const { target, before, after, rebuilt, short, lost, unknownAccounts } = effect;
   const sizes = { of0: before.of, need0: before.need, of: after.of, need: after.need };
-  const unread = unknownAccounts.filter((name) => name !== notLoaded);
+  const unread = unknownAccounts.filter((name) => name !== unloadedAccountsMarker);
   return [
     t('effects:serverRemove', { server: literal(targetText(target)), ...sizes }),
     t('effects:serverRemoveWarning'),
@@ -123,7 +123,9 @@ function serverWords(t: Translate, effect: Extract<Plan['effect'], { kind: 'serv
     ...(rebuilt > 0 ? [t('effects:consumersReset')] : []),
     ...(lost.length > 0 ? [t('effects:lost', { count: lost.length })] : []),
     ...(unread.length > 0 ? [t('effects:unknownAccounts', { accounts: formatList(unread.map(literal)) })] : []),
-    ...(unread.length < unknownAccounts.length ? [t('effects:notLoaded', { all: literal(notLoaded) })] : []),
+    ...(unread.length < unknownAccounts.length
+      ? [t('effects:notLoaded', { all: literal(unloadedAccountsMarker) })]
+      : []),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { pauseSince, resetSince } from '../domain/actions/preconditions/since';
+import { pauseSince, resetSince } from '../domain/actions/preconditions/min-versions';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';

@@ -1,5 +1,5 @@
 import type { LeaderMove } from '../domain/actions/balance/leaders';
-import type { SequenceStep, StepState, StopReason } from '../domain/actions/balance/run-steps';
+import type { SequenceStep, SequenceStepState, StopReason } from '../domain/actions/balance/run-steps';
 import type { Mark } from '../domain/cluster/model/model';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
@@ -14,7 +14,7 @@ export interface LeaderStepRowProps {
   readonly move: LeaderMove | null;
   /** The new leader is asked for, not only hoped for. */
   readonly steers: boolean;
-  readonly state: StepState;
+  readonly state: SequenceStepState;
 }
 
 /** One leadership: of what, from whom, to whom, and how far it is. */
@@ -68,7 +68,7 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
   );
 }
 
-function words(t: Translate, state: StepState): { readonly mark: Mark; readonly word: string } {
+function words(t: Translate, state: SequenceStepState): { readonly mark: Mark; readonly word: string } {
   switch (state.kind) {
     case 'waiting':
       return { mark: 'unknown', word: '' };

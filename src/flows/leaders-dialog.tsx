@@ -1,6 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import type { LeaderLoad, LeaderPlan } from '../domain/actions/balance/leaders';
-import { runSteps, type SequenceStep, type StepState, type StopReason } from '../domain/actions/balance/run-steps';
+import {
+  runSteps,
+  type SequenceStep,
+  type SequenceStepState,
+  type StopReason,
+} from '../domain/actions/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { isSilent } from '../domain/cluster/model/presence';
@@ -30,7 +35,7 @@ export interface LeadersDialogProps {
 interface Agreed {
   readonly plan: LeaderPlan;
   readonly steps: readonly SequenceStep[];
-  readonly states: readonly StepState[];
+  readonly states: readonly SequenceStepState[];
   readonly ended: boolean;
 }
 
@@ -200,7 +205,7 @@ function useSequence() {
     };
     called.current = false;
     setAgreed({ plan, steps, states: [], ended: false });
-    const onStep = (index: number, state: StepState) =>
+    const onStep = (index: number, state: SequenceStepState) =>
       setAgreed((now) => now && { ...now, states: steps.map((_, at) => (at === index ? state : stateAt(now, at))) });
     const over = beginWork({ kind: 'leaders', name: '', account: null });
     void runSteps(steps, { plan: ask, run, alarm, pause }, onStep).then(() => {
@@ -211,6 +216,6 @@ function useSequence() {
   return { agreed, start, stop: () => void (called.current = true) };
 }
 
-function stateAt({ states }: Agreed, index: number): StepState {
+function stateAt({ states }: Agreed, index: number): SequenceStepState {
   return states[index] ?? { kind: 'waiting' };
 }

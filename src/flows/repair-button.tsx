@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import { isShort } from '../domain/actions/preconditions/group';
+import { isUnderReplicated } from '../domain/actions/preconditions/group';
 import type { StreamModel } from '../domain/cluster/model/model';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
@@ -14,7 +14,7 @@ export function RepairButton({ stream }: { readonly stream: StreamModel }) {
   const { key, name, replicas } = stream;
   return (
     <>
-      {isShort(stream) && replicas !== null && (
+      {isUnderReplicated(stream) && replicas !== null && (
         <Button onClick={() => setOpened({ stream: key, name, replicas })}>{t('actions:repair.button')}</Button>
       )}
       {opened !== null && (

@@ -1,9 +1,9 @@
 import {
-  mostReplicas,
+  maxStreamReplicas,
   type Command,
+  type LeaderPlacement,
   type PeerTarget,
   type Plan,
-  type Within,
 } from '../domain/actions/commands/command';
 import type { ServerName } from '../domain/base/ids';
 import { Select, type Option } from '../ui/field';
@@ -172,13 +172,13 @@ function MetaLeaderChoice({ command, plan, onChange }: MetaLeaderProps) {
   );
 }
 
-function placeText(t: Translate, within: Within): string {
+function placeText(t: Translate, within: LeaderPlacement): string {
   return within.kind === 'cluster'
     ? t('actions:inCluster', { cluster: literal(within.name) })
     : t('actions:withTag', { tag: literal(within.tag) });
 }
 
-const allReplicas = Array.from({ length: mostReplicas }, (_, less) => String(less + 1));
+const allReplicas = Array.from({ length: maxStreamReplicas }, (_, less) => String(less + 1));
 
 interface AmongProps {
   readonly label: string;

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
-import { leadersAway, leadersBalanced, stepOf, type LeaderPlan } from '../domain/actions/balance/leaders';
+import { planLeaderBalance, planLeadersOff, stepOf, type LeaderPlan } from '../domain/actions/balance/leaders';
 import type { SequenceStep } from '../domain/actions/balance/run-steps';
-import { preferredSince } from '../domain/actions/preconditions/since';
+import { preferredSince } from '../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { compareVersions, lowestVersion } from '../domain/base/version';
@@ -48,7 +48,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
     const rateOf = (stream: StreamModel['key']) => rateAt(readings, stream, now);
     const input = { servers, streams, consumers, rateOf, isReached };
     const steers = canSteer(servers);
-    const plan = away === null ? leadersBalanced(input) : leadersAway(input, away);
+    const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
     const metas = (cluster?.metas ?? []).filter(
       ({ leadership }) => leadership.kind === 'led' && leadership.by === away,
     );

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { EvacuationCluster, EvacuationRefusal, EvacuationRequest } from '../domain/actions/evacuation/model';
+import type { EvacuationCluster, EvacuationRefusal, EvacuationRequest } from '../domain/actions/evacuation/evacuation';
 import { useEngine } from './engine-context';
 import { useCluster, useServers, useStreams } from './use-rows';
 

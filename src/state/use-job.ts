@@ -1,6 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { JobReport, JobRequest } from '../domain/account/queries/client-queries';
-import { nameIn } from '../domain/actions/commands/name-in';
+import { nameInConfig } from '../domain/actions/commands/config-name';
 import { streamPlace } from '../domain/base/ids';
 import type { EngineClient } from './engine-client';
 import { useEngine } from './engine-context';
@@ -74,7 +74,11 @@ function workOf({ kind, args }: BoardOrder): Work {
   }
   const { command } = args.plan;
   const isRestore = command.kind === 'streamRestore';
-  return { kind, name: isRestore ? nameIn(command.config, 'name') : '', account: isRestore ? command.account : null };
+  return {
+    kind,
+    name: isRestore ? nameInConfig(command.config, 'name') : '',
+    account: isRestore ? command.account : null,
+  };
 }
 
 const boards = new WeakMap<EngineClient, JobBoard>();

@@ -1,6 +1,6 @@
 import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import type { AuditEntry } from '../domain/actions/audit/entry';
-import type { EvacuationRun } from '../domain/actions/evacuation/model';
+import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
 import { unheardLagBoard } from '../domain/cluster/lag/unheard';

@@ -1,9 +1,9 @@
 import {
-  clusterOf,
+  evacuationClusterOf,
   type Evacuation,
   type EvacuationCluster,
   type EvacuationRun,
-} from '../domain/actions/evacuation/model';
+} from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName } from '../domain/base/ids';
 import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model/model';
@@ -39,7 +39,7 @@ export function evacuationOf(cluster: TestCluster, run: EvacuationRun | null = n
 }
 
 export function evacuationIn(model: ClusterModel, run: EvacuationRun | null = null): Known {
-  const cluster = clusterOf(model);
+  const cluster = evacuationClusterOf(model);
   return { cluster, ...evacuation(cluster, serverName('n1'), hub, run) };
 }
 

@@ -3,21 +3,21 @@ import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import type { JobEnd } from '../domain/account/queries/client-queries';
 import type { Actor, AuditEnd, AuditEntry } from '../domain/actions/audit/entry';
-import type { StepState } from '../domain/actions/balance/run-steps';
-import type { RestartState, StepState as CheckState } from '../domain/actions/checklists/model';
+import type { SequenceStepState } from '../domain/actions/balance/run-steps';
+import type { ChecklistStepState as CheckState, RestartState } from '../domain/actions/checklists/checklist';
 import type {
-  Basis,
+  AcceptedLoss,
   Command,
-  GivenUp,
+  LeaderPlacement,
   NotVerifiedReason,
   Outcome,
   PeerTarget,
+  PlanBasis,
   RescueCheck,
   VerifiedResult,
-  Within,
 } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
-import type { Phase, RunState, Verdict } from '../domain/actions/evacuation/model';
+import type { EvacuationPhase, EvacuationRunState, EvacuationVerdict } from '../domain/actions/evacuation/evacuation';
 import type { RememberedStream } from '../domain/cluster/inventory/inventory';
 import type { FeedState } from '../domain/cluster/model/feeds';
 import type { CellState } from '../domain/cluster/placement/cell';
@@ -41,15 +41,15 @@ interface Today {
   Actor: Names<Actor>;
   AuditEnd: Names<AuditEnd>;
   AuditEntry: Names<AuditEntry>;
-  Basis: Names<Basis>;
+  Basis: Names<PlanBasis>;
   CellState: Names<CellState>;
   CheckState: Names<CheckState>;
   Command: Names<Command>;
-  EvacuationPhase: Phase['kind'];
-  EvacuationState: RunState['kind'];
-  EvacuationVerdict: Verdict['kind'];
+  EvacuationPhase: EvacuationPhase['kind'];
+  EvacuationState: EvacuationRunState['kind'];
+  EvacuationVerdict: EvacuationVerdict['kind'];
   FeedState: Names<FeedState>;
-  GivenUp: Names<GivenUp>;
+  GivenUp: Names<AcceptedLoss>;
   JobEnd: JobEnd['kind'];
   KeptDraft: Names<KeptDraft>;
   NotVerifiedReason: Names<NotVerifiedReason>;
@@ -60,11 +60,11 @@ interface Today {
   RememberedStream: Names<RememberedStream>;
   RescueCheck: Names<RescueCheck>;
   RestartState: Names<RestartState>;
-  StepState: StepState['kind'];
+  StepState: SequenceStepState['kind'];
   StreamState: Names<StreamState>;
   Tone: Names<Tone>;
   VerifiedResult: Names<VerifiedResult>;
-  Within: Names<Within>;
+  Within: Names<LeaderPlacement>;
 }
 
 type Types = typeof released.types;

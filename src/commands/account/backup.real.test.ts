@@ -15,7 +15,7 @@ import { restoreCommand, restoreDraftOf, type RestoreDraft } from '../../domain/
 import { tarBlock } from '../../domain/account/backup/tar';
 import type { JobUpdate } from '../../domain/account/queries/client-queries';
 import type { Command } from '../../domain/actions/commands/command';
-import { mayPass } from '../../domain/actions/commands/refusal';
+import { isTransientRefusal } from '../../domain/actions/commands/refusal';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
@@ -40,7 +40,7 @@ const isSending = ({ report }: JobUpdate) =>
 function isUnsent({ report }: JobUpdate): boolean {
   if (report.kind !== 'restore' || report.outcome?.kind !== 'aborted') return false;
   const { reason } = report.outcome;
-  return reason === 'planChanged' || mayPass(reason);
+  return reason === 'planChanged' || isTransientRefusal(reason);
 }
 
 // Nothing is restored before the servers have run for 45 s.

@@ -1,6 +1,6 @@
 import type { LeftoverChunks } from '../../domain/account/queries/buckets';
 import type { Command } from '../../domain/actions/commands/command';
-import { mayPass, type RefusalReason } from '../../domain/actions/commands/refusal';
+import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import type { DurationMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
 import type { Transport } from '../../transport/transport';
@@ -56,7 +56,7 @@ export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand):
 
 function refusedFor(reason: RefusalReason): LeftoverChunks | null {
   if (reason === 'unchanged') return 'nothing';
-  return mayPass(reason) || reason === 'accountNotLive' || reason === 'notReported' ? null : 'there';
+  return isTransientRefusal(reason) || reason === 'accountNotLive' || reason === 'notReported' ? null : 'there';
 }
 
 /** Not narrowed by an earlier look: time has passed. */

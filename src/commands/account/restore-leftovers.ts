@@ -64,9 +64,9 @@ export async function removeRestoreLeftovers(
   }
   return remove(deps, stream, async () => {
     const preflight = await readStream();
-    if (preflight.kind === 'streamAgainst' && preflight.held.present !== null) {
+    if (preflight.kind === 'streamAgainst' && preflight.comparison.present !== null) {
       // The name was free when the restore was taken. What is no part of it somebody else has made since.
-      return isPartialRestore(preflight.held, preflight.content, { holding, newest }) ? 'ours' : 'there';
+      return isPartialRestore(preflight.comparison, preflight.content, { holding, newest }) ? 'ours' : 'there';
     }
     // Deleted unseen only where the name is known to be there: a free one may be that of a new stream at any moment.
     const isThere = await isNamed(deps, stream);
@@ -87,8 +87,8 @@ export async function findRestoreLeftovers(
   if (isRunning === true) return ok({ kind: 'running' });
   const preflight = await runPreflight(deps, { kind: 'streamAgainst', stream, config: command.config });
   if (preflight.kind !== 'streamAgainst') return ok({ kind: 'unknown' });
-  if (preflight.held.present !== null) {
-    const remains = leftoversIn(command, preflight.held, preflight.content);
+  if (preflight.comparison.present !== null) {
+    const remains = leftoversIn(command, preflight.comparison, preflight.content);
     return ok(remains.kind === 'part' && isRunning === null ? { ...remains, isSure: false } : remains);
   }
   const isKept = await isNamed(deps, stream);

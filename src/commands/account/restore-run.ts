@@ -3,7 +3,7 @@ import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/accoun
 import { restoredStream } from '../../domain/account/backup/restore-leftovers';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
-import type { StreamHolding } from '../../domain/actions/commands/holding';
+import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -157,7 +157,7 @@ export class RestoreRun {
     }
   }
 
-  async #found(): Promise<StreamHolding | null> {
+  async #found(): Promise<StreamTotals | null> {
     const place = streamPlace(this.#report.stream);
     const info = await requestApi(this.deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
     if (!info.ok) return null;
@@ -181,7 +181,7 @@ function isLive({ state }: Transport): boolean {
 }
 
 /** What is to come back: what was counted in the data, and for the rest what the description says. */
-function expectedOf({ description }: BackupFile, { messages, consumers }: ArchiveContents): StreamHolding {
+function expectedOf({ description }: BackupFile, { messages, consumers }: ArchiveContents): StreamTotals {
   const { holding } = description;
   return { ...holding, messages: messages?.count ?? holding.messages, consumers };
 }

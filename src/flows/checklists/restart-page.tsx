@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { useMemo } from 'react';
-import type { RestartRow, RestartState, RollingRestart } from '../../domain/actions/checklists/model';
+import type { RestartRow, RestartState, RollingRestart } from '../../domain/actions/checklists/checklist';
 import { newestStart, rollingRestart } from '../../domain/actions/checklists/rolling-restart';
 import { domainName } from '../../domain/base/ids';
 import { serverMs, type ServerMs } from '../../domain/base/time';

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { CheckStep } from '../../domain/actions/checklists/model';
+import type { ChecklistStep } from '../../domain/actions/checklists/checklist';
 import type { ServerName } from '../../domain/base/ids';
 import { CodeBlock } from '../../ui/code-block';
 import { Mark } from '../../ui/mark';
@@ -13,12 +13,12 @@ import { stepTone, stepWords } from './step-words';
 export interface StepListProps {
   /** Whom the steps are about; `null`: all of them. */
   readonly server: ServerName | null;
-  readonly steps: readonly CheckStep[];
+  readonly steps: readonly ChecklistStep[];
   /**
    * Controls of a step. They stay mounted whatever its state is, so that what was opened can be read to its end: each of
    * them is told whether it is offered now.
    */
-  readonly controls?: (step: CheckStep, offered: boolean) => ReactNode;
+  readonly controls?: (step: ChecklistStep, offered: boolean) => ReactNode;
 }
 
 /** Steps in their order; what is behind, what is next, and what has to wait. */
@@ -36,7 +36,7 @@ export function StepList({ server, steps, controls }: StepListProps) {
 
 interface StepProps {
   readonly server: ServerName | null;
-  readonly step: CheckStep;
+  readonly step: ChecklistStep;
   readonly number: number;
   readonly children?: ReactNode;
 }

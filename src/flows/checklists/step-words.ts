@@ -1,4 +1,9 @@
-import type { CheckStep, Hindrance, OwnWord, StepState } from '../../domain/actions/checklists/model';
+import type {
+  Blocker,
+  ChecklistStep,
+  ChecklistStepState,
+  SelfReportedHealth,
+} from '../../domain/actions/checklists/checklist';
 import type { ServerName } from '../../domain/base/ids';
 import type { Leaving, Presence, StreamModel } from '../../domain/cluster/model/model';
 import { withLabel } from '../../ui/locale';
@@ -12,7 +17,7 @@ import { nameList } from '../name-list';
 /** Names written out before the rest is counted. */
 const most = 4;
 
-export const stepTone: Readonly<Record<StepState, Tone>> = {
+export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
   done: 'ok',
   open: 'busy',
   busy: 'busy',
@@ -29,7 +34,7 @@ export interface StepContext {
 }
 
 /** What a step is at, sentence by sentence. Of one whose turn has not come there is nothing to say. */
-export function stepWords(t: Translate, step: CheckStep, { server, now }: StepContext): readonly string[] {
+export function stepWords(t: Translate, step: ChecklistStep, { server, now }: StepContext): readonly string[] {
   if (step.state === 'locked') return [];
   const name = { server: literal(server ?? '') };
   if (step.id === 'copies' && step.hidden) return [t('checks:replicas.unknown', name)];
@@ -38,7 +43,7 @@ export function stepWords(t: Translate, step: CheckStep, { server, now }: StepCo
     case 'ready':
       return wholeWords(t, step, name);
     case 'whole':
-      return [...wholeWords(t, step, name), ...(step.ownWord ? ownWords(t, step.ownWord, now) : [])];
+      return [...wholeWords(t, step, name), ...(step.selfReported ? ownWords(t, step.selfReported, now) : [])];
     case 'leaders':
       return leaderWords(t, step);
     case 'copies':
@@ -63,7 +68,7 @@ export function stepWords(t: Translate, step: CheckStep, { server, now }: StepCo
   }
 }
 
-type StepOf<Id extends CheckStep['id']> = Extract<CheckStep, { readonly id: Id }>;
+type StepOf<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
 
 function wholeWords(
   t: Translate,
@@ -75,7 +80,11 @@ function wholeWords(
 }
 
 /** What the servers say of themselves, and which of them do not. */
-function ownWords(t: Translate, { healthy, untold, asOf }: OwnWord, now: number): readonly string[] {
+function ownWords(
+  t: Translate,
+  { healthy, unreported: untold, asOf }: SelfReportedHealth,
+  now: number,
+): readonly string[] {
   if (asOf === null) return [t('checks:health.none')];
   const age = formatAge(Math.max(0, now - asOf));
   return [
@@ -150,7 +159,7 @@ function lossWords(t: Translate, kind: 'unavailable' | 'noWrites', streams: read
 }
 
 /** What does not hold. */
-function hindranceWords(t: Translate, hindrance: Hindrance): string {
+function hindranceWords(t: Translate, hindrance: Blocker): string {
   switch (hindrance.kind) {
     case 'noMetaLeader':
       return t('checks:hindrance.noMetaLeader');

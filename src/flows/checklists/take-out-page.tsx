@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { CheckStep } from '../../domain/actions/checklists/model';
-import { takeOut } from '../../domain/actions/checklists/take-out';
+import type { ChecklistStep } from '../../domain/actions/checklists/checklist';
+import { decommissionChecklist } from '../../domain/actions/checklists/decommission';
 import type { DomainName, ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/model';
 import { paths } from '../../state/paths';
@@ -27,7 +27,10 @@ export function TakeOutPage({ server: name }: { readonly server: ServerName }) {
   const cluster = useEvacuationCluster();
   const run = useEvacuationRun();
   const isReached = useReached();
-  const list = useMemo(() => cluster && takeOut(cluster, name, run, isReached), [cluster, name, run, isReached]);
+  const list = useMemo(
+    () => cluster && decommissionChecklist(cluster, name, run, isReached),
+    [cluster, name, run, isReached],
+  );
   const server = cluster?.servers.find((one) => one.name === name);
   return (
     <Page
@@ -67,7 +70,7 @@ export function TakeOutPage({ server: name }: { readonly server: ServerName }) {
 }
 
 interface ControlsProps {
-  readonly step: CheckStep;
+  readonly step: ChecklistStep;
   readonly offered: boolean;
   readonly server: ServerModel;
   readonly domain: DomainName;

@@ -3,8 +3,8 @@ import type {
   EvacuationCluster,
   EvacuationRequest,
   EvacuationRun,
-} from '../../domain/actions/evacuation/model';
-import { alarmIn } from '../../domain/actions/evacuation/next';
+} from '../../domain/actions/evacuation/evacuation';
+import { alarmIn } from '../../domain/actions/evacuation/next-step';
 import { useAccountNames } from '../../state/use-account-names';
 import { Button } from '../../ui/button';
 import { useTranslation, type Translate } from '../../ui/translate';

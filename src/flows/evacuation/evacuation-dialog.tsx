@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { EvacuationRequest, Pace } from '../../domain/actions/evacuation/model';
+import type { EvacuationPace, EvacuationRequest } from '../../domain/actions/evacuation/evacuation';
 import { evacuation } from '../../domain/actions/evacuation/plan';
 import type { DomainName, ServerName } from '../../domain/base/ids';
 import { useAccountNames } from '../../state/use-account-names';
@@ -30,7 +30,7 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
   const latest = useEvacuationRun();
   const run = latest?.server === server && latest.domain === domain ? latest : null;
   const known = useMemo(() => cluster && evacuation(cluster, server, domain, run), [cluster, server, domain, run]);
-  const [pace, setPace] = useState<Pace>('paced');
+  const [pace, setPace] = useState<EvacuationPace>('paced');
   const [refused, setRefused] = useState<EvacuationAnswer | null>(null);
   const evacuate = useEvacuate();
   const ask = async (kind: EvacuationRequest['kind']) => {

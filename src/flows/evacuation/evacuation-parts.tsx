@@ -1,6 +1,11 @@
-import type { Evacuation, EvacuationCluster, EvacuationRun, Pace } from '../../domain/actions/evacuation/model';
-import { mostAtOnce } from '../../domain/actions/evacuation/next';
-import { evacuateSince } from '../../domain/actions/preconditions/since';
+import type {
+  Evacuation,
+  EvacuationCluster,
+  EvacuationPace,
+  EvacuationRun,
+} from '../../domain/actions/evacuation/evacuation';
+import { maxConcurrentMoves } from '../../domain/actions/evacuation/next-step';
+import { evacuateSince } from '../../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../../domain/base/ids';
 import { isAtLeast } from '../../domain/base/version';
 import { useAccountNames } from '../../state/use-account-names';
@@ -81,8 +86,8 @@ interface BeforeStartProps {
   readonly server: ServerName;
   readonly cluster: EvacuationCluster;
   readonly known: Evacuation;
-  readonly pace: Pace;
-  readonly onPace: (pace: Pace) => void;
+  readonly pace: EvacuationPace;
+  readonly onPace: (pace: EvacuationPace) => void;
 }
 
 /** What will be done, and how. */
@@ -96,7 +101,7 @@ export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, o
     );
   return (
     <div className="flex flex-col gap-2 text-text-2">
-      <p>{t('evacuate:lead', { server: literal(server), count: mostAtOnce })}</p>
+      <p>{t('evacuate:lead', { server: literal(server), count: maxConcurrentMoves })}</p>
       {verdict.kind === 'left' && verdict.leadsMeta && <p>{t('evacuate:metaFirst')}</p>}
       {offersAll && (
         <Segmented

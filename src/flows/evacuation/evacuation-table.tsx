@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { EvacuationRow } from '../../domain/actions/evacuation/model';
+import type { EvacuationRow } from '../../domain/actions/evacuation/evacuation';
 import type { ServerName } from '../../domain/base/ids';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';

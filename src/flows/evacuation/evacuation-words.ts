@@ -1,4 +1,9 @@
-import type { Alarm, EvacuationRow, Phase, Verdict } from '../../domain/actions/evacuation/model';
+import type {
+  EvacuationAlarm,
+  EvacuationPhase,
+  EvacuationRow,
+  EvacuationVerdict,
+} from '../../domain/actions/evacuation/evacuation';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { EvacuationAnswer } from '../../state/use-evacuation';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
@@ -9,7 +14,7 @@ import { formatDuration, formatShare } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 
 /** What a stream of an evacuation is at: the tone of its mark, and its words. */
-export function phaseWords(t: Translate, phase: Phase): { readonly tone: Tone; readonly text: string } {
+export function phaseWords(t: Translate, phase: EvacuationPhase): { readonly tone: Tone; readonly text: string } {
   switch (phase.kind) {
     case 'waits':
       return { tone: phase.why === 'turn' ? 'unknown' : 'busy', text: t(`evacuate:waits.${phase.why}`) };
@@ -28,13 +33,13 @@ export function phaseWords(t: Translate, phase: Phase): { readonly tone: Tone; r
   }
 }
 
-function stayWords(t: Translate, why: Extract<Phase, { kind: 'stays' }>['why']): string {
+function stayWords(t: Translate, why: Extract<EvacuationPhase, { kind: 'stays' }>['why']): string {
   return why.kind === 'tags'
     ? t('evacuate:stay.tags', { tags: formatList(why.tags.map(literal)) })
     : t(`evacuate:stay.${why.kind}`);
 }
 
-function fillingWords(t: Translate, filling: Extract<Phase, { kind: 'fills' }>['filling']): string {
+function fillingWords(t: Translate, filling: Extract<EvacuationPhase, { kind: 'fills' }>['filling']): string {
   if (filling === null || filling.share === null) return '';
   const words = { share: formatShare(filling.share), server: literal(filling.server) };
   return filling.left === null
@@ -43,7 +48,11 @@ function fillingWords(t: Translate, filling: Extract<Phase, { kind: 'fills' }>['
 }
 
 /** Why an evacuation stopped by itself, or does not begin. */
-export function alarmWords(t: Translate, alarm: EvacuationAnswer | Alarm, nameOf: (account: string) => string): string {
+export function alarmWords(
+  t: Translate,
+  alarm: EvacuationAnswer | EvacuationAlarm,
+  nameOf: (account: string) => string,
+): string {
   switch (alarm.kind) {
     case 'serverSilent':
       return t('evacuate:alarm.serverSilent', { name: literal(alarm.server) });
@@ -70,9 +79,9 @@ function streamText(key: StreamKey, nameOf: (account: string) => string): string
 }
 
 /** What is still there, part by part; `null`: nothing that is known. */
-export function leftWords(t: Translate, verdict: Verdict): string | null {
+export function leftWords(t: Translate, verdict: EvacuationVerdict): string | null {
   if (verdict.kind !== 'left') return null;
-  const { copies, onlyCopies, leads, consumers, leadsMeta, filling } = verdict;
+  const { replicas: copies, singleReplicas: onlyCopies, leads, consumers, leadsMeta, filling } = verdict;
   const counted = { copies, onlyCopies, leads, consumers, filling } as const;
   const parts = (['copies', 'onlyCopies', 'leads', 'consumers', 'filling'] as const).flatMap((key) =>
     counted[key] > 0 ? [t(`evacuate:leftover.${key}`, { count: counted[key] })] : [],

@@ -8,7 +8,7 @@ import {
   type RestoreCommand,
   type RestoreDraft,
 } from '../../domain/account/backup/restore-draft';
-import { mostReplicas, type Plan } from '../../domain/actions/commands/command';
+import { maxStreamReplicas, type Plan } from '../../domain/actions/commands/command';
 import { streamFields } from '../../domain/config/stream/fields';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';
@@ -92,7 +92,7 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
           <Select
             label={t('restore:replicas')}
             value={String(draft.replicas)}
-            options={Array.from({ length: mostReplicas }, (_, less) => ({
+            options={Array.from({ length: maxStreamReplicas }, (_, less) => ({
               value: String(less + 1),
               label: String(less + 1),
             }))}

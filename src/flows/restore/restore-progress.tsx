@@ -1,5 +1,5 @@
 import type { RestoreReport } from '../../domain/account/backup/backup';
-import type { StreamHolding } from '../../domain/actions/commands/holding';
+import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { streamPlace } from '../../domain/base/ids';
 import { ok } from '../../lib/result';
 import { failureOf } from '../../state/follow-job';
@@ -103,8 +103,8 @@ function Stage({ report, onStop }: { readonly report: RestoreReport | null; read
 }
 
 interface ComparedProps {
-  readonly expected: StreamHolding;
-  readonly found: StreamHolding | null;
+  readonly expected: StreamTotals;
+  readonly found: StreamTotals | null;
 }
 
 /** Backup and stream, number by number. */

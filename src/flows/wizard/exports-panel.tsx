@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { placeOf } from '../../domain/actions/commands/account-of';
+import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
 import { commandIn } from '../../domain/base/shell';
 import { CodeBlock } from '../../ui/code-block';
@@ -28,7 +28,7 @@ export function ExportsPanel({ exports, command }: ExportsPanelProps) {
   const { t } = useTranslation();
   const [form, setForm] = useState<ExportForm>('cli');
   const { text, note } = exports[form];
-  const place = placeOf(command);
+  const place = accountAndDomainOf(command);
   const shown = form === 'cli' && place !== null ? commandIn(place.domain, text) : text;
   return (
     <Panel

@@ -5,7 +5,7 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { SequencePort } from '../../domain/actions/balance/run-steps';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
-import { mayPass, type RefusalReason } from '../../domain/actions/commands/refusal';
+import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import { accountId, serverName, type ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/model';
 import type { EngineDeps } from '../../engine/deps';
@@ -160,7 +160,8 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   }
 
   /** A server that misses a round is waited for: what that makes of a plan passes by itself. */
-  const refusalOf = (page: TestPage, wish: Command) => refusalAmong(page, wish, (reason) => !mayPass(reason));
+  const refusalOf = (page: TestPage, wish: Command) =>
+    refusalAmong(page, wish, (reason) => !isTransientRefusal(reason));
 
   /** Sooner or later for one of these reasons, and never permitted. */
   async function refusedFor(page: TestPage, wish: Command, ...reasons: readonly RefusalReason[]): Promise<void> {

@@ -1,5 +1,5 @@
 import type { BackupFacts } from '../../domain/account/backup/backup';
-import type { StreamHolding } from '../../domain/actions/commands/holding';
+import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { counter, field, fields, optional, size, text, timeOrNull, type Fields } from '../decode';
 import { exact } from '../exact';
@@ -10,7 +10,7 @@ import { writeJson } from '../write-json';
 export interface SnapshotBegun {
   /** `backup.json`, as `nats stream backup` writes it: the configuration and the state, integers exact. */
   readonly description: string;
-  readonly holding: StreamHolding;
+  readonly holding: StreamTotals;
 }
 
 export const snapshotReply = apiFamily<SnapshotBegun>('STREAM.SNAPSHOT', (reply) => {
@@ -41,7 +41,7 @@ export const restoreReply = apiFamily<{ readonly deliverTo: string }>('STREAM.RE
   deliverTo: field(reply, 'deliver_subject', text),
 }));
 
-function holdingOf(state: Fields): StreamHolding {
+function holdingOf(state: Fields): StreamTotals {
   return {
     messages: field(state, 'messages', counter),
     bytes: optional(state, 'bytes', counter, 0),

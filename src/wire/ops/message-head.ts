@@ -1,10 +1,10 @@
-import type { MessageHead } from '../../domain/actions/commands/asset-commands';
+import type { MessageSummary } from '../../domain/actions/commands/asset-commands';
 import type { Count } from '../../domain/base/count';
 import { counter, field, fields, Mismatch, name, optional, text, type Decoder } from '../decode';
 import { apiFamily } from '../family';
 
 /** A message of `STREAM.MSG.GET` without its body, and its sequence. */
-export interface MessageTold extends MessageHead {
+export interface MessageTold extends MessageSummary {
   readonly sequence: Count;
 }
 

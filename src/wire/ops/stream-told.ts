@@ -1,4 +1,4 @@
-import type { StreamContent } from '../../domain/actions/commands/looked';
+import type { StreamContent } from '../../domain/actions/commands/preflight';
 import { add, type Count } from '../../domain/base/count';
 import type { Stored } from '../../domain/config/stream/stored';
 import { counter, entries, field, fields, flag, optional, size, text, type Fields } from '../decode';

@@ -1,5 +1,5 @@
 import type { Command, Outcome, Plan } from '../../actions/commands/command';
-import type { StreamHolding } from '../../actions/commands/holding';
+import type { StreamTotals } from '../../actions/commands/stream-totals';
 import type { StreamKey } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type { Unknown } from '../../config/schema/read';
@@ -68,7 +68,7 @@ export interface BackupReport {
   /** The same unpacked, to be held against `holding.bytes`. */
   readonly unpacked: number;
   /** What the stream holds, by the server's word at the beginning; `null`: not yet told. */
-  readonly holding: StreamHolding | null;
+  readonly holding: StreamTotals | null;
   readonly contents: ArchiveContents | null;
   readonly fault: BackupFault | null;
   readonly name: string;
@@ -94,7 +94,7 @@ export interface BackupFacts {
   readonly config: StreamConfig;
   /** Fields that this console does not know: they are sent back, too. */
   readonly unknown: readonly Unknown[];
-  readonly holding: StreamHolding;
+  readonly holding: StreamTotals;
   /** The whole state, as JSON: a server wants it back with the request. */
   readonly state: string;
   readonly firstTime: ServerMs | null;
@@ -145,9 +145,9 @@ export interface RestoreReport {
   readonly bytes: number;
   readonly size: number;
   /** What is to come back. */
-  readonly expected: StreamHolding | null;
+  readonly expected: StreamTotals | null;
   /** What the stream holds now, by its leader's word. */
-  readonly found: StreamHolding | null;
+  readonly found: StreamTotals | null;
   readonly fault: BackupFault | null;
   /** `null`: nothing was asked of a server. */
   readonly outcome: Outcome | null;

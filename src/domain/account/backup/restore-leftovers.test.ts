@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AuditEnd, AuditEntry } from '../../actions/audit/entry';
 import type { Command, Outcome } from '../../actions/commands/command';
-import type { StreamContent } from '../../actions/commands/looked';
+import type { StreamContent } from '../../actions/commands/preflight';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import { localMs, serverMs } from '../../base/time';
 import { leftoversIn, unfinishedRestores } from './restore-leftovers';

@@ -1,8 +1,8 @@
 import type { AuditEntry } from '../../actions/audit/entry';
 import type { Command } from '../../actions/commands/command';
-import { holdsAll, isPartOf, type StreamHolding } from '../../actions/commands/holding';
-import type { StreamContent } from '../../actions/commands/looked';
-import { nameIn } from '../../actions/commands/name-in';
+import { nameInConfig } from '../../actions/commands/config-name';
+import type { StreamContent } from '../../actions/commands/preflight';
+import { containsAll, isPartOf, type StreamTotals } from '../../actions/commands/stream-totals';
 import { compare } from '../../base/count';
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import type { DurationMs, ServerMs } from '../../base/time';
@@ -17,7 +17,7 @@ export type RestoreLeftovers =
   /** Nothing, all of it, or a stream that somebody made since. */
   | { readonly kind: 'settled' }
   /** A part of its backup. `isSure`: this very restore made the stream. */
-  | { readonly kind: 'part'; readonly found: Omit<StreamHolding, 'bytes'>; readonly isSure: boolean }
+  | { readonly kind: 'part'; readonly found: Omit<StreamTotals, 'bytes'>; readonly isSure: boolean }
   /** No stream, and its name is taken: nobody can make one. */
   | { readonly kind: 'name' }
   /** Nobody answers for it. */
@@ -27,14 +27,14 @@ export type RestoreLeftovers =
 const creationTolerance: DurationMs = 60_000;
 
 export function restoredStream({ account, domain, config }: Pick<RestoreCommand, 'account' | 'domain' | 'config'>) {
-  return streamKey(domain, account, streamName(nameIn(config, 'name')));
+  return streamKey(domain, account, streamName(nameInConfig(config, 'name')));
 }
 
 /** Is what is there nothing but a part of the backup? Messages come back with their times: one after all of those was published since. */
 export function isPartialRestore(
   comparison: Pick<HeldConfig, 'differing'>,
   content: StreamContent | null | undefined,
-  { holding, newest }: { readonly holding: StreamHolding; readonly newest: ServerMs | null },
+  { holding, newest }: { readonly holding: StreamTotals; readonly newest: ServerMs | null },
 ): content is StreamContent {
   if (content == null || comparison.differing.length > 0 || !isPartOf(content, holding)) return false;
   const { messages, lastTime = null } = content;
@@ -61,8 +61,10 @@ export function leftoversIn(
  * Messages are worked off and age away, and consumers expire: the last sequence stays. A part has not reached it. Of a stream
  * that never had a message only its consumers tell.
  */
-function wasFullyRestored(content: StreamContent, holding: StreamHolding): boolean {
-  return compare(holding.lastSeq, 0) > 0 ? compare(content.lastSeq, holding.lastSeq) >= 0 : holdsAll(content, holding);
+function wasFullyRestored(content: StreamContent, holding: StreamTotals): boolean {
+  return compare(holding.lastSeq, 0) > 0
+    ? compare(content.lastSeq, holding.lastSeq) >= 0
+    : containsAll(content, holding);
 }
 
 /** A restore that was sent, as it was written down. */

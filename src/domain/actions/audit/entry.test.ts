@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../testing/builders';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { Plan } from '../commands/command';
-import { auditEntry, auditKept, auditLines, auditSurplus } from './entry';
+import { auditEntry, auditIdsToEvict, auditLines, maxAuditEntries } from './entry';
 
 const n = serverName;
 const plan: Plan = {
@@ -51,8 +51,8 @@ describe('an entry of the audit', () => {
   });
 
   it('is given up when newer ones fill what is kept', () => {
-    const ids = Array.from({ length: auditKept + 2 }, (_, index) => String(index).padStart(6, '0'));
-    expect(auditSurplus(ids.toReversed())).toEqual(['000000', '000001']);
-    expect(auditSurplus(ids.slice(2))).toEqual([]);
+    const ids = Array.from({ length: maxAuditEntries + 2 }, (_, index) => String(index).padStart(6, '0'));
+    expect(auditIdsToEvict(ids.toReversed())).toEqual(['000000', '000001']);
+    expect(auditIdsToEvict(ids.slice(2))).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import { plainJson, printable } from '../../../lib/plain-json';
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Basis, Command, Outcome, Plan } from '../commands/command';
+import type { Command, Outcome, Plan, PlanBasis } from '../commands/command';
 
 /** One change that was asked for: written down before it is sent, and again when it is known what came of it. */
 export interface AuditEntry {
@@ -12,7 +12,7 @@ export interface AuditEntry {
   readonly command: Command;
   /** As it was to be sent, tokens joined; `null` where it could not be built. */
   readonly request: { readonly subject: string; readonly body: string; readonly over?: AccountId } | null;
-  readonly before: Basis;
+  readonly before: PlanBasis;
   /** `null`: nobody knows what came of it. It runs, or the page was closed or its engine lost before that was seen. */
   readonly end: AuditEnd | null;
   /** What the audit stream of the installation has of it; left out where none is asked. */
@@ -31,7 +31,7 @@ export interface Actor {
 export interface AuditEnd {
   readonly at: LocalMs;
   readonly outcome: Outcome;
-  readonly after: Basis;
+  readonly after: PlanBasis;
 }
 
 export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, request, basis }: Plan): AuditEntry {
@@ -40,11 +40,11 @@ export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, req
 }
 
 /** Entries kept of one cluster. */
-export const auditKept = 1000;
+export const maxAuditEntries = 1000;
 
 /** The ids of entries beyond the newest that are kept. */
-export function auditSurplus(ids: readonly string[]): readonly string[] {
-  return [...ids].sort().slice(0, Math.max(0, ids.length - auditKept));
+export function auditIdsToEvict(ids: readonly string[]): readonly string[] {
+  return [...ids].sort().slice(0, Math.max(0, ids.length - maxAuditEntries));
 }
 
 /** One line of JSON for each entry, the oldest first. Times as RFC 3339 in UTC. */

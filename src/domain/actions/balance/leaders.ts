@@ -1,7 +1,7 @@
 import type { ServerName, StreamKey } from '../../base/ids';
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/model';
 import { isStaying } from '../../cluster/model/presence';
-import { isChanging, leaderOf, successors, type Group } from '../preconditions/group';
+import { isChanging, leaderOf, successors, type ReplicatedAsset } from '../preconditions/group';
 import type { SequenceStep } from './run-steps';
 
 /** One leadership that goes from one member to another, by a step-down in favour of that one. */
@@ -44,7 +44,7 @@ export interface LeaderInput {
 }
 
 /** Moves of one plan: more are planned again from what is seen then. */
-export const mostMoves = 200;
+export const maxLeaderMoves = 200;
 
 /** Also an idle stream costs its leader something: heartbeats, acknowledgements, consumers. In messages a second. */
 const idleWeight = 1;
@@ -52,17 +52,17 @@ const idleWeight = 1;
 const tolerance = 0.05;
 
 /** Leaderships go to other members, so that the server leads none: each to the one that then leads least of its kind. */
-export function leadersAway(input: LeaderInput, server: ServerName): LeaderPlan {
+export function planLeadersOff(input: LeaderInput, server: ServerName): LeaderPlan {
   const moves = kindsOf(input).flatMap(({ candidates, weights }) =>
     candidates
       .filter(({ from }) => from === server)
-      .flatMap((one) => shifted(weights, one, leastOf(one.others, weights))),
+      .flatMap((one) => applyMove(weights, one, leastLoaded(one.others, weights))),
   );
   // What a later plan moves does not stay.
   const leaving = new Set(moves.map(keyOf));
-  const isLeft = (key: string, group: Group) => leaderOf(group) === server && !leaving.has(key);
+  const isLeft = (key: string, group: ReplicatedAsset) => leaderOf(group) === server && !leaving.has(key);
   return {
-    ...planOf(input, moves.slice(0, mostMoves)),
+    ...planOf(input, moves.slice(0, maxLeaderMoves)),
     staying: input.streams.filter((stream) => isLeft(stream.key, stream)),
     stayingConsumers: input.consumers.filter((consumer) => isLeft(consumer.key, consumer)).length,
   };
@@ -72,24 +72,24 @@ export function leadersAway(input: LeaderInput, server: ServerName): LeaderPlan 
  * Leaderships spread: those of streams by what is written to them, those of consumers by number. Every move takes from the
  * server with more and leaves the other below it.
  */
-export function leadersBalanced(input: LeaderInput): LeaderPlan {
+export function planLeaderBalance(input: LeaderInput): LeaderPlan {
   const moves: LeaderMove[] = [];
   for (const { candidates, weights } of kindsOf(input)) {
     const left = new Set(candidates);
     const slack = tolerance * average(weights);
-    while (moves.length < mostMoves) {
+    while (moves.length < maxLeaderMoves) {
       const best = bestOf(left, weights, slack);
       if (best === null) break;
       left.delete(best.one);
-      moves.push(...shifted(weights, best.one, best.to));
+      moves.push(...applyMove(weights, best.one, best.to));
     }
   }
   return planOf(input, moves);
 }
 
 /** The step-down that makes a move. `steers`: the servers take a preferred one; else they elect whom they like. */
-export function stepOf({ stream, consumer, from, to }: LeaderMove, steers: boolean): SequenceStep {
-  const preferred = steers ? to : null;
+export function stepOf({ stream, consumer, from, to }: LeaderMove, supportsPreferred: boolean): SequenceStep {
+  const preferred = supportsPreferred ? to : null;
   const command =
     consumer === null
       ? ({ kind: 'streamStepDown', stream: stream.key, preferred } as const)
@@ -97,7 +97,7 @@ export function stepOf({ stream, consumer, from, to }: LeaderMove, steers: boole
   return { command, from };
 }
 
-interface Candidate extends Omit<LeaderMove, 'to'> {
+interface MoveCandidate extends Omit<LeaderMove, 'to'> {
   readonly others: readonly ServerName[];
   readonly weight: number;
 }
@@ -105,13 +105,13 @@ interface Candidate extends Omit<LeaderMove, 'to'> {
 /** What each server leads of one kind. */
 type Weights = Map<ServerName, number>;
 
-interface Kind {
+interface CandidateSet {
   /** The heaviest first; the same order whatever order the rows come in. */
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly MoveCandidate[];
   readonly weights: Weights;
 }
 
-function kindsOf(input: LeaderInput): readonly Kind[] {
+function kindsOf(input: LeaderInput): readonly CandidateSet[] {
   const { streams, consumers, rateOf } = input;
   const byKey = new Map(streams.map((stream) => [stream.key, stream]));
   const ofStreams = streams.map((stream) => {
@@ -125,48 +125,48 @@ function kindsOf(input: LeaderInput): readonly Kind[] {
   return [kindOf(input, ofStreams), kindOf(input, ofConsumers)];
 }
 
-interface Led extends Pick<Candidate, 'stream' | 'consumer' | 'rate' | 'weight'> {
-  readonly group: Group;
+interface Led extends Pick<MoveCandidate, 'stream' | 'consumer' | 'rate' | 'weight'> {
+  readonly group: ReplicatedAsset;
 }
 
 /** Only of healthy groups: a step-down in any other one could leave it without a leader. */
-function kindOf({ servers, isReached }: LeaderInput, all: readonly Led[]): Kind {
+function kindOf({ servers, isReached }: LeaderInput, all: readonly Led[]): CandidateSet {
   const weights: Weights = new Map();
   for (const { name, presence } of servers) if (isStaying(presence)) weights.set(name, 0);
-  const candidates: Candidate[] = [];
+  const candidates: MoveCandidate[] = [];
   for (const { group, ...one } of all) {
     const from = leaderOf(group);
     if (from === null) continue;
     add(weights, from, one.weight);
     const others = successors(group).filter((name) => weights.has(name));
-    const isWell = one.stream.health === 'healthy' && !isChanging(one.stream) && isReached(one.stream);
-    if (isWell && others.length > 0) candidates.push({ ...one, from, others });
+    const isHealthy = one.stream.health === 'healthy' && !isChanging(one.stream) && isReached(one.stream);
+    if (isHealthy && others.length > 0) candidates.push({ ...one, from, others });
   }
   return { candidates: candidates.sort(heavierFirst), weights };
 }
 
 function bestOf(
-  left: ReadonlySet<Candidate>,
+  left: ReadonlySet<MoveCandidate>,
   weights: Weights,
   slack: number,
-): { readonly one: Candidate; readonly to: ServerName } | null {
-  let best: { readonly one: Candidate; readonly to: ServerName } | null = null;
-  let most = 0;
+): { readonly one: MoveCandidate; readonly to: ServerName } | null {
+  let best: { readonly one: MoveCandidate; readonly to: ServerName } | null = null;
+  let bestGain = 0;
   for (const one of left) {
-    const to = leastOf(one.others, weights);
+    const to = leastLoaded(one.others, weights);
     if (to === null) continue;
-    const gap = weighing(weights, one.from) - weighing(weights, to);
+    const gap = weightOf(weights, one.from) - weightOf(weights, to);
     // What the squares of both loads lose together; the heavier server stays the heavier one, or both are even.
     const gain = one.weight * (gap - one.weight);
-    if (gap - one.weight <= slack || gain <= most) continue;
+    if (gap - one.weight <= slack || gain <= bestGain) continue;
     best = { one, to };
-    most = gain;
+    bestGain = gain;
   }
   return best;
 }
 
 /** The move, counted in the weights; none where nobody takes over. */
-function shifted(weights: Weights, candidate: Candidate, to: ServerName | null): readonly LeaderMove[] {
+function applyMove(weights: Weights, candidate: MoveCandidate, to: ServerName | null): readonly LeaderMove[] {
   if (to === null) return [];
   const { stream, consumer, from, rate, weight } = candidate;
   add(weights, from, -weight);
@@ -179,18 +179,18 @@ function add(weights: Weights, name: ServerName, weight: number): void {
   if (known !== undefined) weights.set(name, known + weight);
 }
 
-function leastOf(names: readonly ServerName[], weights: Weights): ServerName | null {
+function leastLoaded(names: readonly ServerName[], weights: Weights): ServerName | null {
   return names.reduce<ServerName | null>(
-    (least, name) => (least === null || weighing(weights, name) < weighing(weights, least) ? name : least),
+    (least, name) => (least === null || weightOf(weights, name) < weightOf(weights, least) ? name : least),
     null,
   );
 }
 
-function weighing(weights: Weights, name: ServerName): number {
+function weightOf(weights: Weights, name: ServerName): number {
   return weights.get(name) ?? Number.POSITIVE_INFINITY;
 }
 
-function heavierFirst(a: Candidate, b: Candidate): number {
+function heavierFirst(a: MoveCandidate, b: MoveCandidate): number {
   return b.weight - a.weight || (keyOf(a) < keyOf(b) ? -1 : 1);
 }
 
@@ -213,7 +213,7 @@ function loadsOf(input: LeaderInput, moves: readonly LeaderMove[]): ReadonlyMap<
   const loads = new Map<ServerName, { streams: number; consumers: number; rate: number }>();
   for (const { name, presence } of servers)
     if (presence.kind === 'answering') loads.set(name, { streams: 0, consumers: 0, rate: 0 });
-  const loadOf = (key: string, group: Group) => {
+  const loadOf = (key: string, group: ReplicatedAsset) => {
     const leader = to.get(key) ?? leaderOf(group);
     return leader === null ? undefined : loads.get(leader);
   };

@@ -3,7 +3,7 @@ import { err, ok } from '../../../lib/result';
 import { domainName, serverName, type ServerName } from '../../base/ids';
 import { localMs } from '../../base/time';
 import type { Outcome, Plan } from '../commands/command';
-import { runSteps, type SequencePort, type StepState, type StopReason } from './run-steps';
+import { runSteps, type SequencePort, type SequenceStepState, type StopReason } from './run-steps';
 
 const n1 = serverName('n1');
 const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null } as const;
@@ -23,8 +23,10 @@ function planOf(leader: ServerName | null, permit: Plan['permit'] = { kind: 'all
   };
 }
 
-async function statesOf(change: Partial<SequencePort>): Promise<{ states: readonly StepState[]; runs: number }> {
-  const states: StepState[] = [];
+async function statesOf(
+  change: Partial<SequencePort>,
+): Promise<{ states: readonly SequenceStepState[]; runs: number }> {
+  const states: SequenceStepState[] = [];
   let runs = 0;
   const port: SequencePort = {
     plan: () => Promise.resolve(ok(planOf(n1))),
@@ -44,7 +46,7 @@ async function statesOf(change: Partial<SequencePort>): Promise<{ states: readon
   return { states, runs };
 }
 
-const stop = (why: StopReason): StepState => ({ kind: 'stopped', why });
+const stop = (why: StopReason): SequenceStepState => ({ kind: 'stopped', why });
 
 describe('a sequence of commands', () => {
   it('makes one after the other', async () => {

@@ -1,7 +1,7 @@
 import type { Result } from '../../../lib/result';
 import type { ServerName } from '../../base/ids';
 import type { Command, NotVerifiedReason, Outcome, Plan } from '../commands/command';
-import { mayPass, type RefusalReason } from '../commands/refusal';
+import { isTransientRefusal, type RefusalReason } from '../commands/refusal';
 
 /** One of several commands that are made one after the other. */
 export interface SequenceStep {
@@ -10,7 +10,7 @@ export interface SequenceStep {
   readonly from: ServerName;
 }
 
-export type StepState =
+export type SequenceStepState =
   | { readonly kind: 'waiting' }
   | { readonly kind: 'running' }
   | { readonly kind: 'verified'; readonly leader: ServerName | null }
@@ -37,13 +37,13 @@ export interface SequencePort {
 }
 
 /** Looks at a step that is refused for what one slow round may have made so. */
-const mostLooks = 10;
+const maxPlanAttempts = 10;
 
 /** Makes one step after the other, each planned anew, and stops at the first that does not end as planned. */
 export async function runSteps(
   steps: readonly SequenceStep[],
   port: SequencePort,
-  onStep: (index: number, state: StepState) => void,
+  onStep: (index: number, state: SequenceStepState) => void,
 ): Promise<void> {
   for (const [index, step] of steps.entries()) {
     const alarm = port.alarm();
@@ -58,8 +58,8 @@ export async function runSteps(
   }
 }
 
-async function runStep({ command, from }: SequenceStep, port: SequencePort): Promise<StepState> {
-  const planned = await planSoon(command, port);
+async function runStep({ command, from }: SequenceStep, port: SequencePort): Promise<SequenceStepState> {
+  const planned = await planWithRetry(command, port);
   if (!planned.ok) return stopped({ kind: 'engineLost' });
   const { permit, basis } = planned.value;
   if (basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
@@ -68,17 +68,17 @@ async function runStep({ command, from }: SequenceStep, port: SequencePort): Pro
   return ran.ok ? stateOf(ran.value) : stopped({ kind: 'engineLost' });
 }
 
-async function planSoon(command: Command, port: SequencePort): Promise<Result<Plan, unknown>> {
-  for (let looks = 1; ; looks += 1) {
+async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, unknown>> {
+  for (let attempts = 1; ; attempts += 1) {
     const planned = await port.plan(command);
     const permit = planned.ok ? planned.value.permit : null;
-    if (permit?.kind !== 'refused' || !mayPass(permit.reason)) return planned;
-    if (looks >= mostLooks || port.alarm() !== null) return planned;
+    if (permit?.kind !== 'refused' || !isTransientRefusal(permit.reason)) return planned;
+    if (attempts >= maxPlanAttempts || port.alarm() !== null) return planned;
     await port.pause();
   }
 }
 
-function stateOf(outcome: Outcome): StepState {
+function stateOf(outcome: Outcome): SequenceStepState {
   switch (outcome.kind) {
     case 'verified':
       return { kind: 'verified', leader: outcome.result.kind === 'leads' ? outcome.result.leader : null };
@@ -91,6 +91,6 @@ function stateOf(outcome: Outcome): StepState {
   }
 }
 
-function stopped(why: StopReason): StepState {
+function stopped(why: StopReason): SequenceStepState {
   return { kind: 'stopped', why };
 }

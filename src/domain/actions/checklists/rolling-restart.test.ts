@@ -3,8 +3,8 @@ import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builde
 import { modelOf, Replay } from '../../../testing/replay';
 import { accountId, domainName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { clusterOf, type EvacuationCluster } from '../evacuation/model';
-import type { CheckStep, RollingRestart } from './model';
+import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
+import type { ChecklistStep, RollingRestart } from './checklist';
 import { newestStart, rollingRestart } from './rolling-restart';
 
 const hub = domainName('');
@@ -14,14 +14,14 @@ const three = aCluster()
   .withStream('S', ['n10', 'n1', 'n2'], config)
   .withStream('ONE', ['n1'], config);
 
-const seen = (observations: readonly Observation[], ms = 200) => clusterOf(modelOf(observations, ms));
+const seen = (observations: readonly Observation[], ms = 200) => evacuationClusterOf(modelOf(observations, ms));
 const before = seen(three.poll(0));
 const since = newestStart(before, hub);
 const listOf = (cluster: EvacuationCluster, from = since) => rollingRestart(cluster, hub, from, () => true);
 const rows = ({ servers }: RollingRestart) => servers.map(({ server, state }) => `${server} ${state}`);
 const states = ({ steps }: RollingRestart) => Object.fromEntries(steps.map(({ id, state }) => [id, state]));
-const step = <Id extends CheckStep['id']>(id: Id, { steps }: RollingRestart) =>
-  steps.find((one): one is Extract<CheckStep, { readonly id: Id }> => one.id === id)!;
+const step = <Id extends ChecklistStep['id']>(id: Id, { steps }: RollingRestart) =>
+  steps.find((one): one is Extract<ChecklistStep, { readonly id: Id }> => one.id === id)!;
 
 /** After the server has been off for some rounds. */
 const without = (cluster: TestCluster, name: string, missed = 3) => {
@@ -97,7 +97,7 @@ describe('a rolling restart', () => {
       [20_000, late],
     ] as const)
       replay.then(ms + 200, servers.poll(ms));
-    const trailing = listOf(clusterOf(replay.model));
+    const trailing = listOf(evacuationClusterOf(replay.model));
     expect(step('whole', trailing)).toMatchObject({
       state: 'blocked',
       hindrances: [{ kind: 'silent', servers: ['n1'] }],
@@ -110,14 +110,17 @@ describe('a rolling restart', () => {
     expect(whole(sick('n2'), three.healthOf('n10', 60))).toMatchObject({
       state: 'busy',
       hindrances: [{ kind: 'unhealthy', servers: ['n2'], reason: 'stream write error' }],
-      ownWord: { healthy: 1, untold: [], asOf: at(50) },
+      selfReported: { healthy: 1, unreported: [], asOf: at(50) },
     });
     // The next run of the one whose turn it is may be the cure.
     expect(whole(sick('n1'), three.healthOf('n2', 70))).toMatchObject({
       state: 'done',
-      ownWord: { healthy: 1, untold: ['n10'], asOf: at(70) },
+      selfReported: { healthy: 1, unreported: ['n10'], asOf: at(70) },
     });
-    expect(whole()).toMatchObject({ state: 'done', ownWord: { healthy: 0, untold: ['n10', 'n2'], asOf: null } });
+    expect(whole()).toMatchObject({
+      state: 'done',
+      selfReported: { healthy: 0, unreported: ['n10', 'n2'], asOf: null },
+    });
   });
 
   it('goes on with a stream that the servers do not run: newer ones are the cure', () => {

@@ -3,19 +3,19 @@ import type { ServerMs } from '../../base/time';
 import type { ServerModel } from '../../cluster/model/model';
 import { isOnItsWayOut, isSilent, isStaying } from '../../cluster/model/presence';
 import { naturalKey } from '../../cluster/placement/natural-key';
-import type { EvacuationCluster } from '../evacuation/model';
-import { hindrancesOf } from './hindrances';
+import type { EvacuationCluster } from '../evacuation/evacuation';
+import { blockersOf } from './blockers';
 import {
-  inOrder,
-  type CheckStep,
-  type Hindrance,
+  lockLaterSteps,
+  type Blocker,
+  type ChecklistStep,
+  type ChecklistStepState,
   type RestartRow,
   type RestartState,
   type RollingRestart,
-  type StepState,
-} from './model';
-import { ownWordOf, unhealthyAmong } from './own-word';
-import { leadersStep, stopStep, type IsReached } from './steps';
+} from './checklist';
+import { selfReportedHealthOf, unhealthyAmong } from './self-reported-health';
+import { leadersStep, stopStep, type IsAccountReachable } from './steps';
 
 /**
  * A restart of all servers of a domain, one after the other. Those that have started since count as restarted: nothing else
@@ -25,12 +25,12 @@ export function rollingRestart(
   cluster: EvacuationCluster,
   domain: DomainName,
   since: ServerMs | null,
-  isReached: IsReached,
+  isReached: IsAccountReachable,
 ): RollingRestart {
   const servers = restartedServers(cluster, domain);
   const current = since === null ? null : currentOf(servers, since);
-  const steps = inOrder(stepsOf(cluster, domain, current, servers, isReached));
-  const isWhole = steps.every(({ state }) => state === 'done');
+  const steps = lockLaterSteps(stepsOf(cluster, domain, current, servers, isReached));
+  const allDone = steps.every(({ state }) => state === 'done');
   return {
     servers: servers.map((server): RestartRow => ({
       server: server.name,
@@ -39,7 +39,7 @@ export function rollingRestart(
     })),
     current: current?.name ?? null,
     steps,
-    ended: since !== null && current === null && isWhole,
+    ended: since !== null && current === null && allDone,
   };
 }
 
@@ -56,18 +56,18 @@ function restartedServers({ servers }: EvacuationCluster, domain: DomainName): r
   const keys = new Map(servers.map((server) => [server, naturalKey(`${server.cluster ?? ''}\n${server.name}`)]));
   const isLast = ({ metaRole }: ServerModel) => Number(metaRole === 'leader');
   return servers
-    .filter((server) => server.domain === domain && (server.started !== null || isOff(server)))
+    .filter((server) => server.domain === domain && (server.started !== null || isDown(server)))
     .sort((a, b) => isLast(a) - isLast(b) || ((keys.get(a) ?? '') < (keys.get(b) ?? '') ? -1 : 1));
 }
 
 /** One that is off already, or leaves, comes first, whichever it is: two at once is what must not happen. */
 function currentOf(servers: readonly ServerModel[], since: ServerMs): ServerModel | null {
-  const off = servers.find(isOff);
+  const off = servers.find(isDown);
   return off ?? servers.find((server) => !hasRestarted(server, since)) ?? null;
 }
 
 /** Silent, as is one that a page has never heard, or in lame duck mode: its turn ends with its next run. */
-function isOff({ presence }: ServerModel): boolean {
+function isDown({ presence }: ServerModel): boolean {
   return isSilent(presence) || isOnItsWayOut(presence);
 }
 
@@ -86,11 +86,11 @@ function stepsOf(
   domain: DomainName,
   current: ServerModel | null,
   servers: readonly ServerModel[],
-  isReached: IsReached,
-): readonly CheckStep[] {
-  if (current === null) return [wholeStep(cluster, domain, null)];
+  isReached: IsAccountReachable,
+): readonly ChecklistStep[] {
+  if (current === null) return [healthyStep(cluster, domain, null)];
   return [
-    wholeStep(cluster, domain, current),
+    healthyStep(cluster, domain, current),
     leadersStep(cluster, current, isReached),
     stopStep(cluster, current),
     startStep(current, servers),
@@ -98,26 +98,26 @@ function stepsOf(
 }
 
 /** What does not pass by itself, or only once somebody has started a server again. */
-const breaking: readonly Hindrance['kind'][] = ['silent', 'leaving', 'ghosts', 'stopped'];
+const persistentBlockers: readonly Blocker['kind'][] = ['silent', 'leaving', 'ghosts', 'stopped'];
 
 /** Before the next server goes all of them are there, and everything is complete. */
-function wholeStep(cluster: EvacuationCluster, domain: DomainName, current: ServerModel | null): CheckStep {
+function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: ServerModel | null): ChecklistStep {
   if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', hindrances: [] };
-  if (current !== null && isOff(current)) return { id: 'whole', state: 'done', hindrances: [] };
+  if (current !== null && isDown(current)) return { id: 'whole', state: 'done', hindrances: [] };
   // Of the one that goes it does not matter: its next run may be the cure.
   const staying = cluster.servers.filter(
     (server) => server.domain === domain && server.name !== current?.name && isStaying(server.presence),
   );
-  const hindrances = [...hindrancesOf(cluster, domain, { complete: true }), ...unhealthyAmong(staying)];
-  const isBroken = hindrances.some(({ kind }) => breaking.includes(kind));
-  const state: StepState = hindrances.length === 0 ? 'done' : isBroken ? 'blocked' : 'busy';
-  return { id: 'whole', state, hindrances, ownWord: ownWordOf(staying) };
+  const blockers = [...blockersOf(cluster, domain, { complete: true }), ...unhealthyAmong(staying)];
+  const isBroken = blockers.some(({ kind }) => persistentBlockers.includes(kind));
+  const state: ChecklistStepState = blockers.length === 0 ? 'done' : isBroken ? 'blocked' : 'busy';
+  return { id: 'whole', state, hindrances: blockers, selfReported: selfReportedHealthOf(staying) };
 }
 
 /** Done with its next run, which makes it no longer the one whose turn it is. */
-function startStep(current: ServerModel, servers: readonly ServerModel[]): CheckStep {
+function startStep(current: ServerModel, servers: readonly ServerModel[]): ChecklistStep {
   const others = servers.flatMap((server): readonly ServerName[] =>
-    server !== current && isOff(server) ? [server.name] : [],
+    server !== current && isDown(server) ? [server.name] : [],
   );
   return { id: 'start', state: isSilent(current.presence) ? 'open' : 'locked', presence: current.presence, others };
 }

@@ -5,18 +5,18 @@ import { test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { histories, isUp, isWhole, leaderOf, serverNames } from '../../../testing/truth';
 import { domainName, serverName } from '../../base/ids';
-import { clusterOf } from '../evacuation/model';
-import type { CheckStep } from './model';
+import { evacuationClusterOf } from '../evacuation/evacuation';
+import type { ChecklistStep } from './checklist';
+import { decommissionChecklist } from './decommission';
 import { newestStart, rollingRestart } from './rolling-restart';
-import { takeOut } from './take-out';
 
 const hub = domainName('');
 const always = () => true;
 /** Enough that each has its turn. */
 const many = { numRuns: 300 };
 const seen = ({ polls }: Watched, upTo = polls.length) =>
-  clusterOf(modelOf([live(), ...polls.slice(0, upTo).flat()], (upTo - 1) * 2000 + 200));
-const isOpen = (steps: readonly CheckStep[], id: CheckStep['id']) =>
+  evacuationClusterOf(modelOf([live(), ...polls.slice(0, upTo).flat()], (upTo - 1) * 2000 + 200));
+const isOpen = (steps: readonly ChecklistStep[], id: ChecklistStep['id']) =>
   steps.some((step) => step.id === id && step.state === 'open');
 
 /** How often each was its turn: a property of nothing is none. */
@@ -46,7 +46,7 @@ describe('whatever happens to a cluster', () => {
     (history) => {
       const { cluster: one } = history;
       for (const name of serverNames) {
-        const { steps } = takeOut(seen(history), serverName(name), null, always);
+        const { steps } = decommissionChecklist(seen(history), serverName(name), null, always);
         const holds = one.streams.filter(({ on }) => on.includes(name));
         if (isOpen(steps, 'stop')) {
           turns.stop += 1;

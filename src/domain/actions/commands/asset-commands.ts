@@ -3,7 +3,7 @@ import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '
 import type { DurationMs, ServerMs } from '../../base/time';
 import type { ConsumerSpot } from '../../config/consumer/info';
 import type { ConfigChange, ConfigProblem, ConfigText } from '../../config/schema/hold';
-import type { StreamHolding } from './holding';
+import type { StreamTotals } from './stream-totals';
 
 /** Wishes about what is inside an account. */
 export type AssetCommand =
@@ -23,7 +23,7 @@ export type AssetCommand =
       readonly original: string;
       /** `state` of `backup.json`, as JSON: it is sent back. */
       readonly state: string;
-      readonly holding: StreamHolding;
+      readonly holding: StreamTotals;
       /** When it was begun, by a server's clock; `null`: none told. A stream that was made at another time is another one. */
       readonly begun?: ServerMs | null;
       /** When the last message of the backup came; `null`: there is none. */
@@ -107,7 +107,7 @@ export type AssetEffect =
   | {
       readonly kind: 'messageGoes';
       /** `null`: it was not read. */
-      readonly message: MessageHead | null;
+      readonly message: MessageSummary | null;
     }
   | { readonly kind: 'consumerComes'; readonly problems: readonly ConfigProblem[] }
   | {
@@ -149,7 +149,7 @@ export interface StreamPosition {
 }
 
 /** A message without its body. */
-export interface MessageHead {
+export interface MessageSummary {
   readonly subject: string;
   readonly time: string;
   /** Of the body. */

@@ -22,7 +22,7 @@ export type Command =
       readonly domain: DomainName;
       readonly preferred: ServerName | null;
       /** Where else the leader is to be, instead of one preferred server. */
-      readonly within?: Within;
+      readonly within?: LeaderPlacement;
     }
   | { readonly kind: 'streamStepDown'; readonly stream: StreamKey; readonly preferred: ServerName | null }
   | { readonly kind: 'consumerStepDown'; readonly consumer: ConsumerKey; readonly preferred: ServerName | null }
@@ -48,14 +48,14 @@ export type Command =
       readonly kind: 'serverRemove';
       readonly domain: DomainName;
       readonly target: PeerTarget;
-      readonly givenUp: GivenUp;
+      readonly givenUp: AcceptedLoss;
     }
   /** Moves every copy off a server that lives, all at once (2.15). */
   | { readonly kind: 'serverEvacuate'; readonly domain: DomainName; readonly server: ServerName }
   | AssetCommand;
 
 /** Servers take no more copies of one stream (error 10052). */
-export const mostReplicas = 5;
+export const maxStreamReplicas = 5;
 
 /** What a person has to have seen to before a rescue. */
 export const rescueChecks = ['off', 'stayOff', 'noneElsewhere'] as const;
@@ -67,20 +67,20 @@ export type PeerTarget =
   | { readonly kind: 'peer'; readonly id: PeerId };
 
 /** Some of the servers: those of a cluster, or those with a tag. */
-export type Within =
+export type LeaderPlacement =
   | { readonly kind: 'cluster'; readonly name: ClusterName }
   | { readonly kind: 'tag'; readonly tag: string };
 
 /** What the operator has confirmed to be lost. The plan is refused unless it is just what would be. */
-export interface GivenUp {
+export interface AcceptedLoss {
   /** Number of streams with a copy there and none on a server that answers. */
   readonly streams: number;
-  /** Accounts of which it is not known what streams they have, and {@link notLoaded}. */
+  /** Accounts of which it is not known what streams they have, and {@link unloadedAccountsMarker}. */
   readonly accounts: readonly string[];
 }
 
 /** Stands among the accounts given up for those that no server which answers has loaded: nobody can name them. */
-export const notLoaded = '*';
+export const unloadedAccountsMarker = '*';
 
 export type CommandKind = Command['kind'];
 
@@ -93,7 +93,7 @@ export type Effect =
       readonly kind: 'leaderChanges';
       readonly candidates: readonly ServerName[];
       /** Of a meta group: clusters and tags that could be asked for, because some and not all who could lead have them. */
-      readonly places?: readonly Within[];
+      readonly places?: readonly LeaderPlacement[];
     }
   | {
       readonly kind: 'copyGoes';
@@ -160,7 +160,7 @@ export type Effect =
       readonly rebuilt: number;
       /** Those of them for which no server fits: they stay short. */
       readonly short: number;
-      /** Accounts of which it is not known what streams they have, and {@link notLoaded}. */
+      /** Accounts of which it is not known what streams they have, and {@link unloadedAccountsMarker}. */
       readonly unknownAccounts: readonly string[];
       /** Members and votes needed, before and after. */
       readonly before: GroupSize;
@@ -187,7 +187,7 @@ export interface GroupSize {
 }
 
 /** What the plan rests on: sending is aborted when it has moved. */
-export interface Basis {
+export interface PlanBasis {
   readonly leader: ServerName | null;
   /** Sorted. */
   readonly members: readonly ServerName[];
@@ -199,7 +199,7 @@ export interface Basis {
 export interface Plan {
   readonly command: Command;
   readonly permit: Permit;
-  readonly basis: Basis;
+  readonly basis: PlanBasis;
   readonly effect: Effect;
   /** Request as it will be sent; `null` where it cannot be built. */
   readonly request: ChangeRequest | null;

@@ -115,7 +115,7 @@ export type RefusalReason =
   | 'resetNotAllowed';
 
 /** What one slow round makes of things that are well: it may be over with the next. */
-const passing: ReadonlySet<RefusalReason> = new Set([
+const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'linkNotLive',
   'dataTooOld',
   'noLeader',
@@ -133,6 +133,6 @@ const passing: ReadonlySet<RefusalReason> = new Set([
 ]);
 
 /** Whether to look again soon is worth it. */
-export function mayPass(reason: RefusalReason): boolean {
-  return passing.has(reason);
+export function isTransientRefusal(reason: RefusalReason): boolean {
+  return transientReasons.has(reason);
 }

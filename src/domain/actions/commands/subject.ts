@@ -1,6 +1,6 @@
 import { consumerPlace, streamPlace, type AccountId } from '../../base/ids';
 import type { Command } from './command';
-import { nameIn } from './name-in';
+import { nameInConfig } from './config-name';
 
 /** What a command acts on. */
 export interface CommandSubject {
@@ -19,10 +19,10 @@ export function subjectOf(command: Command): CommandSubject {
   }
   if ('stream' in command) {
     const { account, name } = streamPlace(command.stream);
-    const created = command.kind === 'consumerCreate' ? [nameIn(command.config, 'name', 'durable_name')] : [];
+    const created = command.kind === 'consumerCreate' ? [nameInConfig(command.config, 'name', 'durable_name')] : [];
     return { account, names: [name, ...created] };
   }
-  if ('account' in command) return { account: command.account, names: [nameIn(command.config, 'name')] };
+  if ('account' in command) return { account: command.account, names: [nameInConfig(command.config, 'name')] };
   if ('cid' in command) return { account: null, names: [command.server, `#${String(command.cid)}`] };
   if ('server' in command) return { account: null, names: [command.server] };
   if (!('target' in command)) return { account: null, names: [command.domain] };

@@ -5,7 +5,7 @@ import { atAssetLimit } from '../../../testing/placement';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { StreamModel } from '../../cluster/model/model';
-import type { EvacuationCluster } from './model';
+import type { EvacuationCluster } from './evacuation';
 import { evacuation } from './plan';
 
 const n1 = serverName('n1');
@@ -33,8 +33,8 @@ describe('the plan of an evacuation', () => {
     ]);
     expect(verdict).toEqual({
       kind: 'left',
-      copies: 2,
-      onlyCopies: 1,
+      replicas: 2,
+      singleReplicas: 1,
       leads: 2,
       consumers: 0,
       leadsMeta: false,
@@ -174,7 +174,7 @@ describe('an evacuation that runs', () => {
     });
     const { rows, verdict } = evacuationOf(filling, run);
     expect(rows[0]?.phase).toEqual({ kind: 'fills', filling: { server: 'n4', share: 0.25, left: null } });
-    expect(verdict).toMatchObject({ kind: 'left', copies: 0, filling: 1 });
+    expect(verdict).toMatchObject({ kind: 'left', replicas: 0, filling: 1 });
     const done = evacuationOf(filling.changeStream('S', { positions: {}, rows: {} }), run);
     expect(done.rows[0]?.phase).toEqual({ kind: 'gone' });
     expect(done.verdict).toEqual({ kind: 'safe' });

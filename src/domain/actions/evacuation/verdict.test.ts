@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster } from '../../../testing/builders';
 import { changed, evacuationOf } from '../../../testing/evacuate';
 import { domainName, serverName } from '../../base/ids';
-import type { EvacuationCluster } from './model';
+import type { EvacuationCluster } from './evacuation';
 import { evacuation } from './plan';
 
 const { cluster } = evacuationOf(
@@ -20,7 +20,7 @@ describe('whether a server may be stopped', () => {
     expect(verdict(changed(cluster, { n1: { metaRole: 'leader' } }))).toMatchObject({ kind: 'left', leadsMeta: true });
     const totals = (change: object) => changed(cluster, { n1: { totals: { ...n1.totals!, ...change } } });
     expect(verdict(totals({ consumers: 2 }))).toMatchObject({ kind: 'left', consumers: 2 });
-    expect(verdict(totals({ streams: 1 }))).toMatchObject({ kind: 'left', copies: 1 });
+    expect(verdict(totals({ streams: 1 }))).toMatchObject({ kind: 'left', replicas: 1 });
     expect(verdict(changed(cluster, { n1: { leads: 1 } }))).toMatchObject({ kind: 'left', leads: 1 });
   });
 

@@ -1,35 +1,35 @@
 import type { ServerName } from '../../base/ids';
 import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/model';
 import { isStaying } from '../../cluster/model/presence';
-import { isTooOld, type PermitContext, type Verdict } from '../commands/action';
-import type { Basis, VerifiedResult } from '../commands/command';
+import { isTooOld, type PermitContext, type Verification } from '../commands/action';
+import type { PlanBasis, VerifiedResult } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 
 /** The Raft group of a stream or a consumer. */
-export interface Group {
+export interface ReplicatedAsset {
   readonly group: RaftGroup;
-  readonly copies: readonly ReplicaModel[];
+  readonly replicas: readonly ReplicaModel[];
 }
 
-export function leaderOf({ group }: Group): ServerName | null {
+export function leaderOf({ group }: ReplicatedAsset): ServerName | null {
   return group.leadership.kind === 'led' ? group.leadership.by : null;
 }
 
-export function membersOf({ copies }: Group): readonly ServerName[] {
-  return copies.flatMap(({ server, role }) => (server === null || role === 'pending' ? [] : [server])).sort();
+export function peersOf({ replicas }: ReplicatedAsset): readonly ServerName[] {
+  return replicas.flatMap(({ server, role }) => (server === null || role === 'pending' ? [] : [server])).sort();
 }
 
-export function basisOf(group: Group): Basis {
-  return { leader: leaderOf(group), members: membersOf(group) };
+export function basisOf(group: ReplicatedAsset): PlanBasis {
+  return { leader: leaderOf(group), members: peersOf(group) };
 }
 
-export function sameBasis(a: Basis, b: Basis): boolean {
+export function sameBasis(a: PlanBasis, b: PlanBasis): boolean {
   return a.leader === b.leader && a.members.join('\n') === b.members.join('\n') && a.asked === b.asked;
 }
 
 /** Followers that answer and stay, that the leader hears, and that hold the data: who of them is elected will serve at once. */
-export function successors({ copies }: Group): readonly ServerName[] {
-  return copies.flatMap(({ server, role, presence, contact, store }) => {
+export function successors({ replicas }: ReplicatedAsset): readonly ServerName[] {
+  return replicas.flatMap(({ server, role, presence, contact, store }) => {
     if (server === null || role !== 'follower' || !isStaying(presence)) return [];
     if (contact.kind !== 'fresh' && contact.kind !== 'late') return [];
     return store.kind === 'behind' && store.catchUp !== null ? [] : [server];
@@ -37,7 +37,11 @@ export function successors({ copies }: Group): readonly ServerName[] {
 }
 
 /** What forbids any change of a group; `null`: nothing does. */
-export function groupRefusal(model: ClusterModel, { group }: Group, context: PermitContext): RefusalReason | null {
+export function groupRefusal(
+  model: ClusterModel,
+  { group }: ReplicatedAsset,
+  context: PermitContext,
+): RefusalReason | null {
   if (!isRead(model, context)) return 'dataTooOld';
   if (group.leadership.kind === 'led') return null;
   const { last } = group.leadership;
@@ -46,7 +50,7 @@ export function groupRefusal(model: ClusterModel, { group }: Group, context: Per
 }
 
 /** May the leader of this group be asked to step down, by the group alone? */
-export function stepDownRefusal(group: Group, preferred: ServerName | null): RefusalReason | null {
+export function stepDownRefusal(group: ReplicatedAsset, preferred: ServerName | null): RefusalReason | null {
   const { have, need, of } = group.group.quorum;
   if (of < 2) return 'oneCopy';
   const others = successors(group);
@@ -56,7 +60,11 @@ export function stepDownRefusal(group: Group, preferred: ServerName | null): Ref
 }
 
 /** Has another leader come? */
-export function stepDownVerdict(group: Group | undefined, basis: Basis, preferred: ServerName | null): Verdict {
+export function verifyStepDown(
+  group: ReplicatedAsset | undefined,
+  basis: PlanBasis,
+  preferred: ServerName | null,
+): Verification {
   const leader = group === undefined ? null : leaderOf(group);
   if (leader === null) return { kind: 'open', reason: 'leaderless' };
   if (leader === basis.leader) return { kind: 'open', reason: 'timeout' };
@@ -65,26 +73,31 @@ export function stepDownVerdict(group: Group | undefined, basis: Basis, preferre
 }
 
 /** A change of the members is under way: announced (2.15), or seen by more copies than configured (older). */
-export function isChanging({ group, copies, replicas }: StreamModel): boolean {
-  return group.desired !== null || (replicas !== null && copies.length > replicas);
+export function isChanging({ group, copies: replicas, replicas: configuredReplicas }: StreamModel): boolean {
+  return group.desired !== null || (configuredReplicas !== null && replicas.length > configuredReplicas);
 }
 
 /** Could a crash of the server to which it moves lose the stream? `keepsMoved`: all servers know `movedKeptSince`. */
-export function isOnlyCopyAtRisk({ copies }: StreamModel, keepsMoved: boolean): boolean {
-  return copies.length < 2 && !keepsMoved;
+export function isSingleReplicaAtRisk({ copies: replicas }: StreamModel, keepsMoved: boolean): boolean {
+  return replicas.length < 2 && !keepsMoved;
 }
 
 /** Copies are gone for good, as after a removal that no server could make up for (up to 2.10), and a leader has what is left. */
-export function isShort({ group, copies, replicas }: StreamModel): boolean {
-  return group.leadership.kind === 'led' && group.desired === null && replicas !== null && copies.length < replicas;
+export function isUnderReplicated({ group, copies: replicas, replicas: configuredReplicas }: StreamModel): boolean {
+  return (
+    group.leadership.kind === 'led' &&
+    group.desired === null &&
+    configuredReplicas !== null &&
+    replicas.length < configuredReplicas
+  );
 }
 
 /** Is `gone` out of the group, and are all configured copies there, answering and complete? */
-export function copiesVerdict(stream: StreamModel | undefined, gone: ServerName): Verdict {
+export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName): Verification {
   if (!stream) return { kind: 'open', reason: 'timeout' };
-  const members = membersOf(stream);
-  const whole = stream.replicas !== null && members.length === stream.replicas && stream.copies.every(isWhole);
-  if (!members.includes(gone) && !isChanging(stream) && whole) {
+  const members = peersOf(stream);
+  const allInSync = stream.replicas !== null && members.length === stream.replicas && stream.copies.every(isInSync);
+  if (!members.includes(gone) && !isChanging(stream) && allInSync) {
     const result: VerifiedResult = { kind: 'copies', members };
     return { kind: 'done', result };
   }
@@ -94,7 +107,7 @@ export function copiesVerdict(stream: StreamModel | undefined, gone: ServerName)
 }
 
 /** A copy that answers, stays, and lacks nothing that its leader has. The leader's own "current" says nothing of that. */
-export function isWhole({ presence, store }: ReplicaModel): boolean {
+export function isInSync({ presence, store }: ReplicaModel): boolean {
   return isStaying(presence) && (store.kind === 'leader' || store.kind === 'complete');
 }
 

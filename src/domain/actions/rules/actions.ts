@@ -1,10 +1,10 @@
 import { commandIn } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/model';
-import { placeOf } from '../commands/account-of';
-import type { Action, PermitContext, ReplyKind, Verdict } from '../commands/action';
+import { accountAndDomainOf } from '../commands/account-of';
+import type { Action, PermitContext, ReplyKind, Verification } from '../commands/action';
 import type { Command, CommandKind, Effect, Plan } from '../commands/command';
-import { noLook, nothingLooked, type Look, type Looked } from '../commands/looked';
+import { noPreflight, noPreflightResult, type Preflight, type PreflightResult } from '../commands/preflight';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
@@ -15,9 +15,9 @@ import { serverEvacuate } from './server-evacuate';
 import { serverRemove } from './server-remove';
 import { streamCreate, streamUpdate } from './stream-config';
 import { messageDelete, streamPurge } from './stream-content';
-import { streamCancelMove, streamPeerRemove } from './stream-copies';
 import { streamDelete } from './stream-delete';
 import { streamMove } from './stream-move';
+import { streamCancelMove, streamPeerRemove } from './stream-replicas';
 import { streamRestore } from './stream-restore';
 import { streamScale } from './stream-scale';
 import { consumerStepDown, streamStepDown } from './stream-step-down';
@@ -57,7 +57,7 @@ const actions: Actions = {
 /** What would happen, by what is known now. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
   const plan = planOf(model, command.kind, command, context);
-  const place = placeOf(command);
+  const place = accountAndDomainOf(command);
   if (place === null) return plan;
   const { cli, olderCli } = plan;
   const older = olderCli === undefined ? {} : { olderCli: commandIn(place.domain, olderCli) };
@@ -65,18 +65,22 @@ export function planCommand(model: ClusterModel, command: Command, context: Perm
 }
 
 /** Has it come about, by what was read after the request? */
-export function verdictOf(model: ClusterModel, plan: Plan, looked: Looked = nothingLooked): Verdict {
-  return verdictOn(model, plan, plan.command.kind, plan.command, looked);
+export function verdictOf(
+  model: ClusterModel,
+  plan: Plan,
+  preflight: PreflightResult = noPreflightResult,
+): Verification {
+  return verdictOn(model, plan, plan.command.kind, plan.command, preflight);
 }
 
 /** What has to be asked for this command alone. */
-export function lookOf(model: ClusterModel, command: Command): Look {
-  return lookFor(model, command.kind, command);
+export function preflightOf(model: ClusterModel, command: Command): Preflight {
+  return preflightFor(model, command.kind, command);
 }
 
 /** Whether it changes the members of a group: one such change at a time. `effect`: of its plan, which tells for some. */
-export function changesMembers({ kind }: Command, effect: Effect | null = null): boolean {
-  const { changesMembers: changes } = actions[kind];
+export function changesPeers({ kind }: Command, effect: Effect | null = null): boolean {
+  const { changesPeers: changes } = actions[kind];
   return typeof changes === 'boolean' ? changes : effect !== null && changes(effect);
 }
 
@@ -91,13 +95,11 @@ const replicationDeadline: DurationMs = 30_000;
 
 /** How long to keep reading for the outcome of a plan after its request was sent. */
 export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
-  return (
-    actions[command.kind].verifyWithin ?? (changesMembers(command, effect) ? replicationDeadline : electionDeadline)
-  );
+  return actions[command.kind].verifyWithin ?? (changesPeers(command, effect) ? replicationDeadline : electionDeadline);
 }
 
 /** Whether what a plan rests on is still so, by one that was made of it later. */
-export function stillHolds({ command, basis }: Plan, later: Plan): boolean {
+export function isPlanStillValid({ command, basis }: Plan, later: Plan): boolean {
   return actions[command.kind].isForAnyGroup ? basis.asked === later.basis.asked : sameBasis(basis, later.basis);
 }
 
@@ -116,11 +118,11 @@ function verdictOn<Kind extends CommandKind>(
   plan: Plan,
   kind: Kind,
   command: CommandOf<Kind>,
-  looked: Looked,
-): Verdict {
-  return actions[kind].verdict(model, plan, command, looked);
+  preflight: PreflightResult,
+): Verification {
+  return actions[kind].verdict(model, plan, command, preflight);
 }
 
-function lookFor<Kind extends CommandKind>(model: ClusterModel, kind: Kind, command: CommandOf<Kind>): Look {
-  return actions[kind].look?.(model, command) ?? noLook;
+function preflightFor<Kind extends CommandKind>(model: ClusterModel, kind: Kind, command: CommandOf<Kind>): Preflight {
+  return actions[kind].preflight?.(model, command) ?? noPreflight;
 }

@@ -1,7 +1,7 @@
 import { streamPlace, type StreamKey } from '../../base/ids';
 import type { ClusterModel } from '../../cluster/model/model';
 import { commonRefusal, type PermitContext } from '../commands/action';
-import type { Basis, Command, Effect, Plan } from '../commands/command';
+import type { Command, Effect, Plan, PlanBasis } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { groupRefusal } from '../preconditions/group';
 import { administrationRefusal } from './administration';
@@ -9,7 +9,7 @@ import { administrationRefusal } from './administration';
 /** What a plan about the inside of an account is made of. */
 export interface AssetParts {
   readonly reason: RefusalReason | null;
-  readonly basis: Basis;
+  readonly basis: PlanBasis;
   readonly effect: Effect;
   /** Tokens behind the prefix of the account's API; `null`: it cannot be built. */
   readonly request: { readonly tokens: readonly string[]; readonly body: string } | null;

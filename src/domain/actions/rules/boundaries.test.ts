@@ -6,7 +6,7 @@ import { serverMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/model';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import { rescueChecks, type Command, type Permit } from '../commands/command';
-import { nothingLooked, type Looked } from '../commands/looked';
+import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import { planCommand } from './actions';
 import { rescueAfter } from './meta-rescue';
 
@@ -19,7 +19,7 @@ const allowed: Permit = { kind: 'allowed' };
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 function permit(model: ClusterModel, command: Command, change: Partial<PermitContext> = {}): Permit {
-  const context = { readOnly: false, now: model.now, maxAge: defaultMaxAge, looked: nothingLooked };
+  const context = { readOnly: false, now: model.now, maxAge: defaultMaxAge, looked: noPreflightResult };
   const apiPrefix = (account: string) => [account, '$JS', 'API'];
   return planCommand(model, command, { ...context, apiPrefix, ...change }).permit;
 }
@@ -144,22 +144,22 @@ const facts = {
   ...{ toldAt: serverMs(1000), deliverPolicy: 'all', startSequence: 0, isPush: false, internal: false },
   ...{ priorityPolicy: 'pinned_client', priorityGroups: [{ name: 'a', client: 'one', since: serverMs(5) }] },
 } as const;
-const told: Looked = { kind: 'consumer', facts };
+const told: PreflightResult = { kind: 'consumer', facts };
 const client = { kind: 'client', own: false, client: null } as const;
 
-type Gate = readonly [since: string, below: string, command: Command, looked: Looked];
+type Gate = readonly [since: string, below: string, command: Command, looked: PreflightResult];
 /** What is not sent to servers below a version. */
 const gates: readonly Gate[] = [
-  ['2.11.0', '2.10.29', { kind: 'metaStepDown', domain, preferred }, nothingLooked],
+  ['2.11.0', '2.10.29', { kind: 'metaStepDown', domain, preferred }, noPreflightResult],
   [
     '2.11.0',
     '2.10.29',
     { kind: 'metaStepDown', domain, preferred: null, within: { kind: 'tag', tag: 'a' } },
-    nothingLooked,
+    noPreflightResult,
   ],
-  ['2.9.0', '2.8.4', { kind: 'metaStepDown', domain, preferred: null }, nothingLooked],
-  ['2.11.0', '2.10.29', { kind: 'streamStepDown', stream, preferred }, nothingLooked],
-  ['2.15.0', '2.14.9', { kind: 'serverEvacuate', domain, server: serverName('n4') }, nothingLooked],
+  ['2.9.0', '2.8.4', { kind: 'metaStepDown', domain, preferred: null }, noPreflightResult],
+  ['2.11.0', '2.10.29', { kind: 'streamStepDown', stream, preferred }, noPreflightResult],
+  ['2.15.0', '2.14.9', { kind: 'serverEvacuate', domain, server: serverName('n4') }, noPreflightResult],
   [
     '2.10.0',
     '2.9.25',
@@ -180,7 +180,8 @@ describe.each(gates)('a request that servers know from %s on', (since, below, co
       .withServers(...namesOf(5))
       .withStream('S', namesOf(3), { config: true }),
   );
-  const judge = (cluster: TestCluster) => permit(modelOf([live(), ...cluster.poll(0)], 200), command, { looked });
+  const judge = (cluster: TestCluster) =>
+    permit(modelOf([live(), ...cluster.poll(0)], 200), command, { preflight: looked });
   const tooOld = refused('versionTooOld');
 
   it(`${command.kind} is sent where all of them do, and not where one is older`, () => {
@@ -194,20 +195,20 @@ describe.each(gates)('a request that servers know from %s on', (since, below, co
 /** Permitted by what is known now, each of them. */
 const every = (
   [
-    [{ kind: 'metaStepDown', domain, preferred: null }, nothingLooked],
-    [{ kind: 'streamStepDown', stream, preferred: null }, nothingLooked],
-    [{ kind: 'streamMove', stream, from: serverName('n2') }, nothingLooked],
+    [{ kind: 'metaStepDown', domain, preferred: null }, noPreflightResult],
+    [{ kind: 'streamStepDown', stream, preferred: null }, noPreflightResult],
+    [{ kind: 'streamMove', stream, from: serverName('n2') }, noPreflightResult],
     [
       { kind: 'streamScale', stream, replicas: 5 },
       { kind: 'streamConfig', replicas: 3, rest: '{"name":"S"}' },
     ],
-    [{ kind: 'streamDelete', stream }, nothingLooked],
-    [{ kind: 'serverEvacuate', domain, server: serverName('n4') }, nothingLooked],
+    [{ kind: 'streamDelete', stream }, noPreflightResult],
+    [{ kind: 'serverEvacuate', domain, server: serverName('n4') }, noPreflightResult],
     [{ kind: 'consumerDelete', consumer }, told],
     [{ kind: 'consumerPause', consumer, until: serverMs(2000) }, told],
     [{ kind: 'consumerReset', consumer, sequence: null }, told],
     [{ kind: 'consumerUnpin', consumer, group: 'a' }, told],
-  ] satisfies readonly (readonly [Command, Looked])[]
+  ] satisfies readonly (readonly [Command, PreflightResult])[]
 ).map(([command, looked]) => ({ command, looked }));
 
 describe.each(every)('$command.kind', ({ command, looked }) => {
@@ -215,7 +216,8 @@ describe.each(every)('$command.kind', ({ command, looked }) => {
     .withServers(...namesOf(5))
     .withStream('S', namesOf(3), { config: true });
   const polled = [live(), ...cluster.poll(0)];
-  const change = (more: Partial<PermitContext>) => permit(modelOf(polled, 200), command, { looked, ...more });
+  const change = (more: Partial<PermitContext>) =>
+    permit(modelOf(polled, 200), command, { preflight: looked, ...more });
 
   it('is permitted by what is young enough, to the millisecond', () => {
     const ends = [...modelOf(polled, 200).rounds.values()].map(({ endedAt }) => endedAt);
@@ -228,7 +230,7 @@ describe.each(every)('$command.kind', ({ command, looked }) => {
     'is refused while the link is %s, and to readers always',
     (link) => {
       const off = modelOf([...polled, { kind: 'link', at: at(150), link }], 200);
-      expect(permit(off, command, { looked })).toEqual(refused('linkNotLive'));
+      expect(permit(off, command, { preflight: looked })).toEqual(refused('linkNotLive'));
       expect(change({ readOnly: true })).toEqual(refused('readOnly'));
     },
   );

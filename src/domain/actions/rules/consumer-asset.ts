@@ -9,48 +9,48 @@ import {
 import type { ClusterModel } from '../../cluster/model/model';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import type { PermitContext } from '../commands/action';
-import type { Basis } from '../commands/command';
-import type { Looked } from '../commands/looked';
+import type { PlanBasis } from '../commands/command';
+import type { PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { configRefusal } from './asset';
 
 /** Where a consumer is. */
-export interface ConsumerAt {
+export interface ConsumerAddress {
   readonly stream: StreamKey;
   readonly streamName: StreamName;
   readonly name: ConsumerName;
 }
 
-export function consumerAt(key: ConsumerKey): ConsumerAt {
+export function consumerAddress(key: ConsumerKey): ConsumerAddress {
   const { stream, name } = consumerPlace(key);
   return { stream, streamName: streamPlace(stream).name, name };
 }
 
 /** What its leader told of it; `null`: nothing. */
-export function factsIn(looked: Looked | undefined): ConsumerFacts | null {
-  return looked?.kind === 'consumer' || looked?.kind === 'consumerAgainst' ? looked.facts : null;
+export function factsIn(preflight: PreflightResult | undefined): ConsumerFacts | null {
+  return preflight?.kind === 'consumer' || preflight?.kind === 'consumerAgainst' ? preflight.facts : null;
 }
 
 /** By its own leader's word, which need not be the stream's. `more`: what else has to be as it was. */
-export function consumerBasis(facts: ConsumerFacts | null, ...more: readonly string[]): Basis {
+export function consumerBasis(facts: ConsumerFacts | null, ...more: readonly string[]): PlanBasis {
   return { leader: facts?.leader ?? null, members: [], asked: [facts?.created ?? '', ...more].join('\n') };
 }
 
 /** Is it that very consumer? One that was made anew under its name is another. */
-export function isSameConsumer(facts: ConsumerFacts, { asked }: Basis): boolean {
+export function isSameConsumer(facts: ConsumerFacts, { asked }: PlanBasis): boolean {
   return asked?.split('\n')[0] === facts.created;
 }
 
 /** What forbids every change of a consumer; `null`: nothing does. One that could not be read may still be changed. */
 export function consumerRefusal(
   model: ClusterModel,
-  { stream }: ConsumerAt,
+  { stream }: ConsumerAddress,
   facts: ConsumerFacts | null,
   context: PermitContext,
 ): RefusalReason | null {
   const reason = configRefusal(model, stream, context);
   if (reason !== null) return reason;
-  const kind = context.looked?.kind;
+  const kind = context.preflight?.kind;
   if (kind === 'consumerGone' || kind === 'streamGone') return 'consumerGone';
   return facts?.internal === true ? 'systemMade' : null;
 }

@@ -6,7 +6,7 @@ import { serverMs } from '../../base/time';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { AssetCommand } from '../commands/asset-commands';
-import type { Looked } from '../commands/looked';
+import type { PreflightResult } from '../commands/preflight';
 import { planCommand, verdictOf } from './actions';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
@@ -46,13 +46,16 @@ const facts: ConsumerFacts = {
   ],
   internal: false,
 };
-const told = (change: Partial<ConsumerFacts> = {}): Looked => ({ kind: 'consumer', facts: { ...facts, ...change } });
-const plan = (command: AssetCommand, looked: Looked = told(), on = model) =>
-  planCommand(on, command, { ...context, looked });
+const told = (change: Partial<ConsumerFacts> = {}): PreflightResult => ({
+  kind: 'consumer',
+  facts: { ...facts, ...change },
+});
+const plan = (command: AssetCommand, looked: PreflightResult = told(), on = model) =>
+  planCommand(on, command, { ...context, preflight: looked });
 const refused = (reason: string) => ({ kind: 'refused', reason });
-const verdict = (command: AssetCommand, looked: Looked, before = told()) =>
+const verdict = (command: AssetCommand, looked: PreflightResult, before = told()) =>
   verdictOf(model, plan(command, before), looked);
-const gone: Looked = { kind: 'consumerGone' };
+const gone: PreflightResult = { kind: 'consumerGone' };
 
 describe('the deletion of a consumer', () => {
   const command = { kind: 'consumerDelete', consumer } as const;
@@ -138,7 +141,7 @@ describe('a reset', () => {
     expect(plan({ ...command, sequence: 20 }, from).permit).toEqual({ kind: 'allowed' });
     // Not before its first message since then.
     const late = { ...facts, deliverPolicy: 'by_start_time' };
-    const since = (first: number | null): Looked => ({ kind: 'consumer', facts: late, first });
+    const since = (first: number | null): PreflightResult => ({ kind: 'consumer', facts: late, first });
     expect(plan({ ...command, sequence: 19 }, since(20)).permit).toEqual(refused('resetNotAllowed'));
     expect(plan({ ...command, sequence: 20 }, since(20)).permit).toEqual({ kind: 'allowed' });
     expect(plan({ ...command, sequence: 20 }, since(null)).permit).toEqual(refused('resetNotAllowed'));

@@ -4,29 +4,36 @@ import type { ServerMs } from '../../base/time';
 import type { Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/model';
 import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../../config/consumer/info';
-import { knows, type Action, type PermitContext, type Verdict } from '../commands/action';
+import { allServersSupport, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command } from '../commands/command';
-import type { Looked } from '../commands/looked';
+import type { PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
-import { pauseSince, resetSince } from '../preconditions/since';
+import { pauseSince, resetSince } from '../preconditions/min-versions';
 import { assetPlan, isSystemMade, jsonBody } from './asset';
-import { consumerAt, consumerBasis, consumerRefusal, factsIn, isSameConsumer, type ConsumerAt } from './consumer-asset';
+import {
+  consumerAddress,
+  consumerBasis,
+  consumerRefusal,
+  factsIn,
+  isSameConsumer,
+  type ConsumerAddress,
+} from './consumer-asset';
 
 type Delete = Extract<Command, { kind: 'consumerDelete' }>;
 type Pause = Extract<Command, { kind: 'consumerPause' }>;
 type Reset = Extract<Command, { kind: 'consumerReset' }>;
 type Unpin = Extract<Command, { kind: 'consumerUnpin' }>;
 
-const open: Verdict = { kind: 'open', reason: 'timeout' };
+const open: Verification = { kind: 'open', reason: 'timeout' };
 
 /** Deletes a consumer, also one that does not answer. A client that is told to make it when it is missing makes it anew. */
 export const consumerDelete: Action<Delete> = {
   reply: 'success',
-  changesMembers: false,
-  look: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
+  changesPeers: false,
+  preflight: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
   plan: (model, command, context) => {
-    const at = consumerAt(command.consumer);
-    const facts = factsIn(context.looked);
+    const at = consumerAddress(command.consumer);
+    const facts = factsIn(context.preflight);
     const { config } = model.streams.get(at.stream) ?? {};
     return assetPlan(command, at.stream, context, {
       reason: consumerRefusal(model, at, facts, context) ?? (isSystemMade(at.stream) ? 'systemMade' : null),
@@ -43,9 +50,9 @@ export const consumerDelete: Action<Delete> = {
       cli: cliOf('rm', at),
     });
   },
-  verdict: (_model, { basis }, _command, looked): Verdict => {
-    if (looked.kind === 'consumerGone' || looked.kind === 'streamGone') return deleted(false);
-    const facts = factsIn(looked);
+  verdict: (_model, { basis }, _command, preflight): Verification => {
+    if (preflight.kind === 'consumerGone' || preflight.kind === 'streamGone') return deleted(false);
+    const facts = factsIn(preflight);
     // Without its creation it cannot be told from one that was made anew.
     return facts !== null && basis.asked !== '' && !isSameConsumer(facts, basis) ? deleted(true) : open;
   },
@@ -54,11 +61,11 @@ export const consumerDelete: Action<Delete> = {
 /** Delivers nothing until a moment, or delivers again at once. What clients have, they may still acknowledge. */
 export const consumerPause: Action<Pause> = {
   reply: 'info',
-  changesMembers: false,
-  look: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
+  changesPeers: false,
+  preflight: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
   plan: (model, command, context) => {
-    const at = consumerAt(command.consumer);
-    const facts = factsIn(context.looked);
+    const at = consumerAddress(command.consumer);
+    const facts = factsIn(context.preflight);
     const { until } = command;
     return assetPlan(command, at.stream, context, {
       reason: refusalSince(model, at, facts, context, pauseSince, (known) => pauseRefusal(until, known)),
@@ -73,62 +80,62 @@ export const consumerPause: Action<Pause> = {
         tokens: tokensOf('PAUSE', at),
         body: jsonBody({ pause_until: until === null ? null : new Date(until).toISOString() }),
       },
-      cli: until === null ? cliOf('resume', at) : cliOf('pause', at, [toolTime(until)]),
+      cli: until === null ? cliOf('resume', at) : cliOf('pause', at, [cliTime(until)]),
     });
   },
-  verdict: (_model, { basis }, { until }, looked): Verdict => {
-    const facts = factsIn(looked);
+  verdict: (_model, { basis }, { until }, preflight): Verification => {
+    const facts = factsIn(preflight);
     if (facts === null || !isSameConsumer(facts, basis)) return open;
-    const isAsAsked = until === null ? !facts.paused : facts.pauseUntil === until;
-    return isAsAsked ? { kind: 'done', result: { kind: 'paused', until } } : open;
+    const isAsRequested = until === null ? !facts.paused : facts.pauseUntil === until;
+    return isAsRequested ? { kind: 'done', result: { kind: 'paused', until } } : open;
   },
 };
 
 /** Delivers again from another sequence on: what was delivered and acknowledged since is forgotten. */
 export const consumerReset: Action<Reset> = {
   reply: 'info',
-  changesMembers: false,
-  look: (_model, { consumer }) => ({ kind: 'consumer', consumer, start: true }),
+  changesPeers: false,
+  preflight: (_model, { consumer }) => ({ kind: 'consumer', consumer, start: true }),
   plan: (model, command, context) => {
-    const at = consumerAt(command.consumer);
-    const facts = factsIn(context.looked);
+    const at = consumerAddress(command.consumer);
+    const facts = factsIn(context.preflight);
     const { sequence } = command;
     const last = model.streams.get(at.stream)?.state?.lastSeq ?? null;
     return assetPlan(command, at.stream, context, {
       reason: refusalSince(model, at, facts, context, resetSince, (known) => {
         if (sequence !== null && last !== null && compare(sequence, add(last, 1)) > 0) return 'sequenceBeyond';
-        return resetRefusal(command, known, context.looked);
+        return resetRefusal(command, known, context.preflight);
       }),
       basis: consumerBasis(facts),
-      effect: { kind: 'consumerResets', to: facts && targetOf(command, facts), before: facts && spotOf(facts) },
+      effect: { kind: 'consumerResets', to: facts && targetOf(command, facts), before: facts && progressOf(facts) },
       request: { tokens: tokensOf('RESET', at), body: sequence === null ? '' : jsonBody({ seq: sequence }) },
       cli: cliOf('reset', at, [], sequence === null ? [] : [`--sequence=${String(sequence)}`]),
     });
   },
-  verdict: (_model, { basis, effect }, _command, looked): Verdict => {
-    const now = factsIn(looked);
+  verdict: (_model, { basis, effect }, _command, preflight): Verification => {
+    const now = factsIn(preflight);
     if (now === null || !isSameConsumer(now, basis) || effect.kind !== 'consumerResets') return open;
     const { before, to } = effect;
     if (before === null || to === null) return open;
     // Nothing else than a reset counts deliveries anew, or goes back. One that had delivered nothing begins further on.
-    const isAnew =
+    const wasReset =
       compare(now.delivered.consumerSeq, before.delivered.consumerSeq) < 0 ||
       compare(now.ackFloor.consumerSeq, before.ackFloor.consumerSeq) < 0 ||
       compare(now.delivered.streamSeq, before.delivered.streamSeq) < 0 ||
       isOverwritten(now, before) ||
       (before.delivered.consumerSeq === 0 && compare(now.ackFloor.streamSeq, subtract(to, 1)) >= 0);
-    return isAnew ? { kind: 'done', result: { kind: 'reset', next: to } } : open;
+    return wasReset ? { kind: 'done', result: { kind: 'reset', next: to } } : open;
   },
 };
 
 /** The client that a priority group is pinned to gives way: the next that asks is pinned instead. */
 export const consumerUnpin: Action<Unpin> = {
   reply: 'info',
-  changesMembers: false,
-  look: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
+  changesPeers: false,
+  preflight: (_model, { consumer }) => ({ kind: 'consumer', consumer }),
   plan: (model, command, context) => {
-    const at = consumerAt(command.consumer);
-    const facts = factsIn(context.looked);
+    const at = consumerAddress(command.consumer);
+    const facts = factsIn(context.preflight);
     const group = groupIn(facts, command.group);
     return assetPlan(command, at.stream, context, {
       reason: refusalSince(model, at, facts, context, pauseSince, (known) =>
@@ -140,8 +147,8 @@ export const consumerUnpin: Action<Unpin> = {
       cli: cliOf('unpin', at, [command.group]),
     });
   },
-  verdict: (_model, { basis, effect }, command, looked): Verdict => {
-    const facts = factsIn(looked);
+  verdict: (_model, { basis, effect }, command, preflight): Verification => {
+    const facts = factsIn(preflight);
     const group = groupIn(facts, command.group);
     if (facts === null || !isSameConsumer(facts, basis) || effect.kind !== 'consumerUnpins') return open;
     // Each pin has an identity of its own, also where the same client gets it again.
@@ -150,17 +157,17 @@ export const consumerUnpin: Action<Unpin> = {
   },
 };
 
-function deleted(isBack: boolean): Verdict {
+function deleted(isBack: boolean): Verification {
   return { kind: 'done', result: { kind: 'consumerDeleted', isBack } };
 }
 
-function tokensOf(call: string, { streamName, name }: ConsumerAt): readonly string[] {
+function tokensOf(call: string, { streamName, name }: ConsumerAddress): readonly string[] {
   return ['CONSUMER', call, streamName, name];
 }
 
 function cliOf(
   call: string,
-  { streamName, name }: ConsumerAt,
+  { streamName, name }: ConsumerAddress,
   more: readonly string[] = [],
   options: readonly string[] = [],
 ): string {
@@ -168,14 +175,14 @@ function cliOf(
 }
 
 /** As the tool reads a moment: in UTC, to the second; never earlier. */
-function toolTime(at: ServerMs): string {
+function cliTime(at: ServerMs): string {
   return new Date(Math.ceil(at / 1000) * 1000).toISOString().slice(0, 19).replace('T', ' ');
 }
 
 /** What older servers do not know is not sent; what is not read is not judged. */
 function refusalSince(
   model: ClusterModel,
-  at: ConsumerAt,
+  at: ConsumerAddress,
   facts: ConsumerFacts | null,
   context: PermitContext,
   since: Version,
@@ -183,21 +190,28 @@ function refusalSince(
 ): RefusalReason | null {
   const reason = consumerRefusal(model, at, facts, context);
   if (reason !== null) return reason;
-  if (!knows(model, since)) return 'versionTooOld';
+  if (!allServersSupport(model, since)) return 'versionTooOld';
   return facts === null ? 'consumerUnread' : judge(facts);
 }
 
-function pauseRefusal(until: ServerMs | null, { paused, pauseUntil, toldAt }: ConsumerFacts): RefusalReason | null {
+function pauseRefusal(
+  until: ServerMs | null,
+  { paused, pauseUntil, toldAt: reportedAt }: ConsumerFacts,
+): RefusalReason | null {
   if (until === null) return paused ? null : 'unchanged';
-  if (toldAt !== null && until <= toldAt) return 'untilPassed';
+  if (reportedAt !== null && until <= reportedAt) return 'untilPassed';
   return until === pauseUntil ? 'unchanged' : null;
 }
 
-function resetRefusal({ sequence }: Reset, facts: ConsumerFacts, looked: Looked | undefined): RefusalReason | null {
+function resetRefusal(
+  { sequence }: Reset,
+  facts: ConsumerFacts,
+  preflight: PreflightResult | undefined,
+): RefusalReason | null {
   // From its ack floor on: only what is not acknowledged comes again.
   if (sequence === null) return facts.ackPending === 0 ? 'unchanged' : null;
   if (sequence < 1) return 'sequenceInvalid';
-  const least = leastReset(facts, looked);
+  const least = minResetSequence(facts, preflight);
   if (least === null || compare(sequence, least) < 0) return 'resetNotAllowed';
   const isThere = facts.delivered.consumerSeq === 0 && facts.ackFloor.streamSeq === subtract(sequence, 1);
   return isThere ? 'unchanged' : null;
@@ -207,10 +221,13 @@ function resetRefusal({ sequence }: Reset, facts: ConsumerFacts, looked: Looked 
  * The lowest sequence that a consumer may be reset to; `null`: none.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/consumer.go#L2973-L2996
  */
-function leastReset({ deliverPolicy, startSequence }: ConsumerFacts, looked: Looked | undefined): Count | null {
+function minResetSequence(
+  { deliverPolicy, startSequence }: ConsumerFacts,
+  preflight: PreflightResult | undefined,
+): Count | null {
   if (deliverPolicy === 'all') return 1;
   if (deliverPolicy === 'by_start_sequence') return startSequence;
-  return deliverPolicy === 'by_start_time' && looked?.kind === 'consumer' ? (looked.first ?? null) : null;
+  return deliverPolicy === 'by_start_time' && preflight?.kind === 'consumer' ? (preflight.first ?? null) : null;
 }
 
 function targetOf({ sequence }: Reset, { ackFloor }: ConsumerFacts) {
@@ -226,7 +243,7 @@ function isOverwritten(now: ConsumerFacts, before: ConsumerSpot): boolean {
   return compare(before.ackPending, 0) > 0 && compare(now.ackPending, 0) === 0 && isFloorBelow;
 }
 
-function spotOf({ delivered, ackFloor, ackPending }: ConsumerFacts) {
+function progressOf({ delivered, ackFloor, ackPending }: ConsumerFacts) {
   return { delivered, ackFloor, ackPending };
 }
 

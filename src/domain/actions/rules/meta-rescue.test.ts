@@ -5,7 +5,7 @@ import { domainName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge } from '../commands/action';
 import { rescueChecks, type Command } from '../commands/command';
-import { changesMembers, planCommand, verdictOf } from './actions';
+import { changesPeers, planCommand, verdictOf } from './actions';
 import { rescueAfter } from './meta-rescue';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
@@ -47,7 +47,7 @@ describe('a rescue of the meta group', () => {
       cli: 'nats server cluster rescue',
       olderCli: `nats request '$JS.API.META.RESCUE' '{"quorum_needed":2}' --replies=0`,
     });
-    expect(changesMembers(rescue())).toBe(true);
+    expect(changesPeers(rescue())).toBe(true);
   });
 
   it('is refused sooner, and until all that only a person can see to is confirmed', () => {

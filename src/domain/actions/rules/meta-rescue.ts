@@ -4,12 +4,12 @@ import type { DurationMs } from '../../base/time';
 import type { ClusterModel, MetaGroup } from '../../cluster/model/model';
 import { isStaying } from '../../cluster/model/presence';
 import { wholeName } from '../../cluster/model/whole-name';
-import { commonRefusal, inToolWords, knows, type Action, type PermitContext } from '../commands/action';
+import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
 import { rescueChecks, type Command } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { rescueSince } from '../preconditions/since';
+import { rescueSince } from '../preconditions/min-versions';
 
-type MetaRescue = Extract<Command, { kind: 'metaRescue' }>;
+type MetaRescueCommand = Extract<Command, { kind: 'metaRescue' }>;
 
 /** A group without a leader may find one by itself, or its servers return: a rescue is the last resort (ms). */
 export const rescueAfter: DurationMs = 600_000;
@@ -22,9 +22,9 @@ export const rescueAfter: DurationMs = 600_000;
  * The vote of a member with an empty log counts only while a rescue goes on. So a majority that answers may need one, too:
  * then the quorum stays as it is.
  */
-export const metaRescue: Action<MetaRescue> = {
+export const metaRescue: Action<MetaRescueCommand> = {
   reply: 'info',
-  changesMembers: true,
+  changesPeers: true,
   plan: (model, command, context) => {
     const meta = model.metas.get(command.domain);
     const have = meta?.quorum.have ?? 0;
@@ -49,7 +49,7 @@ export const metaRescue: Action<MetaRescue> = {
       },
       request: have === 0 ? null : { subject, body },
       // It asks for the number of votes.
-      ...inToolWords(
+      ...cliWithFallback(
         natsCommand('server cluster rescue', [], inDomain(command.domain)),
         natsRequest(subject, body, ['--replies=0']),
       ),
@@ -67,14 +67,14 @@ export const metaRescue: Action<MetaRescue> = {
 function refusal(
   model: ClusterModel,
   meta: MetaGroup | undefined,
-  { checks }: MetaRescue,
+  { checks }: MetaRescueCommand,
   context: PermitContext,
 ): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common !== null) return common;
   if (!meta || meta.quorum.have === null || meta.quorum.have === 0) return 'dataTooOld';
   if (meta.leadership.kind === 'led') return 'hasLeader';
-  if (!knows(model, rescueSince)) return 'versionTooOld';
+  if (!allServersSupport(model, rescueSince)) return 'versionTooOld';
   const leaderless = leaderlessFor(meta, context);
   if (leaderless === null || leaderless < rescueAfter)
     return meta.quorum.have < meta.quorum.need ? 'tooSoon' : 'quorumThere';

@@ -3,20 +3,27 @@ import { inDomain, natsCommand } from '../../base/shell';
 import type { Version } from '../../base/version';
 import type { ClusterModel, MetaGroup } from '../../cluster/model/model';
 import { isStaying } from '../../cluster/model/presence';
-import { commonRefusal, isTooOld, knows, stepDownBody, type Action, type PermitContext } from '../commands/action';
-import type { Command, Permit, Plan, Within } from '../commands/command';
+import {
+  allServersSupport,
+  commonRefusal,
+  isTooOld,
+  stepDownBody,
+  type Action,
+  type PermitContext,
+} from '../commands/action';
+import type { Command, LeaderPlacement, Permit, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { preferredSince } from '../preconditions/since';
+import { preferredSince } from '../preconditions/min-versions';
 
-type MetaStepDown = Extract<Command, { kind: 'metaStepDown' }>;
+type MetaStepDownCommand = Extract<Command, { kind: 'metaStepDown' }>;
 
 /** The empty body and that of a cluster work from 2.9 on; any other ends or is refused by some version below 2.11. */
 const since: Version = { major: 2, minor: 9, patch: 0, pre: '' };
 
 /** The leader of a meta group gives up, and its members elect another one. */
-export const metaStepDown: Action<MetaStepDown> = {
+export const metaStepDown: Action<MetaStepDownCommand> = {
   reply: 'success',
-  changesMembers: false,
+  changesPeers: false,
   plan: planMetaStepDown,
   verdict: (model, { basis }, { domain, preferred, within }) => {
     const leadership = model.metas.get(domain)?.leadership;
@@ -30,12 +37,12 @@ export const metaStepDown: Action<MetaStepDown> = {
 };
 
 /** May the leader of this meta group be asked to step down? */
-export function permitMetaStepDown(model: ClusterModel, command: MetaStepDown, context: PermitContext): Permit {
+export function permitMetaStepDown(model: ClusterModel, command: MetaStepDownCommand, context: PermitContext): Permit {
   const reason = refusal(model, command, context);
   return reason === null ? { kind: 'allowed' } : { kind: 'refused', reason };
 }
 
-function planMetaStepDown(model: ClusterModel, command: MetaStepDown, context: PermitContext): Plan {
+function planMetaStepDown(model: ClusterModel, command: MetaStepDownCommand, context: PermitContext): Plan {
   const meta = model.metas.get(command.domain);
   const leader = meta?.leadership.kind === 'led' ? meta.leadership.by : null;
   return {
@@ -50,22 +57,23 @@ function planMetaStepDown(model: ClusterModel, command: MetaStepDown, context: P
   };
 }
 
-function refusal(model: ClusterModel, command: MetaStepDown, context: PermitContext): RefusalReason | null {
+function refusal(model: ClusterModel, command: MetaStepDownCommand, context: PermitContext): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common === 'readOnly' || common === 'linkNotLive') return common;
   const meta = model.metas.get(command.domain);
   if (!meta) return 'noLeader';
-  if (meta.leadership.kind !== 'led') return isLeaderSilent(model, meta) ? 'leaderSilent' : 'noLeader';
+  if (meta.leadership.kind !== 'led') return isLeaderNotResponding(model, meta) ? 'leaderSilent' : 'noLeader';
   if (common !== null || meta.asOf === null || isTooOld(meta.asOf, context)) return 'dataTooOld';
   const { preferred, within } = command;
-  if (!knows(model, preferred === null && within?.kind !== 'tag' ? since : preferredSince)) return 'versionTooOld';
+  if (!allServersSupport(model, preferred === null && within?.kind !== 'tag' ? since : preferredSince))
+    return 'versionTooOld';
   const others = candidates(model, meta);
   if (others.length === 0) return 'noOtherMember';
   if (!others.some((name) => isWithin(model, name, within))) return 'nobodyThere';
   return command.preferred === null || others.includes(command.preferred) ? null : 'preferredUnfit';
 }
 
-function isLeaderSilent(model: ClusterModel, { leadership }: MetaGroup): boolean {
+function isLeaderNotResponding(model: ClusterModel, { leadership }: MetaGroup): boolean {
   const last = leadership.kind === 'led' ? leadership.by : leadership.last;
   const presence = last === null ? undefined : model.servers.get(last)?.presence.kind;
   return presence === 'silent' || presence === 'neverHeard';
@@ -80,7 +88,7 @@ function candidates(model: ClusterModel, { peers, leadership }: MetaGroup): read
   });
 }
 
-function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { within }: MetaStepDown): Plan['effect'] {
+function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { within }: MetaStepDownCommand): Plan['effect'] {
   const others = meta ? candidates(model, meta) : [];
   return {
     kind: 'leaderChanges',
@@ -89,25 +97,25 @@ function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { within }: 
   };
 }
 
-function isWithin(model: ClusterModel, name: ServerName, within: Within | undefined): boolean {
+function isWithin(model: ClusterModel, name: ServerName, within: LeaderPlacement | undefined): boolean {
   if (within === undefined) return true;
   const server = model.servers.get(name);
   return within.kind === 'cluster' ? server?.cluster === within.name : (server?.tags.includes(within.tag) ?? false);
 }
 
 /** Clusters first. What all of them have says nothing; tags are taken from 2.11 on only. */
-function placesOf(model: ClusterModel, others: readonly ServerName[]): readonly Within[] {
+function placesOf(model: ClusterModel, others: readonly ServerName[]): readonly LeaderPlacement[] {
   const servers = others.flatMap((name) => model.servers.get(name) ?? []);
   const clusters = [...new Set(servers.flatMap(({ cluster }) => (cluster === null ? [] : [cluster])))].sort();
   const tags = [...new Set(servers.flatMap((server) => server.tags))].sort();
-  const places: readonly Within[] = [
-    ...clusters.map((name): Within => ({ kind: 'cluster', name })),
-    ...(knows(model, preferredSince) ? tags.map((tag): Within => ({ kind: 'tag', tag })) : []),
+  const places: readonly LeaderPlacement[] = [
+    ...clusters.map((name): LeaderPlacement => ({ kind: 'cluster', name })),
+    ...(allServersSupport(model, preferredSince) ? tags.map((tag): LeaderPlacement => ({ kind: 'tag', tag })) : []),
   ];
   return places.filter((within) => !others.every((name) => isWithin(model, name, within)));
 }
 
-function bodyOf({ preferred, within }: MetaStepDown): string {
+function bodyOf({ preferred, within }: MetaStepDownCommand): string {
   if (within === undefined) return stepDownBody(preferred);
   return JSON.stringify({ placement: within.kind === 'cluster' ? { cluster: within.name } : { tags: [within.tag] } });
 }
@@ -117,7 +125,7 @@ function stepDownSubject(domain: DomainName): readonly string[] {
   return ['$JS', ...(domain === '' ? [] : [domain]), 'API', 'META', 'LEADER', 'STEPDOWN'];
 }
 
-function cli({ domain, preferred, within }: MetaStepDown): string {
+function cli({ domain, preferred, within }: MetaStepDownCommand): string {
   return natsCommand(
     'server cluster step-down',
     [],

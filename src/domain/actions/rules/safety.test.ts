@@ -7,7 +7,7 @@ import { histories, isUp, isWhole, leaderOf, serverNames as names } from '../../
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
-import { nothingLooked, type Looked } from '../commands/looked';
+import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import { planCommand } from './actions';
 
 /*
@@ -22,7 +22,7 @@ const majority = (of: number) => Math.floor(of / 2) + 1;
 function judge({ polls }: Watched) {
   const ms = (polls.length - 1) * 2000 + 200;
   const model = modelOf([live(), ...polls.flat()], ms);
-  return (command: Command, looked: Looked = nothingLooked): boolean => {
+  return (command: Command, looked: PreflightResult = noPreflightResult): boolean => {
     const apiPrefix = (account: string) => [account, '$JS', 'API'];
     const context = { readOnly: false, now: at(ms), maxAge: defaultMaxAge, apiPrefix, looked };
     return planCommand(model, command, context).permit.kind === 'allowed';

@@ -6,8 +6,8 @@ import { serverMs } from '../../base/time';
 import type { ConnectionFacts } from '../../replies/servers';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
-import type { Looked } from '../commands/looked';
-import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
+import type { PreflightResult } from '../commands/preflight';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
 
 const n2 = serverName('n2');
 const close: Command = { kind: 'clientClose', server: n2, cid: 7 };
@@ -29,19 +29,24 @@ const started = (ms: number): ConnectionFacts => ({
   ...{ lastActive: null, stopped: null, reason: null, rtt: null, pendingBytes: 0 },
   ...{ inMessages: 0, outMessages: 0, inBytes: 0, outBytes: 0, subscriptions: 0 },
 });
-const found = (client: ConnectionFacts | null, own = false): Looked => ({ kind: 'client', client, own });
-const loaded = (ms: number, digest: string | null): Looked => ({
+const found = (client: ConnectionFacts | null, own = false): PreflightResult => ({ kind: 'client', client, own });
+const loaded = (ms: number, digest: string | null): PreflightResult => ({
   kind: 'serverConfig',
   loadedAt: serverMs(ms),
   digest,
 });
-const plan = (command: Command, looked: Looked, cluster: TestCluster = three, change: Partial<PermitContext> = {}) =>
+const plan = (
+  command: Command,
+  looked: PreflightResult,
+  cluster: TestCluster = three,
+  change: Partial<PermitContext> = {},
+) =>
   planCommand(modelOf([live(), ...cluster.poll(0)], 200), command, {
     readOnly: false,
     now: at(200),
     maxAge: defaultMaxAge,
     apiPrefix: () => null,
-    looked,
+    preflight: looked,
     ...change,
   });
 const model = modelOf([live(), ...three.poll(0)], 200);
@@ -49,14 +54,14 @@ const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('a call to a client of a server', () => {
   it('goes to that run of the server, and names the client', () => {
-    expect(lookOf(model, close)).toEqual({ kind: 'client', server: 'n2-run1', cid: 7 });
+    expect(preflightOf(model, close)).toEqual({ kind: 'client', server: 'n2-run1', cid: 7 });
     expect(plan(close, found(started(1)))).toMatchObject({
       permit: { kind: 'allowed' },
       effect: { kind: 'clientGoes', server: 'n2', client: { name: 'shop' } },
       request: { subject: ['$SYS', 'REQ', 'SERVER', 'n2-run1', 'KICK'], body: '{"cid":7}' },
     });
     expect(plan(nudge, found(started(1))).request?.subject).toContain('LDM');
-    expect(changesMembers(close)).toBe(false);
+    expect(changesPeers(close)).toBe(false);
   });
 
   it('is refused for a connection of this console, for one that is gone, and while it cannot be read', () => {
@@ -92,7 +97,7 @@ describe('a reload of a configuration', () => {
       effect: { kind: 'configReloads', digest: 'a' },
       request: { subject: ['$SYS', 'REQ', 'SERVER', 'n2-run1', 'RELOAD'], body: '' },
     });
-    const result = (looked: Looked, before = begun) => verdictOf(model, before, looked);
+    const result = (looked: PreflightResult, before = begun) => verdictOf(model, before, looked);
     expect(result(loaded(1, 'a'))).toEqual({ kind: 'open', reason: 'timeout' });
     expect(result(loaded(2, 'a'))).toEqual({ kind: 'done', result: { kind: 'reloaded', changed: false } });
     expect(result(loaded(2, 'b'))).toEqual({ kind: 'done', result: { kind: 'reloaded', changed: true } });

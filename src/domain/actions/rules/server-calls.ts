@@ -1,11 +1,17 @@
 import type { ServerName } from '../../base/ids';
 import { natsRequest } from '../../base/shell';
 import type { ClusterModel, ServerModel } from '../../cluster/model/model';
-import { commonRefusal, knows, type Action, type PermitContext, type Verdict } from '../commands/action';
+import {
+  allServersSupport,
+  commonRefusal,
+  type Action,
+  type PermitContext,
+  type Verification,
+} from '../commands/action';
 import type { Command, Plan } from '../commands/command';
-import { noLook, nothingLooked, type Looked } from '../commands/looked';
+import { noPreflight, noPreflightResult, type PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
-import { serverCallsSince } from '../preconditions/since';
+import { serverCallsSince } from '../preconditions/min-versions';
 
 type ClientNudge = Extract<Command, { kind: 'clientNudge' }>;
 type ClientClose = Extract<Command, { kind: 'clientClose' }>;
@@ -19,32 +25,32 @@ export const clientNudge: Action<ClientNudge> = {
   reply: 'server',
   // A client that obeys disconnects at once.
   verifyWithin: 3000,
-  changesMembers: false,
-  look: lookAtClient,
+  changesPeers: false,
+  preflight: clientPreflight,
   plan: (model, command, context) => clientPlan(model, command, context, 'LDM'),
-  verdict: (_model, { basis }, command, looked) => clientVerdict(basis, command, looked, 'stillConnected'),
+  verdict: (_model, { basis }, command, preflight) => clientVerdict(basis, command, preflight, 'stillConnected'),
 };
 
 /** Ends one connection of a client at once. Clients usually connect again, here or elsewhere. */
 export const clientClose: Action<ClientClose> = {
   reply: 'server',
-  changesMembers: false,
-  look: lookAtClient,
+  changesPeers: false,
+  preflight: clientPreflight,
   plan: (model, command, context) => clientPlan(model, command, context, 'KICK'),
-  verdict: (_model, { basis }, command, looked) => clientVerdict(basis, command, looked, 'timeout'),
+  verdict: (_model, { basis }, command, preflight) => clientVerdict(basis, command, preflight, 'timeout'),
 };
 
 /** The server reads its configuration file again. On an error it goes on with the old one. */
 export const serverReload: Action<ServerReload> = {
   reply: 'server',
-  changesMembers: false,
-  look: (model, { server }) => {
+  changesPeers: false,
+  preflight: (model, { server }) => {
     const id = idOf(model, server);
-    return id === null ? noLook : { kind: 'serverConfig', server: id };
+    return id === null ? noPreflight : { kind: 'serverConfig', server: id };
   },
   plan: (model, command, context) => {
-    const { looked = nothingLooked } = context;
-    const config = looked.kind === 'serverConfig' ? looked : null;
+    const { preflight = noPreflightResult } = context;
+    const config = preflight.kind === 'serverConfig' ? preflight : null;
     const reason = serverRefusal(model, command.server, context) ?? (config === null ? 'configUnread' : null);
     return {
       command,
@@ -54,23 +60,23 @@ export const serverReload: Action<ServerReload> = {
       ...requestOf(model, command.server, 'RELOAD', ''),
     };
   },
-  verdict: (_model, { basis, effect }, _command, looked) => {
+  verdict: (_model, { basis, effect }, _command, preflight) => {
     const before = effect.kind === 'configReloads' ? effect.digest : null;
-    if (looked.kind !== 'serverConfig' || reloadText(looked) === basis.asked)
+    if (preflight.kind !== 'serverConfig' || reloadText(preflight) === basis.asked)
       return { kind: 'open', reason: 'timeout' };
-    const changed = before === null || looked.digest === null ? null : before !== looked.digest;
+    const changed = before === null || preflight.digest === null ? null : before !== preflight.digest;
     return { kind: 'done', result: { kind: 'reloaded', changed } };
   },
 };
 
 /** The moment of the load changes with each one, the digest (from 2.11 on) with the text only. */
-function reloadText({ loadedAt, digest }: Extract<Looked, { kind: 'serverConfig' }>): string {
+function reloadText({ loadedAt, digest }: Extract<PreflightResult, { kind: 'serverConfig' }>): string {
   return `${String(loadedAt)} ${digest ?? ''}`;
 }
 
-function lookAtClient(model: ClusterModel, { server, cid }: ClientNudge | ClientClose) {
+function clientPreflight(model: ClusterModel, { server, cid }: ClientNudge | ClientClose) {
   const id = idOf(model, server);
-  return id === null ? noLook : ({ kind: 'client', server: id, cid } as const);
+  return id === null ? noPreflight : ({ kind: 'client', server: id, cid } as const);
 }
 
 function clientPlan(
@@ -79,39 +85,39 @@ function clientPlan(
   context: PermitContext,
   call: 'LDM' | 'KICK',
 ): Plan {
-  const { looked = nothingLooked } = context;
-  const client = looked.kind === 'client' ? looked.client : null;
-  const reason = serverRefusal(model, command.server, context) ?? clientRefusal(looked);
+  const { preflight = noPreflightResult } = context;
+  const client = preflight.kind === 'client' ? preflight.client : null;
+  const reason = serverRefusal(model, command.server, context) ?? clientRefusal(preflight);
   return {
     command,
     ...partsOf(context, reason),
-    basis: { leader: null, members: [], asked: clientText(looked) },
+    basis: { leader: null, members: [], asked: clientText(preflight) },
     effect: { kind: 'clientGoes', server: command.server, client },
     ...requestOf(model, command.server, call, JSON.stringify({ cid: command.cid })),
   };
 }
 
-function clientRefusal(looked: Looked): RefusalReason | null {
-  if (looked.kind !== 'client') return 'clientUnread';
-  if (looked.own) return 'ownConnection';
-  return looked.client === null ? 'clientGone' : null;
+function clientRefusal(preflight: PreflightResult): RefusalReason | null {
+  if (preflight.kind !== 'client') return 'clientUnread';
+  if (preflight.own) return 'ownConnection';
+  return preflight.client === null ? 'clientGone' : null;
 }
 
 function clientVerdict(
   { asked }: Plan['basis'],
   { cid }: ClientNudge | ClientClose,
-  looked: Looked,
+  preflight: PreflightResult,
   still: 'stillConnected' | 'timeout',
-): Verdict {
-  if (looked.kind !== 'client') return { kind: 'open', reason: 'timeout' };
-  const gone = looked.client === null || clientText(looked) !== asked;
+): Verification {
+  if (preflight.kind !== 'client') return { kind: 'open', reason: 'timeout' };
+  const gone = preflight.client === null || clientText(preflight) !== asked;
   return gone ? { kind: 'done', result: { kind: 'clientGone', cid } } : { kind: 'open', reason: still };
 }
 
 /** Ids of clients begin anew with each run of a server. */
-function clientText(looked: Looked): string {
-  return looked.kind === 'client' && looked.client !== null
-    ? `${String(looked.client.cid)} ${String(looked.client.started)}`
+function clientText(preflight: PreflightResult): string {
+  return preflight.kind === 'client' && preflight.client !== null
+    ? `${String(preflight.client.cid)} ${String(preflight.client.started)}`
     : '';
 }
 
@@ -120,7 +126,7 @@ function serverRefusal(model: ClusterModel, name: ServerName, context: PermitCon
   if (common !== null) return common;
   const server = model.servers.get(name);
   if (!server?.id || server.presence.kind !== 'answering') return 'serverSilent';
-  return knows(model, serverCallsSince) ? null : 'versionTooOld';
+  return allServersSupport(model, serverCallsSince) ? null : 'versionTooOld';
 }
 
 function partsOf({ now }: PermitContext, reason: RefusalReason | null) {

@@ -5,7 +5,7 @@ import { domainName, serverName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
-import { changesMembers, planCommand, verdictOf } from './actions';
+import { changesPeers, planCommand, verdictOf } from './actions';
 
 const hub = domainName('');
 const context: PermitContext = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => null };
@@ -21,7 +21,7 @@ const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('one request that empties a server', () => {
   it('is permitted where each of its streams has another server to go to', () => {
-    expect(changesMembers(evacuate('n2'))).toBe(true);
+    expect(changesPeers(evacuate('n2'))).toBe(true);
     expect(plan(five)).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', members: ['n1', 'n2', 'n3', 'n4', 'n5'] },

@@ -1,13 +1,20 @@
 import { inDomain, natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel } from '../../cluster/model/model';
-import { commonRefusal, inToolWords, isTooOld, knows, type Action, type PermitContext } from '../commands/action';
+import {
+  allServersSupport,
+  cliWithFallback,
+  commonRefusal,
+  isTooOld,
+  type Action,
+  type PermitContext,
+} from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { clusterOf } from '../evacuation/model';
-import { alarmIn } from '../evacuation/next';
+import { evacuationClusterOf } from '../evacuation/evacuation';
+import { alarmIn } from '../evacuation/next-step';
 import { evacuation } from '../evacuation/plan';
 import { isChanging } from '../preconditions/group';
-import { evacuateSince } from '../preconditions/since';
+import { evacuateSince } from '../preconditions/min-versions';
 
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
 
@@ -17,7 +24,7 @@ type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
  */
 export const serverEvacuate: Action<ServerEvacuate> = {
   reply: 'success',
-  changesMembers: true,
+  changesPeers: true,
   plan: (model, command, context) => {
     const meta = model.metas.get(command.domain);
     const reason = refusal(model, command, context);
@@ -32,7 +39,7 @@ export const serverEvacuate: Action<ServerEvacuate> = {
       },
       effect: { kind: 'serverEmpties', server: command.server, streams: rowsOf(model, command).length },
       request: { subject, body },
-      ...inToolWords(
+      ...cliWithFallback(
         natsCommand('server cluster evacuate', [command.server], inDomain(command.domain)),
         natsRequest(subject, body),
       ),
@@ -50,14 +57,14 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   const { domain, server: name } = command;
   const common = commonRefusal(model, context);
   if (common !== null) return common;
-  if (!knows(model, evacuateSince)) return 'versionTooOld';
+  if (!allServersSupport(model, evacuateSince)) return 'versionTooOld';
   const meta = model.metas.get(domain);
   if (meta?.leadership.kind !== 'led') return 'noMetaLeader';
   if (meta.asOf === null || isTooOld(meta.asOf, context)) return 'dataTooOld';
   const server = model.servers.get(name);
   if (!meta.peers.some((peer) => peer.server === name)) return 'notAMember';
   if (server?.presence.kind !== 'answering') return 'copySilent';
-  if (alarmIn(clusterOf(model), domain, new Set()) !== null) return 'othersIncomplete';
+  if (alarmIn(evacuationClusterOf(model), domain, new Set()) !== null) return 'othersIncomplete';
   for (const stream of model.streams.values()) if (stream.domain === domain && isChanging(stream)) return 'changing';
   const phases = rowsOf(model, command).map(({ phase }) => phase);
   // It holds more than was read.
@@ -68,5 +75,5 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
 }
 
 function rowsOf(model: ClusterModel, { server, domain }: ServerEvacuate) {
-  return evacuation(clusterOf(model), server, domain, null).rows;
+  return evacuation(evacuationClusterOf(model), server, domain, null).rows;
 }

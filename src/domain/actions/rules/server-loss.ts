@@ -3,10 +3,10 @@ import type { DomainName } from '../../base/ids';
 import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../../cluster/model/model';
 import { peerIdOf } from '../../cluster/raft/peer-id';
 import type { LostStream } from '../commands/command';
-import { sparesOf } from './stream-copies';
+import { replacementCandidates } from './stream-replicas';
 
 /** A member by what is known of it: its name, its id, or both. */
-export type Member = Pick<MetaPeer, 'server' | 'peer'>;
+export type PeerIdentity = Pick<MetaPeer, 'server' | 'peer'>;
 
 /** What its streams lose with a member of a meta group. */
 export interface ServerLoss {
@@ -23,31 +23,31 @@ export interface ServerLoss {
  * be there all the same. Of copies that are all dead each removal replaces one by an empty one, and after the second those may
  * be the majority.
  */
-export function serverLoss(model: ClusterModel, domain: DomainName, member: Member): ServerLoss {
+export function serverLoss(model: ClusterModel, domain: DomainName, identity: PeerIdentity): ServerLoss {
   const lost: LostStream[] = [];
   const shared: StreamModel[] = [];
   const peers = model.metas.get(domain)?.peers ?? [];
   for (const stream of model.streams.values()) {
     if (stream.domain !== domain) continue;
-    const isHere = stream.copies.some((copy) => isOn(copy, member));
-    if (survives(stream, member, peers)) {
+    const isHere = stream.copies.some((replica) => isOn(replica, identity));
+    if (survives(stream, identity, peers)) {
       if (isHere) shared.push(stream);
-    } else if (isHere || isUnplaced(stream)) {
+    } else if (isHere || hasUnlocatedReplicas(stream)) {
       lost.push({ account: stream.accountName, name: stream.name, ...(isHere ? {} : { unplaced: true }) });
     }
   }
-  const short = shared.filter((stream) => sparesOf(model, stream, member.server).length === 0).length;
+  const short = shared.filter((stream) => replacementCandidates(model, stream, identity.server).length === 0).length;
   return { lost, rebuilt: shared.length, short };
 }
 
-export function isOn(copy: ReplicaModel, { server, peer }: Member): boolean {
-  return (server !== null && copy.server === server) || (peer !== null && copy.peer === peer);
+export function isOn(replica: ReplicaModel, { server, peer }: PeerIdentity): boolean {
+  return (server !== null && replica.server === server) || (peer !== null && replica.peer === peer);
 }
 
 /** A removal changes only streams that have a copy there, or are to get one. */
-export function involves({ copies, group }: StreamModel, member: Member): boolean {
-  const isWanted = member.server !== null && group.desired?.replicas.includes(member.server) === true;
-  return isWanted || copies.some((copy) => isOn(copy, member));
+export function involves({ copies: replicas, group }: StreamModel, identity: PeerIdentity): boolean {
+  const isWanted = identity.server !== null && group.desired?.replicas.includes(identity.server) === true;
+  return isWanted || replicas.some((replica) => isOn(replica, identity));
 }
 
 /**
@@ -55,21 +55,21 @@ export function involves({ copies, group }: StreamModel, member: Member): boolea
  * catching up when the others died: once they are removed, what it has is all there is. It has to have as much as any other;
  * but for those on servers that were removed before, which are emptied if they return.
  */
-function survives(stream: StreamModel, member: Member, peers: readonly Member[]): boolean {
-  const held = stream.copies.filter((copy) => !isOn(copy, member) && isHeld(copy));
-  if (stream.group.leadership.kind === 'led') return held.length > 0;
-  const others = stream.copies.filter((copy) => isAmong(peers, copy));
-  return held.some((copy) => others.every((other) => hasAllOf(copy, other)));
+function survives(stream: StreamModel, identity: PeerIdentity, peers: readonly PeerIdentity[]): boolean {
+  const withData = stream.copies.filter((replica) => !isOn(replica, identity) && hasData(replica));
+  if (stream.group.leadership.kind === 'led') return withData.length > 0;
+  const others = stream.copies.filter((replica) => isAmong(peers, replica));
+  return withData.some((replica) => others.every((other) => hasAllOf(replica, other)));
 }
 
 /** Some servers may know a member by its id alone, and others by its name. */
-function isAmong(peers: readonly Member[], { server, peer }: ReplicaModel): boolean {
+function isAmong(peers: readonly PeerIdentity[], { server, peer }: ReplicaModel): boolean {
   const id = peer ?? (server === null ? null : peerIdOf(server));
   return peers.some((one) => (server !== null && one.server === server) || (id !== null && one.peer === id));
 }
 
 /** A server that answers without naming the copy has none. */
-function isHeld({ presence, role, state }: ReplicaModel): boolean {
+function hasData({ presence, role, state }: ReplicaModel): boolean {
   return presence.kind === 'answering' && role !== 'pending' && state !== null;
 }
 
@@ -80,6 +80,6 @@ function hasAllOf({ state }: ReplicaModel, other: ReplicaModel): boolean {
 }
 
 /** Where some of its copies are nobody knows. */
-export function isUnplaced({ source, copies, replicas }: StreamModel): boolean {
-  return source === 'named' || copies.length < (replicas ?? 1);
+export function hasUnlocatedReplicas({ source, copies: replicas, replicas: configuredReplicas }: StreamModel): boolean {
+  return source === 'named' || replicas.length < (configuredReplicas ?? 1);
 }

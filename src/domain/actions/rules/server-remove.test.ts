@@ -4,11 +4,11 @@ import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, peerId, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Command, GivenUp } from '../commands/command';
-import { changesMembers, planCommand, verdictOf } from './actions';
+import type { AcceptedLoss, Command } from '../commands/command';
+import { changesPeers, planCommand, verdictOf } from './actions';
 
 const hub = domainName('');
-const nothing: GivenUp = { streams: 0, accounts: ['APP'] };
+const nothing: AcceptedLoss = { streams: 0, accounts: ['APP'] };
 const context: PermitContext = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => null };
 const remove = (name: string, givenUp = nothing): Command => ({
   kind: 'serverRemove',
@@ -319,6 +319,6 @@ describe('the removal of a server', () => {
   });
 
   it('is one change of members among others: one at a time', () => {
-    expect(changesMembers(remove('n5'))).toBe(true);
+    expect(changesPeers(remove('n5'))).toBe(true);
   });
 });

@@ -4,11 +4,18 @@ import { isHeardElsewhere } from '../../cluster/model/heard-elsewhere';
 import type { ClusterModel, MetaGroup, MetaPeer } from '../../cluster/model/model';
 import { isGone, isSilent } from '../../cluster/model/presence';
 import { commonRefusal, isTooOld, type Action, type PermitContext } from '../commands/action';
-import { notLoaded, type Command, type Effect, type GroupSize, type PeerTarget, type Plan } from '../commands/command';
+import {
+  unloadedAccountsMarker,
+  type Command,
+  type Effect,
+  type GroupSize,
+  type PeerTarget,
+  type Plan,
+} from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { isChanging } from '../preconditions/group';
-import { involves, serverLoss, type Member } from './server-loss';
-import { mayHoldUnloaded } from './unloaded';
+import { involves, serverLoss, type PeerIdentity } from './server-loss';
+import { mayHoldUnloaded } from './unloaded-accounts';
 
 type ServerRemove = Extract<Command, { kind: 'serverRemove' }>;
 
@@ -19,7 +26,7 @@ type ServerRemove = Extract<Command, { kind: 'serverRemove' }>;
  */
 export const serverRemove: Action<ServerRemove> = {
   reply: 'success',
-  changesMembers: true,
+  changesPeers: true,
   plan: (model, command, context) => {
     const meta = model.metas.get(command.domain);
     const effect = effectOf(model, meta, command);
@@ -28,7 +35,7 @@ export const serverRemove: Action<ServerRemove> = {
     return {
       command,
       permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
-      basis: { leader: leaderOf(meta), members: membersOf(meta) },
+      basis: { leader: leaderOf(meta), members: peerNamesIn(meta) },
       effect,
       request: { subject: removeSubject(command.domain), body: bodyOf(target) },
       cli: natsCommand('server cluster peer-remove', [target.kind === 'server' ? target.name : target.id]),
@@ -71,26 +78,26 @@ function refusal(
 type ServerGoes = Extract<Effect, { kind: 'serverGoes' }>;
 
 function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { target, domain }: ServerRemove): ServerGoes {
-  const member = (meta && peerOf(meta, target)) ?? memberOf(target);
+  const identity = (meta && peerOf(meta, target)) ?? identityOf(target);
   const before = { of: meta?.quorum.of ?? 0, need: meta?.quorum.need ?? 0 };
   return {
     kind: 'serverGoes',
     target,
-    ...serverLoss(model, domain, member),
-    unknownAccounts: unknownAccounts(model, member),
+    ...serverLoss(model, domain, identity),
+    unknownAccounts: unknownAccounts(model, identity),
     before,
     after: meta?.rescue === true ? { ...sizeAfter(before), need: before.need } : sizeAfter(before),
   };
 }
 
-function unknownAccounts({ accounts, streams, servers }: ClusterModel, member: Member): readonly string[] {
+function unknownAccounts({ accounts, streams, servers }: ClusterModel, identity: PeerIdentity): readonly string[] {
   const unread = [...accounts.values()].filter(({ streams: of }) => of === 'unknown').map(({ name }) => name);
-  const totals = member.server === null ? null : (servers.get(member.server)?.totals ?? null);
-  const isMore = mayHoldUnloaded({ accounts: accounts.values(), streams: streams.values() }, member, totals);
-  return isMore ? [...unread, notLoaded] : unread;
+  const totals = identity.server === null ? null : (servers.get(identity.server)?.totals ?? null);
+  const isMore = mayHoldUnloaded({ accounts: accounts.values(), streams: streams.values() }, identity, totals);
+  return isMore ? [...unread, unloadedAccountsMarker] : unread;
 }
 
-function memberOf(target: PeerTarget): Member {
+function identityOf(target: PeerTarget): PeerIdentity {
   return target.kind === 'server' ? { server: target.name, peer: null } : { server: null, peer: target.id };
 }
 
@@ -106,7 +113,7 @@ function leaderOf(meta: MetaGroup | undefined): ServerName | null {
   return meta?.leadership.kind === 'led' ? meta.leadership.by : null;
 }
 
-function membersOf(meta: MetaGroup | undefined): readonly ServerName[] {
+function peerNamesIn(meta: MetaGroup | undefined): readonly ServerName[] {
   return (meta?.peers ?? []).flatMap(({ server }) => (server === null ? [] : [server])).sort();
 }
 

@@ -5,9 +5,9 @@ import { accountId, consumerKey, consumerName, domainName, streamKey, streamName
 import type { HeldConfig } from '../../config/schema/hold';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { AssetCommand } from '../commands/asset-commands';
-import type { Looked } from '../commands/looked';
-import { nameIn } from '../commands/name-in';
-import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
+import { nameInConfig } from '../commands/config-name';
+import type { PreflightResult } from '../commands/preflight';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
 
 const account = accountId('APP');
 const domain = domainName('');
@@ -36,16 +36,17 @@ const held: HeldConfig = {
   messages: 0,
   candidates: [],
 };
-const streamHeld = (change: Partial<HeldConfig> = {}): Looked => ({
+const streamHeld = (change: Partial<HeldConfig> = {}): PreflightResult => ({
   kind: 'streamAgainst',
-  held: { ...held, ...change },
+  comparison: { ...held, ...change },
 });
-const consumerHeld = (change: Partial<HeldConfig> = {}): Looked => ({
+const consumerHeld = (change: Partial<HeldConfig> = {}): PreflightResult => ({
   kind: 'consumerAgainst',
-  held: { ...held, ...change },
+  comparison: { ...held, ...change },
   facts: null,
 });
-const plan = (command: AssetCommand, looked: Looked) => planCommand(model, command, { ...context, looked });
+const plan = (command: AssetCommand, looked: PreflightResult) =>
+  planCommand(model, command, { ...context, preflight: looked });
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 const create = { kind: 'streamCreate', account, domain, config: '{"name":"N"}' } as const;
@@ -58,7 +59,7 @@ describe('the creation of a stream', () => {
   const free = streamHeld({ present: null, created: '', name: 'N', changes: [], differing: [] });
 
   it('looks for one of its name, and rests on the meta leader and that there is none', () => {
-    expect(lookOf(model, create)).toMatchObject({
+    expect(preflightOf(model, create)).toMatchObject({
       kind: 'streamAgainst',
       stream: streamKey(domain, account, streamName('N')),
     });
@@ -129,9 +130,9 @@ describe('the change of a stream', () => {
     const more = { moves: true, replicas: 5 };
     const wider = plan(update, streamHeld(more));
     expect(wider.permit).toEqual(refused('tooFewServers'));
-    expect(changesMembers(update, wider.effect)).toBe(true);
-    expect(changesMembers(update, plan(update, streamHeld()).effect)).toBe(false);
-    expect(changesMembers(update)).toBe(false);
+    expect(changesPeers(update, wider.effect)).toBe(true);
+    expect(changesPeers(update, plan(update, streamHeld()).effect)).toBe(false);
+    expect(changesPeers(update)).toBe(false);
     const fewer = plan(update, streamHeld({ moves: true, replicas: 1 }));
     expect(fewer.permit).toEqual({ kind: 'allowed' });
     const asAsked = streamHeld({ moves: true, replicas: 1, present: '{"other":1}', differing: [] });
@@ -146,7 +147,7 @@ describe('the change of the placement of an only copy', () => {
     const held = streamHeld({ moves: true, replicas: 1, replicasNow: 1 });
     const permitOf = (version: string) => {
       const single = three.changeServer('n2', { version }).withStream('S', ['n1'], { config: true });
-      return planCommand(modelOf(single.poll(0), 200), update, { ...context, looked: held }).permit;
+      return planCommand(modelOf(single.poll(0), 200), update, { ...context, preflight: held }).permit;
     };
     expect(permitOf('2.10.8')).toEqual(refused('onlyCopyAtRisk'));
     expect(permitOf('2.10.9')).toEqual({ kind: 'allowed' });
@@ -155,7 +156,7 @@ describe('the change of the placement of an only copy', () => {
 
 describe('a consumer that is made or changed', () => {
   it('is sent under its name, and refused without one', () => {
-    expect(lookOf(model, consumerCreate)).toMatchObject({ kind: 'consumerAgainst', consumer });
+    expect(preflightOf(model, consumerCreate)).toMatchObject({ kind: 'consumerAgainst', consumer });
     expect(plan(consumerCreate, consumerHeld({ present: null, name: 'C' }))).toMatchObject({
       permit: { kind: 'allowed' },
       request: { subject: ['APP', '$JS', 'API', 'CONSUMER', 'CREATE', 'S', 'C'] },
@@ -184,6 +185,6 @@ describe('the name in a configuration', () => {
     ['[]', ''],
     ['{', ''],
   ])('of %s is %j', (config, name) => {
-    expect(nameIn(config, 'name', 'durable_name')).toBe(name);
+    expect(nameInConfig(config, 'name', 'durable_name')).toBe(name);
   });
 });

@@ -4,8 +4,8 @@ import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { AssetCommand } from '../commands/asset-commands';
-import type { Looked, StreamContent } from '../commands/looked';
-import { lookOf, planCommand, verdictOf } from './actions';
+import type { PreflightResult, StreamContent } from '../commands/preflight';
+import { planCommand, preflightOf, verdictOf } from './actions';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const model = modelOf(
@@ -31,7 +31,7 @@ const context: PermitContext = {
   maxAge: defaultMaxAge,
   apiPrefix: (account) => [account, '$JS', 'API'],
 };
-const contentOf = (change: Partial<StreamContent> = {}): Looked => ({
+const contentOf = (change: Partial<StreamContent> = {}): PreflightResult => ({
   kind: 'streamContent',
   content: { ...content, ...change },
 });
@@ -44,7 +44,8 @@ const purge = (change: Partial<Purge> = {}): Purge => ({
   keep: null,
   ...change,
 });
-const planned = (command: AssetCommand, looked: Looked) => planCommand(model, command, { ...context, looked });
+const planned = (command: AssetCommand, looked: PreflightResult) =>
+  planCommand(model, command, { ...context, preflight: looked });
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('a purge', () => {
@@ -87,7 +88,7 @@ describe('a purge', () => {
     expect(planned(purge(), { kind: 'streamGone' }).permit).toEqual(refused('notReported'));
     const mqtt = streamKey(domainName(''), accountId('APP'), streamName('$MQTT_sess'));
     const kept = modelOf(aCluster().withServers('n1').withStream('$MQTT_sess', ['n1'], { config: true }).poll(0), 200);
-    expect(planCommand(kept, purge({ stream: mqtt }), { ...context, looked: contentOf() }).permit).toEqual(
+    expect(planCommand(kept, purge({ stream: mqtt }), { ...context, preflight: contentOf() }).permit).toEqual(
       refused('systemMade'),
     );
   });
@@ -109,15 +110,15 @@ describe('a purge', () => {
 
 describe('the deletion of a message', () => {
   const command = { kind: 'messageDelete', stream, sequence: 7, erase: false } as const;
-  const found = (change: Partial<StreamContent> = {}): Looked => ({
+  const found = (change: Partial<StreamContent> = {}): PreflightResult => ({
     kind: 'message',
     content: { ...content, ...change },
     message: { subject: 'S.a', time: '2026-01-02T03:04:05Z', bytes: 3 },
   });
-  const gone: Looked = { kind: 'message', content, message: null };
+  const gone: PreflightResult = { kind: 'message', content, message: null };
 
   it('says whether the bytes are overwritten, and rests on that very message', () => {
-    expect(lookOf(model, command)).toEqual({ kind: 'message', stream, sequence: 7 });
+    expect(preflightOf(model, command)).toEqual({ kind: 'message', stream, sequence: 7 });
     expect(planned(command, found())).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { asked: 'then\n2026-01-02T03:04:05Z\nS.a' },

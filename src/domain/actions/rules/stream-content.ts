@@ -3,24 +3,24 @@ import { streamPlace } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel } from '../../cluster/model/model';
 import { isSubject } from '../../config/schema/subjects';
-import type { Action, PermitContext, Verdict } from '../commands/action';
+import type { Action, PermitContext, Verification } from '../commands/action';
 import type { Command, Effect } from '../commands/command';
-import { nothingLooked, type Looked, type StreamContent } from '../commands/looked';
+import { noPreflightResult, type PreflightResult, type StreamContent } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf } from '../preconditions/group';
 import { assetPlan, isSystemMade, jsonBody, streamRefusal } from './asset';
 
-type Purge = Extract<Command, { kind: 'streamPurge' }>;
+type PurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 type MessageDelete = Extract<Command, { kind: 'messageDelete' }>;
 type MessagesGo = Extract<Effect, { kind: 'messagesGo' }>;
 
 /** Deletes many messages at once: all, those of some subjects, those before a sequence, or all but the newest. */
-export const streamPurge: Action<Purge> = {
+export const streamPurge: Action<PurgeCommand> = {
   reply: 'success',
-  changesMembers: false,
-  look: (_model, { stream, filter }) => ({ kind: 'streamContent', stream, filter }),
+  changesPeers: false,
+  preflight: (_model, { stream, filter }) => ({ kind: 'streamContent', stream, filter }),
   plan: (model, command, context) => {
-    const content = contentIn(context.looked);
+    const content = contentIn(context.preflight);
     const effect = purgeEffect(command, content);
     const { name } = streamPlace(command.stream);
     const { filter, upToSequence, keep } = command;
@@ -30,7 +30,7 @@ export const streamPurge: Action<Purge> = {
       effect,
       request: {
         tokens: ['STREAM', 'PURGE', name],
-        body: isWhole(command) ? '' : jsonBody({ filter, seq: upToSequence, keep }),
+        body: isFullPurge(command) ? '' : jsonBody({ filter, seq: upToSequence, keep }),
       },
       cli: natsCommand(
         'stream purge',
@@ -44,8 +44,8 @@ export const streamPurge: Action<Purge> = {
       ),
     });
   },
-  verdict: (_model, { basis, effect }, command, looked): Verdict => {
-    const now = contentIn(looked);
+  verdict: (_model, { basis, effect }, command, preflight): Verification => {
+    const now = contentIn(preflight);
     if (now === null || now.created !== basis.asked || effect.kind !== 'messagesGo' || effect.before === null)
       return { kind: 'open', reason: 'timeout' };
     return isPurged(command, effect.before, effect.firstMatching, now)
@@ -57,18 +57,18 @@ export const streamPurge: Action<Purge> = {
 /** Deletes one message; with `erase` its bytes on disk are overwritten, too. */
 export const messageDelete: Action<MessageDelete> = {
   reply: 'success',
-  changesMembers: false,
-  look: (_model, { stream, sequence }) => ({ kind: 'message', stream, sequence }),
+  changesPeers: false,
+  preflight: (_model, { stream, sequence }) => ({ kind: 'message', stream, sequence }),
   plan: (model, command, context) => {
-    const looked = context.looked ?? nothingLooked;
-    const found = looked.kind === 'message' ? looked : null;
+    const preflight = context.preflight ?? noPreflightResult;
+    const found = preflight.kind === 'message' ? preflight : null;
     const { name, domain } = streamPlace(command.stream);
     const { sequence, erase } = command;
     const tokens = ['STREAM', 'MSG', 'DELETE', name];
     const body = jsonBody({ seq: sequence, no_erase: erase ? null : true });
     return assetPlan(command, command.stream, context, {
-      reason: deleteRefusal(model, command, looked, context),
-      basis: basisIn(model, command.stream, found && messageAsked(found)),
+      reason: deleteRefusal(model, command, preflight, context),
+      basis: basisIn(model, command.stream, found && messageIdentity(found)),
       effect: { kind: 'messageGoes', message: found?.message ?? null },
       request: { tokens, body },
       // The tool knows the erasing form only.
@@ -77,36 +77,36 @@ export const messageDelete: Action<MessageDelete> = {
         : natsRequest(['$JS', ...(domain === '' ? [] : [domain]), 'API', ...tokens], body),
     });
   },
-  verdict: (_model, { basis }, _command, looked): Verdict => {
-    const isGone = looked.kind === 'message' && looked.message === null;
-    return isGone && basis.asked?.split('\n')[0] === looked.content.created
+  verdict: (_model, { basis }, _command, preflight): Verification => {
+    const isGone = preflight.kind === 'message' && preflight.message === null;
+    return isGone && basis.asked?.split('\n')[0] === preflight.content.created
       ? { kind: 'done', result: { kind: 'messageGone' } }
       : { kind: 'open', reason: 'timeout' };
   },
 };
 
 /** Leaves no message, of whatever subject. */
-function isWhole({ filter, upToSequence, keep }: Purge): boolean {
+function isFullPurge({ filter, upToSequence, keep }: PurgeCommand): boolean {
   return filter === null && upToSequence === null && keep === null;
 }
 
-function contentIn(looked: Looked | undefined): StreamContent | null {
-  return looked?.kind === 'streamContent' ? looked.content : null;
+function contentIn(preflight: PreflightResult | undefined): StreamContent | null {
+  return preflight?.kind === 'streamContent' ? preflight.content : null;
 }
 
-function messageAsked({ content, message }: Extract<Looked, { kind: 'message' }>): string {
+function messageIdentity({ content, message }: Extract<PreflightResult, { kind: 'message' }>): string {
   return `${content.created}\n${message?.time ?? ''}\n${message?.subject ?? ''}`;
 }
 
 /** How far the stream is moves on with every message: only another stream of that name is another basis. */
-function basisIn(model: ClusterModel, key: Purge['stream'], asked: string | null | undefined) {
+function basisIn(model: ClusterModel, key: PurgeCommand['stream'], asked: string | null | undefined) {
   const stream = model.streams.get(key);
   return { ...(stream ? basisOf(stream) : { leader: null, members: [] }), asked: asked ?? '' };
 }
 
 function purgeRefusal(
   model: ClusterModel,
-  { stream, filter, upToSequence, keep }: Purge,
+  { stream, filter, upToSequence, keep }: PurgeCommand,
   content: StreamContent | null,
   effect: MessagesGo,
   context: PermitContext,
@@ -117,7 +117,7 @@ function purgeRefusal(
   if (upToSequence !== null && keep !== null) return 'twoPurgeLimits';
   if (filter !== null && !isSubject(filter)) return 'filterInvalid';
   if ((upToSequence !== null && upToSequence < 1) || (keep !== null && keep < 1)) return 'sequenceInvalid';
-  if (content === null) return context.looked?.kind === 'streamGone' ? 'notReported' : 'configUnread';
+  if (content === null) return context.preflight?.kind === 'streamGone' ? 'notReported' : 'configUnread';
   if (content.sealed) return 'sealed';
   if (content.denyPurge) return 'purgeDenied';
   if (upToSequence !== null && compare(upToSequence, add(content.lastSeq, 1)) > 0) return 'sequenceBeyond';
@@ -127,21 +127,21 @@ function purgeRefusal(
 function deleteRefusal(
   model: ClusterModel,
   { stream, sequence }: MessageDelete,
-  looked: Looked,
+  preflight: PreflightResult,
   context: PermitContext,
 ): RefusalReason | null {
   const reason = streamRefusal(model, stream, context);
   if (reason !== null) return reason;
   if (isSystemMade(stream)) return 'systemMade';
   if (sequence < 1) return 'sequenceInvalid';
-  if (looked.kind !== 'message') return looked.kind === 'streamGone' ? 'notReported' : 'messageUnread';
-  if (looked.message === null) return 'messageGone';
-  if (looked.content.sealed) return 'sealed';
-  return looked.content.denyDelete ? 'deleteDenied' : null;
+  if (preflight.kind !== 'message') return preflight.kind === 'streamGone' ? 'notReported' : 'messageUnread';
+  if (preflight.message === null) return 'messageGone';
+  if (preflight.content.sealed) return 'sealed';
+  return preflight.content.denyDelete ? 'deleteDenied' : null;
 }
 
 /** Counted by the stream's own word: gaps between its messages make some numbers "at most". */
-function purgeEffect(command: Purge, content: StreamContent | null): MessagesGo {
+function purgeEffect(command: PurgeCommand, content: StreamContent | null): MessagesGo {
   const kind = 'messagesGo';
   if (content === null)
     return { kind, messages: null, isExact: false, before: null, firstMatching: null, consumers: null };
@@ -150,7 +150,7 @@ function purgeEffect(command: Purge, content: StreamContent | null): MessagesGo 
 }
 
 function counted(
-  { filter, upToSequence, keep }: Purge,
+  { filter, upToSequence, keep }: PurgeCommand,
   content: StreamContent,
 ): Pick<MessagesGo, 'messages' | 'isExact'> {
   const all = filter === null ? content.messages : content.matching;
@@ -164,7 +164,7 @@ function counted(
 
 /** Is what was to go gone? Messages go on arriving meanwhile, and none of those counts. */
 function isPurged(
-  { filter, upToSequence, keep }: Purge,
+  { filter, upToSequence, keep }: PurgeCommand,
   before: NonNullable<MessagesGo['before']>,
   firstBefore: Count | null,
   now: StreamContent,

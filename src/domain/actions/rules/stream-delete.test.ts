@@ -3,8 +3,8 @@ import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Looked } from '../commands/looked';
-import { changesMembers, lookOf, planCommand, stillHolds, verdictOf } from './actions';
+import type { PreflightResult } from '../commands/preflight';
+import { changesPeers, isPlanStillValid, planCommand, preflightOf, verdictOf } from './actions';
 
 const command = {
   kind: 'streamDelete',
@@ -22,7 +22,7 @@ const context: PermitContext = {
 };
 const plan = (change: Partial<PermitContext> = {}) => planCommand(model, command, { ...context, ...change });
 const refused = (reason: string) => ({ kind: 'refused', reason });
-const gone: Looked = { kind: 'streamGone' };
+const gone: PreflightResult = { kind: 'streamGone' };
 
 describe('the deletion of a stream', () => {
   it('counts what goes, and sends one request without a body', () => {
@@ -33,7 +33,7 @@ describe('the deletion of a stream', () => {
       request: { subject: ['APP', '$JS', 'API', 'STREAM', 'DELETE', 'S'], body: '' },
       cli: 'nats stream rm S --force',
     });
-    expect(changesMembers(command)).toBe(false);
+    expect(changesPeers(command)).toBe(false);
   });
 
   it('says that there may be more consumers than its copies that were read have named', () => {
@@ -45,7 +45,7 @@ describe('the deletion of a stream', () => {
   it('is refused of a stream that nobody knows, or that is gone by now', () => {
     const stream = streamKey(domainName(''), accountId('APP'), streamName('T'));
     expect(planCommand(model, { ...command, stream }, context).permit).toEqual(refused('notReported'));
-    expect(plan({ looked: gone }).permit).toEqual(refused('notReported'));
+    expect(plan({ preflight: gone }).permit).toEqual(refused('notReported'));
   });
 
   it('is refused where the account is not reached, and for a login that only reads', () => {
@@ -65,12 +65,12 @@ describe('the deletion of a stream', () => {
     const later = (change: Parameters<typeof cluster.changeStream>[1]) =>
       planCommand(modelOf(cluster.changeStream('S', change).poll(0), 200), command, context);
     expect(later({ leader: 'n2' }).basis.leader).toBe('n2');
-    expect(stillHolds(plan(), later({ leader: 'n2' }))).toBe(true);
-    expect(stillHolds(plan(), later({ created: at(100) }))).toBe(false);
+    expect(isPlanStillValid(plan(), later({ leader: 'n2' }))).toBe(true);
+    expect(isPlanStillValid(plan(), later({ created: at(100) }))).toBe(false);
   });
 
   it('has come about when the account says that there is no such stream, and by nothing else', () => {
-    expect(lookOf(model, command)).toEqual({ kind: 'streamConfig', account: 'APP', domain: '', stream: 'S' });
+    expect(preflightOf(model, command)).toEqual({ kind: 'streamConfig', account: 'APP', domain: '', stream: 'S' });
     expect(verdictOf(model, plan(), gone)).toEqual({ kind: 'done', result: { kind: 'deleted' } });
     expect(verdictOf(model, plan())).toEqual({ kind: 'open', reason: 'timeout' });
   });

@@ -3,7 +3,7 @@ import { natsCommand } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/model';
 import { commonRefusal, type Action, type PermitContext } from '../commands/action';
 import type { Command, Effect } from '../commands/command';
-import { nothingLooked } from '../commands/looked';
+import { noPreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf } from '../preconditions/group';
 import { administrationRefusal } from './administration';
@@ -16,9 +16,9 @@ type StreamDelete = Extract<Command, { kind: 'streamDelete' }>;
  */
 export const streamDelete: Action<StreamDelete> = {
   reply: 'success',
-  changesMembers: false,
+  changesPeers: false,
   isForAnyGroup: true,
-  look: (_model, { stream: key }) => {
+  preflight: (_model, { stream: key }) => {
     const { account, domain, name } = streamPlace(key);
     return { kind: 'streamConfig', account, domain, stream: name };
   },
@@ -38,14 +38,16 @@ export const streamDelete: Action<StreamDelete> = {
       madeAt: context.now,
     };
   },
-  verdict: (_model, _plan, _command, looked) =>
-    looked.kind === 'streamGone' ? { kind: 'done', result: { kind: 'deleted' } } : { kind: 'open', reason: 'timeout' },
+  verdict: (_model, _plan, _command, preflight) =>
+    preflight.kind === 'streamGone'
+      ? { kind: 'done', result: { kind: 'deleted' } }
+      : { kind: 'open', reason: 'timeout' },
 };
 
 function refusal(model: ClusterModel, stream: StreamModel | undefined, context: PermitContext): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common !== null) return common;
-  if (!stream || (context.looked ?? nothingLooked).kind === 'streamGone') return 'notReported';
+  if (!stream || (context.preflight ?? noPreflightResult).kind === 'streamGone') return 'notReported';
   if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
   return administrationRefusal(model, stream.domain);
 }

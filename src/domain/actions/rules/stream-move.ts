@@ -1,12 +1,18 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/model';
-import { inToolWords, knows, type Action, type PermitContext, type Verdict } from '../commands/action';
+import {
+  allServersSupport,
+  cliWithFallback,
+  type Action,
+  type PermitContext,
+  type Verification,
+} from '../commands/action';
 import type { Command, Effect, TagChoice } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { copiesVerdict, isChanging, isOnlyCopyAtRisk } from '../preconditions/group';
-import { evacuateSince, movedKeptSince, ownTagsSince } from '../preconditions/since';
-import { accountSubject, changeRefusal, copyGoes, planOf } from './stream-copies';
+import { isChanging, isSingleReplicaAtRisk, verifyReplicas } from '../preconditions/group';
+import { durableMoveSince, evacuateSince, moveTagsSince } from '../preconditions/min-versions';
+import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './stream-replicas';
 
 type Move = Extract<Command, { kind: 'streamMove' }>;
 
@@ -17,7 +23,7 @@ type Move = Extract<Command, { kind: 'streamMove' }>;
  */
 export const streamMove: Action<Move> = {
   reply: 'info',
-  changesMembers: true,
+  changesPeers: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const [subject, body] = requestOf(model, stream, command, context);
@@ -26,14 +32,14 @@ export const streamMove: Action<Move> = {
       ...planOf(model, command, context, refusal(model, command, effect, context)),
       effect,
       request: stream ? { subject, body } : null,
-      ...inToolWords(
+      ...cliWithFallback(
         stream && isPlain(model, command) ? natsCommand('stream cluster evacuate', [stream.name, command.from]) : null,
         natsRequest(subject, body),
       ),
     };
   },
-  verdict: (model, plan, { stream, from, tag }): Verdict => {
-    const verdict = copiesVerdict(model.streams.get(stream), from);
+  verdict: (model, plan, { stream, from, tag }): Verification => {
+    const verdict = verifyReplicas(model.streams.get(stream), from);
     if (verdict.kind !== 'done' || verdict.result.kind !== 'copies' || tag === undefined) return verdict;
     const isThere = verdict.result.members.every((name) => plan.basis.members.includes(name) || has(model, name, tag));
     return isThere ? verdict : { kind: 'open', reason: 'elsewhere' };
@@ -56,23 +62,23 @@ function requestOf(
 
 /** Nothing more is asked than what the account itself may ask for, where servers know that. */
 function isPlain(model: ClusterModel, { tag }: Move): boolean {
-  return tag === undefined && knows(model, evacuateSince);
+  return tag === undefined && allServersSupport(model, evacuateSince);
 }
 
-function effectOf(model: ClusterModel, stream: StreamModel | undefined, { from, tag }: Move): CopyGoes {
-  const effect = copyGoes(model, stream, from);
+function effectOf(model: ClusterModel, stream: StreamModel | undefined, { from, tag }: Move): ReplicaRemovalEffect {
+  const effect = replicaRemovalEffect(model, stream, from);
   const candidates = tag === undefined ? effect.candidates : effect.candidates.filter((name) => has(model, name, tag));
   return { ...effect, candidates, tags: tagsOf(model, stream, effect.candidates) };
 }
 
-type CopyGoes = Extract<Effect, { kind: 'copyGoes' }>;
+type ReplicaRemovalEffect = Extract<Effect, { kind: 'copyGoes' }>;
 
 /** Tags that some of the servers have and others lack: what all of them have chooses nobody. */
 function tagsOf(
   model: ClusterModel,
   stream: StreamModel | undefined,
   candidates: readonly ServerName[],
-): NonNullable<CopyGoes['tags']> {
+): NonNullable<ReplicaRemovalEffect['tags']> {
   if (stream === undefined || !takesTags(model, stream)) return 'versionTooOld';
   const tags = new Set(candidates.flatMap((name) => model.servers.get(name)?.tags ?? []));
   const choices = [...tags]
@@ -86,19 +92,24 @@ function tagsOf(
  * refuses: only for streams that have none.
  */
 function takesTags(model: ClusterModel, { config }: StreamModel): boolean {
-  if (knows(model, ownTagsSince)) return true;
+  if (allServersSupport(model, moveTagsSince)) return true;
   return config !== null && config.placementTags.length === 0 && (config.placementCluster ?? '') === '';
 }
 
-function refusal(model: ClusterModel, command: Move, effect: CopyGoes, context: PermitContext): RefusalReason | null {
+function refusal(
+  model: ClusterModel,
+  command: Move,
+  effect: ReplicaRemovalEffect,
+  context: PermitContext,
+): RefusalReason | null {
   const stream = model.streams.get(command.stream);
   const reason = changeRefusal(model, stream, context);
   if (reason !== null || !stream) return reason ?? 'notReported';
   if (isChanging(stream)) return 'changing';
-  const copy = stream.copies.find(({ server }) => server === command.from);
-  if (!copy) return 'notACopy';
-  if (copy.presence.kind !== 'answering') return 'copySilent';
-  if (isOnlyCopyAtRisk(stream, knows(model, movedKeptSince))) return 'onlyCopyAtRisk';
+  const replica = stream.copies.find(({ server }) => server === command.from);
+  if (!replica) return 'notACopy';
+  if (replica.presence.kind !== 'answering') return 'copySilent';
+  if (isSingleReplicaAtRisk(stream, allServersSupport(model, durableMoveSince))) return 'onlyCopyAtRisk';
   if (command.tag !== undefined && effect.tags === 'versionTooOld') return 'versionTooOld';
   return effect.candidates.length > 0 ? null : 'noRoomElsewhere';
 }

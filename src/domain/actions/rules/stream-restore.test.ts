@@ -5,8 +5,8 @@ import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import type { HeldConfig } from '../../config/schema/hold';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
-import type { Looked, StreamContent } from '../commands/looked';
-import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
+import type { PreflightResult, StreamContent } from '../commands/preflight';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
 
 const account = accountId('APP');
 const domain = domainName('');
@@ -42,9 +42,9 @@ const content: StreamContent = {
   },
   ...{ sealed: false, denyDelete: false, denyPurge: false },
 };
-const looked = (change: Partial<HeldConfig> = {}, found: StreamContent | null = null): Looked => ({
+const looked = (change: Partial<HeldConfig> = {}, found: StreamContent | null = null): PreflightResult => ({
   kind: 'streamAgainst',
-  held: { ...held, ...change },
+  comparison: { ...held, ...change },
   content: found,
 });
 const there = { present: '{"name":"N"}', created: 'then' };
@@ -57,12 +57,12 @@ const command: Extract<Command, { kind: 'streamRestore' }> = {
   state: '{"messages":10}',
   holding: { messages: 10, bytes: 100, firstSeq: 2, lastSeq: 12, consumers: 1 },
 };
-const plan = (of: Looked, change: Partial<PermitContext> = {}) =>
-  planCommand(model, command, { ...context, looked: of, ...change });
+const plan = (of: PreflightResult, change: Partial<PermitContext> = {}) =>
+  planCommand(model, command, { ...context, preflight: of, ...change });
 
 describe('the restore of a stream', () => {
   it('looks for one of its name, and sends its configuration with the state of the backup', () => {
-    expect(lookOf(model, command)).toEqual({
+    expect(preflightOf(model, command)).toEqual({
       kind: 'streamAgainst',
       stream: streamKey(domain, account, streamName('N')),
       config: command.config,
@@ -79,12 +79,12 @@ describe('the restore of a stream', () => {
       olderCli: 'nats stream restore ./N-backup --replicas=3',
     });
     expect(JSON.parse(plan(looked()).request?.body ?? '')).toEqual({ config: { name: 'N' }, state: { messages: 10 } });
-    expect(changesMembers(command)).toBe(false);
+    expect(changesPeers(command)).toBe(false);
   });
 
   it('is no command of the nats tool under another name', () => {
     const other = { ...command, original: 'OTHER' };
-    expect(planCommand(model, other, { ...context, looked: looked() }).cli).toBe('');
+    expect(planCommand(model, other, { ...context, preflight: looked() }).cli).toBe('');
   });
 
   it('replaces nothing, and is refused where making a stream is', () => {
@@ -103,7 +103,7 @@ describe('the restore of a stream', () => {
       planCommand(modelOf(cluster.withServer(young, { version, started: 0 }).poll(ms), ms + 200), command, {
         ...context,
         now: at(ms + 200),
-        looked: looked(),
+        preflight: looked(),
       }).permit;
     for (const ms of [1_000, 20_000, 40_000])
       expect(asked('n3', '2.15.1', ms)).toEqual({ kind: 'refused', reason: 'serverYoung' });

@@ -5,9 +5,9 @@ import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
-import type { Looked } from '../commands/looked';
-import { isShort } from '../preconditions/group';
-import { changesMembers, lookOf, planCommand, verdictOf } from './actions';
+import type { PreflightResult } from '../commands/preflight';
+import { isUnderReplicated } from '../preconditions/group';
+import { changesPeers, planCommand, preflightOf, verdictOf } from './actions';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const to = (replicas: number) => ({ kind: 'streamScale', stream, replicas }) as const;
@@ -15,7 +15,7 @@ const three = aCluster()
   .withServers('n1', 'n2', 'n3', 'n4', 'n5')
   .withStream('S', ['n1', 'n2', 'n3'], { config: true, lastSeq: 500 });
 const single = three.withStream('S', ['n1'], { config: true });
-const read = (replicas: number, rest = '{"max_age":9007199254740993,"name":"S"}'): Looked => ({
+const read = (replicas: number, rest = '{"max_age":9007199254740993,"name":"S"}'): PreflightResult => ({
   kind: 'streamConfig',
   replicas,
   rest,
@@ -25,7 +25,7 @@ const context: PermitContext = {
   now: at(200),
   maxAge: defaultMaxAge,
   apiPrefix: (account) => [account, '$JS', 'API'],
-  looked: read(3),
+  preflight: read(3),
 };
 const planned = (observations: readonly Observation[], replicas: number, change: Partial<PermitContext> = {}) =>
   planCommand(modelOf(observations, 200), to(replicas), { ...context, ...change });
@@ -35,13 +35,13 @@ const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('a change of the number of copies', () => {
   it('asks for the configuration of that stream, and changes members', () => {
-    expect(lookOf(modelOf(three.poll(0), 200), to(5))).toEqual({
+    expect(preflightOf(modelOf(three.poll(0), 200), to(5))).toEqual({
       kind: 'streamConfig',
       account: 'APP',
       domain: '',
       stream: 'S',
     });
-    expect(changesMembers(to(5))).toBe(true);
+    expect(changesPeers(to(5))).toBe(true);
   });
 
   it('sends the configuration back as it was read, digit by digit, with another number', () => {
@@ -66,7 +66,7 @@ describe('a change of the number of copies', () => {
   });
 
   it('is refused, and nothing can be sent, while the configuration is not read', () => {
-    expect(plan(three, 5, { looked: { kind: 'nothing' } })).toMatchObject({
+    expect(plan(three, 5, { preflight: { kind: 'nothing' } })).toMatchObject({
       permit: refused('configUnread'),
       request: null,
     });
@@ -102,7 +102,7 @@ describe('a change of the number of copies', () => {
 
   it('is refused at the limit of HA assets, which an only copy is not yet', () => {
     const model = atAssetLimit(modelOf(single.poll(0), 200), '2.15.3');
-    expect(planCommand(model, to(3), { ...context, looked: read(1) }).permit).toEqual(refused('tooFewServers'));
+    expect(planCommand(model, to(3), { ...context, preflight: read(1) }).permit).toEqual(refused('tooFewServers'));
   });
 
   it('is refused while a copy is silent or lacks messages, but for the leader to stay alone', () => {
@@ -119,9 +119,9 @@ describe('a change of the number of copies', () => {
   });
 
   it('is done when all copies are there, complete, and nothing else of the configuration is different', () => {
-    const before = plan(single, 3, { looked: read(1) });
+    const before = plan(single, 3, { preflight: read(1) });
     expect(before.permit).toEqual({ kind: 'allowed' });
-    const verdict = (cluster: TestCluster, looked: Looked) =>
+    const verdict = (cluster: TestCluster, looked: PreflightResult) =>
       verdictOf(modelOf([...single.poll(0), ...cluster.poll(300)], 500), before, looked);
     expect(verdict(three, read(3))).toEqual({ kind: 'done', result: { kind: 'copies', members: ['n1', 'n2', 'n3'] } });
     expect(verdict(three, read(3, '{"max_age":0,"name":"S"}'))).toEqual({ kind: 'open', reason: 'otherChange' });
@@ -144,7 +144,7 @@ describe('a change of the number of copies', () => {
 
 describe('a set of copies', () => {
   it('is short when fewer are there than configured, and a leader has them', () => {
-    const shortIn = (cluster: TestCluster) => isShort(modelOf(cluster.poll(0), 200).streams.get(stream)!);
+    const shortIn = (cluster: TestCluster) => isUnderReplicated(modelOf(cluster.poll(0), 200).streams.get(stream)!);
     expect(shortIn(three)).toBe(false);
     expect(shortIn(three.changeStream('S', { on: ['n1', 'n2'] }))).toBe(true);
     expect(shortIn(three.changeStream('S', { on: ['n1', 'n2'], leader: null }))).toBe(false);

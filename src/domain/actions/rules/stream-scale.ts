@@ -1,12 +1,12 @@
 import { natsCommand } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/model';
 import { fitContext, tagOf, wishesOf } from '../../cluster/placement/fit';
-import type { Action, PermitContext, Verdict } from '../commands/action';
-import { mostReplicas, type Command, type Effect, type GroupSize } from '../commands/command';
-import { noLook, nothingLooked } from '../commands/looked';
+import type { Action, PermitContext, Verification } from '../commands/action';
+import { maxStreamReplicas, type Command, type Effect, type GroupSize } from '../commands/command';
+import { noPreflight, noPreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
-import { basisOf, isChanging, isWhole, membersOf } from '../preconditions/group';
-import { changeRefusal, sparesOf } from './stream-copies';
+import { basisOf, isChanging, isInSync, peersOf } from '../preconditions/group';
+import { changeRefusal, replacementCandidates } from './stream-replicas';
 
 type Scale = Extract<Command, { kind: 'streamScale' }>;
 
@@ -16,19 +16,19 @@ type Scale = Extract<Command, { kind: 'streamScale' }>;
  */
 export const streamScale: Action<Scale> = {
   reply: 'info',
-  changesMembers: true,
-  look: (model, { stream: key }) => {
+  changesPeers: true,
+  preflight: (model, { stream: key }) => {
     const stream = model.streams.get(key);
     return stream
       ? { kind: 'streamConfig', account: stream.account, domain: stream.domain, stream: stream.name }
-      : noLook;
+      : noPreflight;
   },
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const reason = refusal(model, stream, command, context);
     const prefix = stream ? context.apiPrefix(stream.account, stream.domain) : null;
-    const looked = context.looked ?? nothingLooked;
-    const config = looked.kind === 'streamConfig' ? looked : null;
+    const preflight = context.preflight ?? noPreflightResult;
+    const config = preflight.kind === 'streamConfig' ? preflight : null;
     return {
       command,
       permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
@@ -48,17 +48,18 @@ export const streamScale: Action<Scale> = {
       madeAt: context.now,
     };
   },
-  verdict: (model, { basis }, { stream: key, replicas }, looked): Verdict => {
+  verdict: (model, { basis }, { stream: key, replicas }, preflight): Verification => {
     const stream = model.streams.get(key);
     if (!stream) return { kind: 'open', reason: 'timeout' };
-    const members = membersOf(stream);
-    const copied = members.length === replicas && stream.copies.length === replicas && stream.copies.every(isWhole);
+    const members = peersOf(stream);
+    const copied = members.length === replicas && stream.copies.length === replicas && stream.copies.every(isInSync);
     if (stream.group.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
-    if (looked.kind !== 'streamConfig' || looked.replicas !== replicas) return { kind: 'open', reason: 'timeout' };
+    if (preflight.kind !== 'streamConfig' || preflight.replicas !== replicas)
+      return { kind: 'open', reason: 'timeout' };
     if (stream.replicas !== replicas || !copied || stream.group.desired !== null)
       return { kind: 'open', reason: 'running' };
     // Compared without the number, which is to differ.
-    return basis.asked === undefined || basis.asked.endsWith(restOf(looked.rest))
+    return basis.asked === undefined || basis.asked.endsWith(restOf(preflight.rest))
       ? { kind: 'done', result: { kind: 'copies', members } }
       : { kind: 'open', reason: 'otherChange' };
   },
@@ -83,9 +84,9 @@ function refusal(
   if (reason !== null || !stream) return reason ?? 'notReported';
   if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
   if (stream.replicas === null) return 'dataTooOld';
-  if (context.looked?.kind !== 'streamConfig') return 'configUnread';
+  if (context.preflight?.kind !== 'streamConfig') return 'configUnread';
   if (isChanging(stream)) return 'changing';
-  if (replicas === stream.replicas || replicas < 1 || replicas > mostReplicas) return 'sameReplicas';
+  if (replicas === stream.replicas || replicas < 1 || replicas > maxStreamReplicas) return 'sameReplicas';
   return replicasRefusal(model, stream, stream.replicas, replicas);
 }
 
@@ -97,18 +98,18 @@ export function replicasRefusal(
   to: number,
 ): RefusalReason | null {
   if (to > from) {
-    if (!stream.copies.every(isWhole)) return 'othersIncomplete';
-    return missing(model, stream, to) > 0 ? 'tooFewServers' : null;
+    if (!stream.copies.every(isInSync)) return 'othersIncomplete';
+    return unplaceableReplicas(model, stream, to) > 0 ? 'tooFewServers' : null;
   }
   // Before 2.15 the servers may keep a copy that lacks messages. One alone is the leader's, which is complete by definition.
-  return to === 1 || stream.copies.every(isWhole) ? null : 'othersIncomplete';
+  return to === 1 || stream.copies.every(isInSync) ? null : 'othersIncomplete';
 }
 
 /** Copies for which no server is known that could take one. Of servers that are alike in the unique tag, one takes one. */
-function missing(model: ClusterModel, stream: StreamModel, replicas: number): number {
+function unplaceableReplicas(model: ClusterModel, stream: StreamModel, replicas: number): number {
   const context = fitContext([...model.servers.values()]);
   const { uniqueTag } = wishesOf(stream, context);
-  const places = sparesOf(model, { ...stream, replicas }, null).map((name) => {
+  const places = replacementCandidates(model, { ...stream, replicas }, null).map((name) => {
     const server = context.servers.get(name);
     return uniqueTag === null || server === undefined ? name : tagOf(server, uniqueTag)?.toLowerCase();
   });
@@ -123,8 +124,8 @@ function effectOf(model: ClusterModel, stream: StreamModel | undefined, { replic
     to: replicas,
     before: sizeOf(from),
     after: sizeOf(replicas),
-    present: stream ? membersOf(stream) : [],
-    candidates: stream && replicas > from ? sparesOf(model, { ...stream, replicas }, null) : [],
+    present: stream ? peersOf(stream) : [],
+    candidates: stream && replicas > from ? replacementCandidates(model, { ...stream, replicas }, null) : [],
     messages: stream?.state?.messages ?? null,
     bytes: stream?.state?.bytes ?? null,
   };

@@ -1,7 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand } from '../../base/shell';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/model';
-import { commonRefusal, knows, stepDownBody, type Action, type PermitContext } from '../commands/action';
+import { allServersSupport, commonRefusal, stepDownBody, type Action, type PermitContext } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import {
@@ -9,11 +9,11 @@ import {
   groupRefusal,
   isChanging,
   stepDownRefusal,
-  stepDownVerdict,
   successors,
-  type Group,
+  verifyStepDown,
+  type ReplicatedAsset,
 } from '../preconditions/group';
-import { preferredSince } from '../preconditions/since';
+import { preferredSince } from '../preconditions/min-versions';
 
 type StreamStepDown = Extract<Command, { kind: 'streamStepDown' }>;
 type ConsumerStepDown = Extract<Command, { kind: 'consumerStepDown' }>;
@@ -21,7 +21,7 @@ type ConsumerStepDown = Extract<Command, { kind: 'consumerStepDown' }>;
 /** The leader of a stream gives up, and its members elect another one. */
 export const streamStepDown: Action<StreamStepDown> = {
   reply: 'success',
-  changesMembers: false,
+  changesPeers: false,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     return stepDownPlan(model, command, context, {
@@ -31,13 +31,13 @@ export const streamStepDown: Action<StreamStepDown> = {
       cli: ['stream cluster step-down', stream?.name ?? ''],
     });
   },
-  verdict: (model, { basis }, { stream, preferred }) => stepDownVerdict(model.streams.get(stream), basis, preferred),
+  verdict: (model, { basis }, { stream, preferred }) => verifyStepDown(model.streams.get(stream), basis, preferred),
 };
 
 /** The leader of a consumer gives up. Consumer and stream leaders are independent of each other. */
 export const consumerStepDown: Action<ConsumerStepDown> = {
   reply: 'success',
-  changesMembers: false,
+  changesPeers: false,
   plan: (model, command, context) => {
     const consumer: ConsumerModel | undefined = model.consumers.get(command.consumer);
     const stream = consumer && model.streams.get(consumer.stream);
@@ -49,12 +49,12 @@ export const consumerStepDown: Action<ConsumerStepDown> = {
     });
   },
   verdict: (model, { basis }, { consumer, preferred }) =>
-    stepDownVerdict(model.consumers.get(consumer), basis, preferred),
+    verifyStepDown(model.consumers.get(consumer), basis, preferred),
 };
 
-interface Target {
+interface StepDownTarget {
   readonly stream: StreamModel | undefined;
-  readonly group: Group | undefined;
+  readonly group: ReplicatedAsset | undefined;
   /** Behind the prefix of the account's API. */
   readonly tokens: readonly string[];
   readonly cli: readonly [string, ...string[]];
@@ -64,7 +64,7 @@ function stepDownPlan(
   model: ClusterModel,
   command: StreamStepDown | ConsumerStepDown,
   context: PermitContext,
-  { stream, group, tokens, cli: [call, ...names] }: Target,
+  { stream, group, tokens, cli: [call, ...names] }: StepDownTarget,
 ): Plan {
   const reason = refusal(model, command.preferred, context, stream, group);
   const prefix = stream ? context.apiPrefix(stream.account, stream.domain) : null;
@@ -84,7 +84,7 @@ function refusal(
   preferred: ServerName | null,
   context: PermitContext,
   stream: StreamModel | undefined,
-  group: Group | undefined,
+  group: ReplicatedAsset | undefined,
 ): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common !== null) return common;
@@ -94,6 +94,6 @@ function refusal(
   const state = groupRefusal(model, group, context);
   if (state !== null) return state;
   if (isChanging(stream)) return 'changing';
-  if (preferred !== null && !knows(model, preferredSince)) return 'versionTooOld';
+  if (preferred !== null && !allServersSupport(model, preferredSince)) return 'versionTooOld';
   return stepDownRefusal(group, preferred);
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
 import { rollingRestart } from '../../actions/checklists/rolling-restart';
-import { clusterOf } from '../../actions/evacuation/model';
+import { evacuationClusterOf } from '../../actions/evacuation/evacuation';
 import { successors } from '../../actions/preconditions/group';
 import { domainName, serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
@@ -29,7 +29,7 @@ function announced(): Replay {
 const serverOf = ({ model }: Replay, name = 'n3') => model.servers.get(serverName(name))!;
 const metaOf = ({ model }: Replay) => model.metas.get(hub)!;
 const restartOf = ({ model }: Replay, since = serverMs(at(0) + 3_600_000)) =>
-  rollingRestart(clusterOf(model), hub, since, () => true);
+  rollingRestart(evacuationClusterOf(model), hub, since, () => true);
 const states = (replay: Replay) =>
   Object.fromEntries(restartOf(replay).steps.map(({ id, state }) => [id, state] as const));
 
@@ -87,7 +87,7 @@ describe('a server in lame duck mode that goes on answering', () => {
 
   it('keeps a rolling restart from being begun', () => {
     const { model } = announced();
-    expect(rollingRestart(clusterOf(model), hub, null, () => true).steps).toMatchObject([
+    expect(rollingRestart(evacuationClusterOf(model), hub, null, () => true).steps).toMatchObject([
       {
         id: 'whole',
         state: 'blocked',

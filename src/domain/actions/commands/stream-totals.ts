@@ -1,7 +1,7 @@
 import { compare, type Count } from '../../base/count';
 
 /** What a stream holds: by `state` in `backup.json`, or by its leader's word. */
-export interface StreamHolding {
+export interface StreamTotals {
   readonly messages: Count;
   readonly bytes: Count;
   readonly firstSeq: Count;
@@ -10,7 +10,7 @@ export interface StreamHolding {
 }
 
 /** Is all there that was to come back? More may be: the servers go on taking messages while they copy, and afterwards. */
-export function holdsAll(found: Omit<StreamHolding, 'bytes'>, expected: Omit<StreamHolding, 'bytes'>): boolean {
+export function containsAll(found: Omit<StreamTotals, 'bytes'>, expected: Omit<StreamTotals, 'bytes'>): boolean {
   return (
     compare(found.messages, expected.messages) >= 0 &&
     compare(found.lastSeq, expected.lastSeq) >= 0 &&
@@ -19,7 +19,7 @@ export function holdsAll(found: Omit<StreamHolding, 'bytes'>, expected: Omit<Str
 }
 
 /** Can it be a part of what was to come back, and nothing else? */
-export function isPartOf(found: Omit<StreamHolding, 'bytes'>, expected: Omit<StreamHolding, 'bytes'>): boolean {
+export function isPartOf(found: Omit<StreamTotals, 'bytes'>, expected: Omit<StreamTotals, 'bytes'>): boolean {
   return (
     compare(found.messages, expected.messages) <= 0 &&
     compare(found.lastSeq, expected.lastSeq) <= 0 &&

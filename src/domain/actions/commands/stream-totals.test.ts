@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { holdsAll, isPartOf } from './holding';
+import { containsAll, isPartOf } from './stream-totals';
 
 const expected = { messages: 10, firstSeq: 2, lastSeq: 12, consumers: 1 };
 
 describe('what a restored stream holds', () => {
   it('is all of the backup where nothing is missing; more may have come', () => {
-    expect(holdsAll(expected, expected)).toBe(true);
-    expect(holdsAll({ ...expected, messages: 11, lastSeq: 13, consumers: 2 }, expected)).toBe(true);
-    expect(holdsAll({ ...expected, messages: 9 }, expected)).toBe(false);
-    expect(holdsAll({ ...expected, lastSeq: 11 }, expected)).toBe(false);
-    expect(holdsAll({ ...expected, consumers: 0 }, expected)).toBe(false);
-    expect(holdsAll({ ...expected, lastSeq: 2n ** 60n }, { ...expected, lastSeq: 2n ** 60n + 1n })).toBe(false);
+    expect(containsAll(expected, expected)).toBe(true);
+    expect(containsAll({ ...expected, messages: 11, lastSeq: 13, consumers: 2 }, expected)).toBe(true);
+    expect(containsAll({ ...expected, messages: 9 }, expected)).toBe(false);
+    expect(containsAll({ ...expected, lastSeq: 11 }, expected)).toBe(false);
+    expect(containsAll({ ...expected, consumers: 0 }, expected)).toBe(false);
+    expect(containsAll({ ...expected, lastSeq: 2n ** 60n }, { ...expected, lastSeq: 2n ** 60n + 1n })).toBe(false);
   });
 
   it('can be a part of it where nothing is more', () => {

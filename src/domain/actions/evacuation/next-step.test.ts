@@ -4,8 +4,8 @@ import { aRun, changed, evacuationIn, evacuationOf, type Known } from '../../../
 import { fc, test, tries } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName, type StreamKey } from '../../base/ids';
-import type { EvacuationCluster, EvacuationRun } from './model';
-import { mostAtOnce, nextStep } from './next';
+import type { EvacuationCluster, EvacuationRun } from './evacuation';
+import { maxConcurrentMoves, nextStep } from './next-step';
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const five = ['A', 'B', 'C'].reduce<TestCluster>(
@@ -187,7 +187,7 @@ describe('an evacuation, from the first step to the last', () => {
       const changing = [...modelOf(servers.cluster.poll(0), 100).streams.values()].filter(
         ({ copies, replicas }) => copies.length > replicas!,
       );
-      expect(changing.length).toBeLessThanOrEqual(mostAtOnce);
+      expect(changing.length).toBeLessThanOrEqual(maxConcurrentMoves);
     }
     const { rows, verdict } = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
     const kinds = new Set(rows.map(({ phase }) => phase.kind));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
-import { nameIn } from './name-in';
+import { nameInConfig } from './config-name';
 
 describe('the name in a configuration', () => {
   it.each([
@@ -19,17 +19,17 @@ describe('the name in a configuration', () => {
     ['', ['name'], ''],
     ['{"name":"ORD', ['name'], ''],
   ])('of %s is found in %j', (config, fields, name) => {
-    expect(nameIn(config, ...fields)).toBe(name);
+    expect(nameInConfig(config, ...fields)).toBe(name);
   });
 
   test.prop([fc.string(), fc.json()])('never throws, whatever the text is', (text, json) => {
-    expect([typeof nameIn(text, 'name'), typeof nameIn(json, 'name')]).toEqual(['string', 'string']);
+    expect([typeof nameInConfig(text, 'name'), typeof nameInConfig(json, 'name')]).toEqual(['string', 'string']);
   });
 
   test.prop([fc.string({ minLength: 1 }), fc.dictionary(fc.string(), fc.jsonValue())])(
     'is the one that was written',
     (name, others) => {
-      expect(nameIn(JSON.stringify({ ...others, name }), 'name')).toBe(name);
+      expect(nameInConfig(JSON.stringify({ ...others, name }), 'name')).toBe(name);
     },
   );
 });

@@ -1,7 +1,7 @@
 import type { AccountModel, StreamModel } from '../../cluster/model/model';
 import type { JszTotals } from '../../replies/jsz';
 import { isPublicKey } from '../../session/access/route';
-import { isOn, type Member } from './server-loss';
+import { isOn, type PeerIdentity } from './server-loss';
 
 /**
  * May it hold streams of accounts that nobody names? In operator mode a server loads an account when a client of it comes, and
@@ -10,10 +10,12 @@ import { isOn, type Member } from './server-loss';
  */
 export function mayHoldUnloaded(
   { accounts, streams }: { readonly accounts: Iterable<AccountModel>; readonly streams: Iterable<StreamModel> },
-  member: Member,
+  identity: PeerIdentity,
   totals: JszTotals | null,
 ): boolean {
   if (![...accounts].some(({ id }) => isPublicKey(id))) return false;
-  const known = [...streams].filter(({ copies }) => copies.some((copy) => isOn(copy, member) && copy.state !== null));
+  const known = [...streams].filter(({ copies: replicas }) =>
+    replicas.some((replica) => isOn(replica, identity) && replica.state !== null),
+  );
   return totals === null || totals.streams > known.length;
 }

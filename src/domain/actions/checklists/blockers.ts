@@ -1,12 +1,12 @@
 import type { DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { MetaGroup, MetaPeer, StreamModel } from '../../cluster/model/model';
 import { isLeaving, isStaying } from '../../cluster/model/presence';
-import type { EvacuationCluster } from '../evacuation/model';
+import type { EvacuationCluster } from '../evacuation/evacuation';
 import { readinessOf } from '../evacuation/plan';
 import { isChanging } from '../preconditions/group';
-import type { Hindrance } from './model';
+import type { Blocker } from './checklist';
 
-export interface Wanted {
+export interface BlockerOptions {
   /** Every copy has to be complete, too: before the next server of a restart goes. */
   readonly complete: boolean;
   /** Streams that move on purpose: what they seem to lack says nothing. */
@@ -14,20 +14,20 @@ export interface Wanted {
 }
 
 /** What does not hold in a domain. Only asked while the link is live: otherwise nothing is known at all. */
-export function hindrancesOf(cluster: EvacuationCluster, domain: DomainName, wanted: Wanted): readonly Hindrance[] {
+export function blockersOf(cluster: EvacuationCluster, domain: DomainName, wanted: BlockerOptions): readonly Blocker[] {
   const meta = cluster.metas.find((one) => one.domain === domain);
-  return [...ofMeta(meta, wanted), ...ofStreams(cluster, domain, wanted)];
+  return [...metaBlockers(meta, wanted), ...streamBlockers(cluster, domain, wanted)];
 }
 
-function ofMeta(meta: MetaGroup | undefined, { complete }: Wanted): readonly Hindrance[] {
+function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions): readonly Blocker[] {
   if (meta?.leadership.kind !== 'led') return [{ kind: 'noMetaLeader' }];
   const leaving = meta.peers.flatMap(({ server, presence }) =>
     server !== null && isLeaving(presence) ? [server] : [],
   );
-  const silent = meta.peers.filter((peer) => !isLeaving(peer.presence) && !isThere(peer, complete));
+  const notResponding = meta.peers.filter((peer) => !isLeaving(peer.presence) && !isPeerReady(peer, complete));
   const ghosts = meta.peers.filter(({ server, ghost }) => server === null || ghost);
   const { have, need, of } = meta.quorum;
-  const names = silent.flatMap(({ server, ghost }): readonly ServerName[] =>
+  const names = notResponding.flatMap(({ server, ghost }): readonly ServerName[] =>
     server === null || ghost ? [] : [server],
   );
   return [
@@ -39,15 +39,19 @@ function ofMeta(meta: MetaGroup | undefined, { complete }: Wanted): readonly Hin
 }
 
 /** Its mark is that of the leader's word: heard lately, and its log not behind. */
-function isThere({ presence, mark }: MetaPeer, complete: boolean): boolean {
+function isPeerReady({ presence, mark }: MetaPeer, complete: boolean): boolean {
   return isStaying(presence) && (!complete || mark === 'ok');
 }
 
-function ofStreams({ streams }: EvacuationCluster, domain: DomainName, wanted: Wanted): readonly Hindrance[] {
-  const found: Found = { stopped: [], notWhole: [], changing: [], unread: [] };
+function streamBlockers(
+  { streams }: EvacuationCluster,
+  domain: DomainName,
+  wanted: BlockerOptions,
+): readonly Blocker[] {
+  const found: StreamsByBlocker = { stopped: [], notWhole: [], changing: [], unread: [] };
   for (const stream of streams) {
     if (stream.domain !== domain || wanted.moving?.has(stream.key) === true) continue;
-    const kind = lackOf(stream, wanted.complete);
+    const kind = blockerKindOf(stream, wanted.complete);
     if (kind !== null) found[kind].push(stream);
   }
   return (['stopped', 'notWhole', 'changing', 'unread'] as const).flatMap((kind) =>
@@ -55,10 +59,10 @@ function ofStreams({ streams }: EvacuationCluster, domain: DomainName, wanted: W
   );
 }
 
-type Lack = 'stopped' | 'notWhole' | 'changing' | 'unread';
-type Found = Record<Lack, StreamModel[]>;
+type StreamBlockerKind = 'stopped' | 'notWhole' | 'changing' | 'unread';
+type StreamsByBlocker = Record<StreamBlockerKind, StreamModel[]>;
 
-function lackOf(stream: StreamModel, complete: boolean): Lack | null {
+function blockerKindOf(stream: StreamModel, complete: boolean): StreamBlockerKind | null {
   // Its servers are too old for it: to restart them with another version is the cure.
   if (stream.offline !== null) return null;
   switch (stream.health) {

@@ -1,5 +1,5 @@
 /** The name within a configuration; empty where it has none. Integers may be rounded here: they are not looked at. */
-export function nameIn(config: string, ...fields: readonly string[]): string {
+export function nameInConfig(config: string, ...fields: readonly string[]): string {
   try {
     const value: unknown = JSON.parse(config);
     if (typeof value !== 'object' || value === null) return '';

@@ -14,7 +14,7 @@ export interface EvacuationCluster {
 }
 
 /** Why no other server takes the copy. */
-export type Stay =
+export type StayReason =
   /** Every server of its cluster holds a copy already. */
   | { readonly kind: 'everywhere' }
   /** Its placement asks for tags that no other server has. */
@@ -28,30 +28,30 @@ export type Stay =
   | { readonly kind: 'noneFits' };
 
 /** Why its turn cannot come yet. */
-export type Wait = 'turn' | 'noLeader' | 'changing' | 'incomplete' | 'unread';
+export type WaitReason = 'turn' | 'noLeader' | 'changing' | 'incomplete' | 'unread';
 
 /** How far the new copy is, by its own store. */
-export interface Filling {
+export interface CatchUpProgress {
   readonly server: ServerName;
   /** 0 to 1; `null`: it has not said. */
   readonly share: number | null;
   readonly left: DurationMs | null;
 }
 
-export type Phase =
-  | { readonly kind: 'waits'; readonly why: Wait }
-  | { readonly kind: 'stays'; readonly why: Stay }
+export type EvacuationPhase =
+  | { readonly kind: 'waits'; readonly why: WaitReason }
+  | { readonly kind: 'stays'; readonly why: StayReason }
   /** Asked for, and the copy is still there. `desired`: what the leader is at (2.15). */
-  | { readonly kind: 'moves'; readonly desired: DesiredFacts | null; readonly filling: Filling | null }
+  | { readonly kind: 'moves'; readonly desired: DesiredFacts | null; readonly filling: CatchUpProgress | null }
   /** The copy is gone from the server, and the new one is not complete: up to 2.10 it goes first. */
-  | { readonly kind: 'fills'; readonly filling: Filling | null }
+  | { readonly kind: 'fills'; readonly filling: CatchUpProgress | null }
   | { readonly kind: 'gone' }
   | { readonly kind: 'failed'; readonly outcome: Outcome };
 
 /** One stream of an evacuation. */
 export interface EvacuationRow {
   readonly stream: StreamModel;
-  readonly phase: Phase;
+  readonly phase: EvacuationPhase;
   /** It leads there. */
   readonly leads: boolean;
   /** Servers that could take the copy, the likeliest first, with what goes before it taken into account. */
@@ -59,15 +59,15 @@ export interface EvacuationRow {
 }
 
 /** What keeps a server from being stopped without loss. */
-export type Verdict =
+export type EvacuationVerdict =
   | { readonly kind: 'safe' }
   /** It does not answer, or has not said what it holds. */
   | { readonly kind: 'notKnown' }
   | {
       readonly kind: 'left';
-      readonly copies: number;
+      readonly replicas: number;
       /** Of these, the only ones of their stream. */
-      readonly onlyCopies: number;
+      readonly singleReplicas: number;
       readonly leads: number;
       /** Copies of consumers, by the server's own count. */
       readonly consumers: number;
@@ -79,11 +79,11 @@ export type Verdict =
 /** An evacuation as it stands. */
 export interface Evacuation {
   readonly rows: readonly EvacuationRow[];
-  readonly verdict: Verdict;
+  readonly verdict: EvacuationVerdict;
 }
 
 /** What stops an evacuation by itself, and does not let one begin. */
-export type Alarm =
+export type EvacuationAlarm =
   | { readonly kind: 'linkNotLive' }
   | { readonly kind: 'noMetaLeader' }
   /** As many members of the meta group answer as it needs. */
@@ -100,13 +100,13 @@ export type Alarm =
   | { readonly kind: 'requestFailed'; readonly outcome: Outcome };
 
 /** `allAtOnce`: one request for the whole server (2.15), where every stream has a server to go to. */
-export type Pace = 'paced' | 'allAtOnce';
+export type EvacuationPace = 'paced' | 'allAtOnce';
 
-export type RunState =
+export type EvacuationRunState =
   | { readonly kind: 'running' }
   /** Nothing more is begun; what was begun goes on. */
   | { readonly kind: 'paused' }
-  | { readonly kind: 'stopped'; readonly alarm: Alarm }
+  | { readonly kind: 'stopped'; readonly alarm: EvacuationAlarm }
   /** What runs is taken back. */
   | { readonly kind: 'cancelling' }
   | { readonly kind: 'cancelled' }
@@ -116,8 +116,8 @@ export type RunState =
 export interface EvacuationRun {
   readonly server: ServerName;
   readonly domain: DomainName;
-  readonly pace: Pace;
-  readonly state: RunState;
+  readonly pace: EvacuationPace;
+  readonly state: EvacuationRunState;
   readonly startedAt: LocalMs;
   /** Streams that had a copy there since it began. */
   readonly streams: readonly StreamKey[];
@@ -132,20 +132,20 @@ export interface EvacuationRun {
 
 export type EvacuationRequest =
   /** Begins, or goes on after a pause or an alarm. */
-  | { readonly kind: 'start'; readonly server: ServerName; readonly domain: DomainName; readonly pace: Pace }
+  | { readonly kind: 'start'; readonly server: ServerName; readonly domain: DomainName; readonly pace: EvacuationPace }
   | { readonly kind: 'pause' }
   /** Takes back what runs, also what an earlier page began. */
   | { readonly kind: 'cancel'; readonly server: ServerName; readonly domain: DomainName };
 
 /** Why an evacuation does not begin. */
 export type EvacuationRefusal =
-  | Alarm
+  | EvacuationAlarm
   | { readonly kind: 'readOnly' }
   /** A change of members runs, in this page or another one of this browser. */
   | { readonly kind: 'anotherRunning' };
 
 /** The rows of a model. */
-export function clusterOf({ link, servers, metas, streams, accounts }: ClusterModel): EvacuationCluster {
+export function evacuationClusterOf({ link, servers, metas, streams, accounts }: ClusterModel): EvacuationCluster {
   return {
     link,
     servers: [...servers.values()],

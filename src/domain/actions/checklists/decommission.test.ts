@@ -4,9 +4,9 @@ import { aRun, changed } from '../../../testing/evacuate';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { clusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/model';
-import type { CheckStep } from './model';
-import { takeOut } from './take-out';
+import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
+import type { ChecklistStep } from './checklist';
+import { decommissionChecklist } from './decommission';
 
 const n1 = serverName('n1');
 const hub = domainName('');
@@ -20,7 +20,7 @@ const full = five
   .withStream('ELSEWHERE', ['n2', 'n3', 'n4'], config);
 const empty = five.withStream('THREE', ['n4', 'n2', 'n3'], config).withStream('ONE', ['n2'], config);
 
-const seen = (observations: readonly Observation[], ms = 200) => clusterOf(modelOf(observations, ms));
+const seen = (observations: readonly Observation[], ms = 200) => evacuationClusterOf(modelOf(observations, ms));
 /** What the others see once it has missed so many rounds. */
 const gone = (before: TestCluster, after = before, missed = 3) => {
   const left = after.kill('n1');
@@ -28,11 +28,11 @@ const gone = (before: TestCluster, after = before, missed = 3) => {
   return seen([...before.poll(0), ...left.rounds(2000, missed - 1), ...left.poll(ms)], ms + 200);
 };
 const listOf = (cluster: EvacuationCluster, run: EvacuationRun | null = null, isReached = true) =>
-  takeOut(cluster, n1, run, () => isReached);
+  decommissionChecklist(cluster, n1, run, () => isReached);
 const states = (...args: Parameters<typeof listOf>) =>
   Object.fromEntries(listOf(...args).steps.map(({ id, state }) => [id, state]));
-const step = <Id extends CheckStep['id']>(id: Id, ...args: Parameters<typeof listOf>) =>
-  listOf(...args).steps.find((one): one is Extract<CheckStep, { readonly id: Id }> => one.id === id)!;
+const step = <Id extends ChecklistStep['id']>(id: Id, ...args: Parameters<typeof listOf>) =>
+  listOf(...args).steps.find((one): one is Extract<ChecklistStep, { readonly id: Id }> => one.id === id)!;
 
 describe('the check-list of a server that is taken out for good', () => {
   it('begins with its leaders where nothing is broken, and locks what comes after', () => {
@@ -154,9 +154,14 @@ describe('the check-list of a server that is taken out for good', () => {
   });
 
   it('is behind of a server that nobody speaks of any more, once the meta group does not count it', () => {
-    const list = takeOut(seen(full.poll(0)), serverName('n9'), null, () => true);
+    const list = decommissionChecklist(seen(full.poll(0)), serverName('n9'), null, () => true);
     expect(list).toMatchObject({ known: false, ended: true });
-    const leaderless = takeOut(seen(full.withMetaLeader(null).poll(0)), serverName('n9'), null, () => true);
+    const leaderless = decommissionChecklist(
+      seen(full.withMetaLeader(null).poll(0)),
+      serverName('n9'),
+      null,
+      () => true,
+    );
     expect(leaderless.ended).toBe(false);
     expect(leaderless.steps[0]?.state).toBe('unknown');
   });

@@ -11,10 +11,10 @@ import {
   type Obstacle,
 } from '../../cluster/placement/fit';
 import { placementRow } from '../../cluster/placement/row';
-import type { Stay } from './model';
+import type { StayReason } from './evacuation';
 
 /** Where the copies of a server could go, asked one after the other: each takes room from those that come after it. */
-export class Fit {
+export class ReplicaPlacer {
   readonly #from: ServerName;
   readonly #servers: Map<ServerName, ServerModel>;
   readonly #context: FitContext;
@@ -30,30 +30,36 @@ export class Fit {
   place(stream: StreamModel): readonly ServerName[] {
     const row = placementRow(stream, nothing);
     const others = { ...row, cells: row.cells.filter(({ server }) => server !== this.#from) };
-    const wishes = wishesOf(stream, this.#context);
+    const constraints = wishesOf(stream, this.#context);
     const bytes = stream.state?.bytes ?? 0;
-    const found = candidatesFor(others, wishes, this.#context).filter(
-      (name) => name !== this.#from && this.#holds(name, wishes.storage, bytes),
+    const found = candidatesFor(others, constraints, this.#context).filter(
+      (name) => name !== this.#from && this.#holds(name, constraints.storage, bytes),
     );
     const [first] = found;
-    if (first !== undefined) this.#take(first, stream, wishes.maxBytes ?? bytes);
+    if (first !== undefined) this.#take(first, stream, constraints.maxBytes ?? bytes);
     return found;
   }
 
   /** Why nobody takes it. */
-  stay(stream: StreamModel): Stay {
-    const wishes = wishesOf(stream, this.#context);
+  stay(stream: StreamModel): StayReason {
+    const constraints = wishesOf(stream, this.#context);
     const holders = stream.copies.flatMap(({ server }) => (server === null ? [] : [server]));
     const rest = [...this.#servers.values()].filter(
       ({ name, domain, cluster }) =>
-        !holders.includes(name) && domain === stream.domain && (wishes.cluster === null || cluster === wishes.cluster),
+        !holders.includes(name) &&
+        domain === stream.domain &&
+        (constraints.cluster === null || cluster === constraints.cluster),
     );
     if (rest.length === 0) return { kind: 'everywhere' };
     const remaining = holders.filter((name) => name !== this.#from);
-    const kinds = new Set(rest.map((server) => kindOf(obstacles(stream, wishes, server, remaining, this.#context))));
+    const kinds = new Set(
+      rest.map((server) => kindOf(obstacles(stream, constraints, server, remaining, this.#context))),
+    );
     const [kind, another] = kinds;
     if (kind === undefined || another !== undefined) return { kind: 'noneFits' };
-    return kind === 'tags' ? { kind, tags: [...wishes.tags, ...wishes.forbidden.map((tag) => `!${tag}`)] } : { kind };
+    return kind === 'tags'
+      ? { kind, tags: [...constraints.tags, ...constraints.forbidden.map((tag) => `!${tag}`)] }
+      : { kind };
   }
 
   /** Servers check the room only where a stream has `max_bytes`: what is there needs it all the same. */
@@ -79,9 +85,9 @@ export class Fit {
 
 const nothing: ReadonlySet<ServerName> = new Set();
 
-type Kind = 'tags' | 'uniqueTag' | 'noRoom' | 'noneFits';
+type ObstacleSummary = 'tags' | 'uniqueTag' | 'noRoom' | 'noneFits';
 
-function kindOf(found: readonly Obstacle[]): Kind {
+function kindOf(found: readonly Obstacle[]): ObstacleSummary {
   const kinds = new Set(found.map(({ kind }) => kind));
   if (kinds.has('missingTag') || kinds.has('forbiddenTag')) return 'tags';
   if (kinds.has('uniqueTaken') || kinds.has('noUniqueTag')) return 'uniqueTag';

@@ -8,11 +8,11 @@ import { candidatesFor } from '../../cluster/placement/explain';
 import { fitContext, wishesOf } from '../../cluster/placement/fit';
 import { placementRow } from '../../cluster/placement/row';
 import { quorumOf } from '../../cluster/raft/quorum';
-import { commonRefusal, inToolWords, knows, type Action, type PermitContext } from '../commands/action';
+import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
 import type { Command, Effect, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { basisOf, copiesVerdict, groupRefusal, isChanging, isWhole, leaderOf, membersOf } from '../preconditions/group';
-import { evacuateSince } from '../preconditions/since';
+import { basisOf, groupRefusal, isChanging, isInSync, leaderOf, peersOf, verifyReplicas } from '../preconditions/group';
+import { evacuateSince } from '../preconditions/min-versions';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
 type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;
@@ -23,25 +23,25 @@ type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;
  */
 export const streamPeerRemove: Action<PeerRemove> = {
   reply: 'success',
-  changesMembers: true,
+  changesPeers: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const prefix = stream ? context.apiPrefix(stream.account, stream.domain) : null;
     const body = JSON.stringify({ peer: command.server });
     return {
       ...planOf(model, command, context, peerRemoveRefusal(model, command, context)),
-      effect: copyGoes(model, stream, command.server),
+      effect: replicaRemovalEffect(model, stream, command.server),
       request: prefix && { subject: [...prefix, 'STREAM', 'PEER', 'REMOVE', stream?.name ?? ''], body },
       cli: natsCommand('stream cluster peer-remove', [stream?.name ?? '', command.server]),
     };
   },
-  verdict: (model, _plan, { stream, server }) => copiesVerdict(model.streams.get(stream), server),
+  verdict: (model, _plan, { stream, server }) => verifyReplicas(model.streams.get(stream), server),
 };
 
 /** Ends the change of members that is under way; from 2.15 on also one of the replicas or the retention. */
 export const streamCancelMove: Action<CancelMove> = {
   reply: 'info',
-  changesMembers: true,
+  changesPeers: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const subject = accountSubject('CANCEL_MOVE', stream);
@@ -51,8 +51,10 @@ export const streamCancelMove: Action<CancelMove> = {
       effect: { kind: 'changeEnds', status },
       request: stream ? { subject, body: '{}' } : null,
       // The tool asks as the account itself, which servers take from 2.15 on.
-      ...inToolWords(
-        stream && knows(model, evacuateSince) ? natsCommand('stream cluster cancel-move', [stream.name]) : null,
+      ...cliWithFallback(
+        stream && allServersSupport(model, evacuateSince)
+          ? natsCommand('stream cluster cancel-move', [stream.name])
+          : null,
         natsRequest(subject, '{}'),
       ),
     };
@@ -66,12 +68,12 @@ export const streamCancelMove: Action<CancelMove> = {
   },
 };
 
-type StreamChange = PeerRemove | CancelMove | Extract<Command, { kind: 'streamMove' }>;
+type PeerChangeCommand = PeerRemove | CancelMove | Extract<Command, { kind: 'streamMove' }>;
 
 /** What all of them have alike. */
 export function planOf(
   model: ClusterModel,
-  command: StreamChange,
+  command: PeerChangeCommand,
   { now }: PermitContext,
   reason: RefusalReason | null,
 ): Pick<Plan, 'command' | 'permit' | 'basis' | 'madeAt'> {
@@ -92,14 +94,14 @@ function peerRemoveRefusal(model: ClusterModel, command: PeerRemove, context: Pe
   if (stream.replicas === null) return 'dataTooOld';
   if (stream.replicas < 2 || stream.copies.length < 2) return 'oneCopy';
   if (isChanging(stream)) return 'changing';
-  const copy = stream.copies.find(({ server }) => server === command.server);
-  if (!copy) return 'notACopy';
-  if (!isGone(copy.presence)) return 'copyAnswers';
+  const replica = stream.copies.find(({ server }) => server === command.server);
+  if (!replica) return 'notACopy';
+  if (!isGone(replica.presence)) return 'copyAnswers';
   // One slow round is no death.
-  if (!isSilent(copy.presence)) return 'dataTooOld';
-  if (isHeardElsewhere(copy, stream.asOf)) return 'heardElsewhere';
-  if (!stream.copies.every((other) => other === copy || isWhole(other))) return 'othersIncomplete';
-  return sparesOf(model, stream, command.server).length > 0 ? null : 'noRoomElsewhere';
+  if (!isSilent(replica.presence)) return 'dataTooOld';
+  if (isHeardElsewhere(replica, stream.asOf)) return 'heardElsewhere';
+  if (!stream.copies.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';
+  return replacementCandidates(model, stream, command.server).length > 0 ? null : 'noRoomElsewhere';
 }
 
 function cancelRefusal(model: ClusterModel, command: CancelMove, context: PermitContext): RefusalReason | null {
@@ -109,7 +111,7 @@ function cancelRefusal(model: ClusterModel, command: CancelMove, context: Permit
   const ofGroup = groupRefusal(model, stream, context);
   if (ofGroup === 'dataTooOld') return ofGroup;
   if (!isChanging(stream)) return 'notChanging';
-  return ofGroup === null || returnsToLiving(model, stream) ? null : 'returnUncertain';
+  return ofGroup === null || revertsToQuorum(model, stream) ? null : 'returnUncertain';
 }
 
 /**
@@ -117,23 +119,26 @@ function cancelRefusal(model: ClusterModel, command: CancelMove, context: Permit
  * the same: it gives the stream back to the copies that had it, and drops the new ones. Which those are no server tells: new
  * copies are behind. Whoever may be among those that stay must leave a quorum that answers.
  */
-function returnsToLiving(model: ClusterModel, { copies, replicas }: StreamModel): boolean {
-  if (replicas === null) return false;
-  const positions = copies.map((copy) => ({ copy, last: lastKnown(model, copy) }));
-  const known = positions.flatMap(({ copy, last }) => (last === null ? [] : [{ copy, last }]));
-  if (known.length < copies.length) return false;
-  const least = known.toSorted((a, b) => compare(b.last, a.last))[replicas - 1]?.last ?? 0;
+function revertsToQuorum(
+  model: ClusterModel,
+  { copies: replicas, replicas: configuredReplicas }: StreamModel,
+): boolean {
+  if (configuredReplicas === null) return false;
+  const positions = replicas.map((replica) => ({ copy: replica, last: lastKnown(model, replica) }));
+  const known = positions.flatMap(({ copy: replica, last }) => (last === null ? [] : [{ copy: replica, last }]));
+  if (known.length < replicas.length) return false;
+  const least = known.toSorted((a, b) => compare(b.last, a.last))[configuredReplicas - 1]?.last ?? 0;
   const mayStay = known.filter(({ last }) => compare(last, least) >= 0);
-  const silent = mayStay.filter(({ copy }) => !isStaying(copy.presence)).length;
-  return replicas - silent >= quorumOf(replicas);
+  const notResponding = mayStay.filter(({ copy: replica }) => !isStaying(replica.presence)).length;
+  return configuredReplicas - notResponding >= quorumOf(configuredReplicas);
 }
 
 /** Last sequence; 0 for a server that said what it holds before it fell silent, and this not among it. `null`: not known. */
 function lastKnown(model: ClusterModel, { server, presence, state }: ReplicaModel): Count | null {
   if (state !== null) return state.lastSeq;
-  const wasHeard = presence.kind === 'answering' || presence.kind === 'silent';
-  const said = server === null ? null : model.servers.get(server)?.totals;
-  return wasHeard && said != null ? 0 : null;
+  const wasSeen = presence.kind === 'answering' || presence.kind === 'silent';
+  const totals = server === null ? null : model.servers.get(server)?.totals;
+  return wasSeen && totals != null ? 0 : null;
 }
 
 /** Members are changed by the meta leader, and the stream's own leader must be there to go along. */
@@ -158,7 +163,7 @@ function metaRefusal(
 }
 
 /** What the group is without the copy on `from`, and who could take it. */
-export function copyGoes(
+export function replicaRemovalEffect(
   model: ClusterModel,
   stream: StreamModel | undefined,
   from: ServerName,
@@ -167,10 +172,10 @@ export function copyGoes(
     kind: 'copyGoes',
     from,
     leads: stream !== undefined && leaderOf(stream) === from,
-    candidates: stream ? sparesOf(model, stream, from) : [],
+    candidates: stream ? replacementCandidates(model, stream, from) : [],
     messages: stream?.state?.messages ?? null,
     bytes: stream?.state?.bytes ?? null,
-    left: stream ? membersOf(stream).filter((name) => name !== from) : [],
+    left: stream ? peersOf(stream).filter((name) => name !== from) : [],
   };
 }
 
@@ -178,15 +183,19 @@ export function copyGoes(
  * Servers that could take the copy that `without` holds, or (`null`) one more, by the rules of placement. The meta leader's
  * choice may differ.
  */
-export function sparesOf(model: ClusterModel, stream: StreamModel, without: ServerName | null): readonly ServerName[] {
+export function replacementCandidates(
+  model: ClusterModel,
+  stream: StreamModel,
+  without: ServerName | null,
+): readonly ServerName[] {
   const context = fitContext([...model.servers.values()]);
   const row = placementRow(stream, new Set());
   const others = { ...row, cells: row.cells.filter(({ server }) => server !== without) };
-  const wishes = wishesOf(stream, context);
+  const constraints = wishesOf(stream, context);
   // From 2.15 on a lost copy is replaced whatever the limit of HA assets says (`remapStreamAssignment`).
   const isLost = stream.copies.some(({ server, presence }) => server === without && isGone(presence));
-  const asked = isLost ? { ...wishes, isHaAsset: false } : wishes;
-  return candidatesFor(others, asked, context).filter((name) => name !== without);
+  const effective = isLost ? { ...constraints, isHaAsset: false } : constraints;
+  return candidatesFor(others, effective, context).filter((name) => name !== without);
 }
 
 /** Only in the domain that has no name: through another one it was not tried. */

@@ -2,13 +2,13 @@ import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Presence, StreamModel } from '../../cluster/model/model';
 import type { Quorum } from '../../cluster/raft/quorum';
-import type { Verdict } from '../evacuation/model';
+import type { EvacuationVerdict } from '../evacuation/evacuation';
 
 /**
  * How far a step of a check-list is. Read from the cluster each time and never remembered, so that a page that comes later
  * finds the same.
  */
-export type StepState =
+export type ChecklistStepState =
   /** The cluster shows its result. */
   | 'done'
   /** Its turn. */
@@ -23,7 +23,7 @@ export type StepState =
   | 'unknown';
 
 /** What does not hold, and has to before a server is touched. */
-export type Hindrance =
+export type Blocker =
   | { readonly kind: 'noMetaLeader' }
   /** As many members of the meta group answer as it needs. */
   | { readonly kind: 'noSpareVote'; readonly quorum: Quorum }
@@ -44,12 +44,12 @@ export type Hindrance =
   | { readonly kind: 'unread'; readonly streams: readonly StreamModel[] };
 
 /** A step, with what its sentence is made of. */
-export type CheckStep =
+export type ChecklistStep =
   /** Nothing is broken that the loss of one more server would make worse. */
-  | { readonly id: 'ready'; readonly state: StepState; readonly hindrances: readonly Hindrance[] }
+  | { readonly id: 'ready'; readonly state: ChecklistStepState; readonly hindrances: readonly Blocker[] }
   | {
       readonly id: 'leaders';
-      readonly state: StepState;
+      readonly state: ChecklistStepState;
       /** Streams with more than one copy that it leads, and another member could. */
       readonly streams: number;
       /** Those that nobody takes over now. */
@@ -58,8 +58,8 @@ export type CheckStep =
     }
   | {
       readonly id: 'copies';
-      readonly state: StepState;
-      readonly verdict: Verdict;
+      readonly state: ChecklistStepState;
+      readonly verdict: EvacuationVerdict;
       /** Streams whose copies are on their way. */
       readonly moving: number;
       /** Streams that no other server takes. */
@@ -67,10 +67,10 @@ export type CheckStep =
       /** It is off, and nobody can say what it held. */
       readonly hidden?: true;
     }
-  | { readonly id: 'meta'; readonly state: StepState }
+  | { readonly id: 'meta'; readonly state: ChecklistStepState }
   | {
       readonly id: 'stop';
-      readonly state: StepState;
+      readonly state: ChecklistStepState;
       readonly presence: Presence;
       /** Streams that have their only copy there, and those that take no writes without it. */
       readonly unreachable: readonly StreamModel[];
@@ -78,36 +78,36 @@ export type CheckStep =
     }
   | {
       readonly id: 'start';
-      readonly state: StepState;
+      readonly state: ChecklistStepState;
       readonly presence: Presence;
       /** Others that do not answer either, or leave. */
       readonly others: readonly ServerName[];
     }
-  | { readonly id: 'remove'; readonly state: StepState; readonly quorum: Quorum | null }
+  | { readonly id: 'remove'; readonly state: ChecklistStepState; readonly quorum: Quorum | null }
   /** Everything is whole again. */
   | {
       readonly id: 'whole';
-      readonly state: StepState;
-      readonly hindrances: readonly Hindrance[];
+      readonly state: ChecklistStepState;
+      readonly hindrances: readonly Blocker[];
       /** Before the next server goes: what the others say of themselves. */
-      readonly ownWord?: OwnWord;
+      readonly selfReported?: SelfReportedHealth;
     };
 
 /** How many servers say that they are healthy, and which have not said whether they are. */
-export interface OwnWord {
+export interface SelfReportedHealth {
   readonly healthy: number;
-  readonly untold: readonly ServerName[];
+  readonly unreported: readonly ServerName[];
   /** Of the oldest word; `null`: none has come. */
   readonly asOf: LocalMs | null;
 }
 
 /** How a server is taken out for good. */
-export interface TakeOut {
+export interface Decommission {
   readonly server: ServerName;
   readonly domain: DomainName;
   /** `false`: nobody speaks of such a server, any more or ever. */
   readonly known: boolean;
-  readonly steps: readonly CheckStep[];
+  readonly steps: readonly ChecklistStep[];
   /** Every step is done. */
   readonly ended: boolean;
 }
@@ -128,14 +128,14 @@ export interface RollingRestart {
   /** The one whose turn it is; `null`: none, or all are restarted. */
   readonly current: ServerName | null;
   /** Of that one; without one only whether everything is whole. */
-  readonly steps: readonly CheckStep[];
+  readonly steps: readonly ChecklistStep[];
   readonly ended: boolean;
 }
 
 /** What has not been reached stays locked, unless the cluster shows that it is done or under way all the same. */
-export function inOrder(steps: readonly CheckStep[]): readonly CheckStep[] {
+export function lockLaterSteps(steps: readonly ChecklistStep[]): readonly ChecklistStep[] {
   let isLocked = false;
-  return steps.map((step): CheckStep => {
+  return steps.map((step): ChecklistStep => {
     const state = isLocked && (step.state === 'open' || step.state === 'blocked') ? 'locked' : step.state;
     isLocked ||= step.state !== 'done';
     return { ...step, state };

@@ -4,10 +4,10 @@ import type { ServerMs } from '../../base/time';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import type { ConfigText, HeldConfig } from '../../config/schema/hold';
 import type { ConnectionFacts } from '../../replies/servers';
-import type { MessageHead, StreamPosition } from './asset-commands';
+import type { MessageSummary, StreamPosition } from './asset-commands';
 
 /** What has to be asked for one command alone, because no poll brings it. */
-export type Look =
+export type Preflight =
   | { readonly kind: 'nothing' }
   /**
    * `STREAM.INFO`: an update sends the whole configuration, and a field that it lacks falls back to its default. A stream
@@ -23,10 +23,10 @@ export type Look =
   | { readonly kind: 'serverConfig'; readonly server: ServerId }
   /** CONNZ of one connection. */
   | { readonly kind: 'client'; readonly server: ServerId; readonly cid: number }
-  | AssetLook;
+  | AssetPreflight;
 
 /** Of streams and consumers: answered by what is loaded with the first of them, since it knows every field. */
-export type AssetLook =
+export type AssetPreflight =
   /** The stream of that name, held against a configuration that is asked for. */
   | { readonly kind: 'streamAgainst'; readonly stream: StreamKey; readonly config: ConfigText }
   | { readonly kind: 'consumerAgainst'; readonly consumer: ConsumerKey; readonly config: ConfigText }
@@ -37,7 +37,7 @@ export type AssetLook =
   | { readonly kind: 'message'; readonly stream: StreamKey; readonly sequence: Count };
 
 /** What the answer was; `nothing` also where none came. */
-export type Looked =
+export type PreflightResult =
   | { readonly kind: 'nothing' }
   | {
       readonly kind: 'streamConfig';
@@ -62,15 +62,15 @@ export type Looked =
       readonly own: boolean;
     }
   /** `content`: `null` where nothing of that name is there. */
-  | { readonly kind: 'streamAgainst'; readonly held: HeldConfig; readonly content?: StreamContent | null }
-  | { readonly kind: 'consumerAgainst'; readonly held: HeldConfig; readonly facts: ConsumerFacts | null }
+  | { readonly kind: 'streamAgainst'; readonly comparison: HeldConfig; readonly content?: StreamContent | null }
+  | { readonly kind: 'consumerAgainst'; readonly comparison: HeldConfig; readonly facts: ConsumerFacts | null }
   /** `first`: the first message since its start time; `null`: none is so late. */
   | { readonly kind: 'consumer'; readonly facts: ConsumerFacts; readonly first?: Count | null }
   /** `CONSUMER.INFO`: the stream has no such consumer (10014). */
   | { readonly kind: 'consumerGone' }
   | { readonly kind: 'streamContent'; readonly content: StreamContent }
   /** `message`: `null` where there is none at that sequence. */
-  | { readonly kind: 'message'; readonly content: StreamContent; readonly message: MessageHead | null };
+  | { readonly kind: 'message'; readonly content: StreamContent; readonly message: MessageSummary | null };
 
 /** A stream as its leader tells it now, in what deleting messages depends on. */
 export interface StreamContent extends StreamPosition {
@@ -90,5 +90,5 @@ export interface StreamContent extends StreamPosition {
   readonly firstMatching: Count | null;
 }
 
-export const noLook: Look = { kind: 'nothing' };
-export const nothingLooked: Looked = { kind: 'nothing' };
+export const noPreflight: Preflight = { kind: 'nothing' };
+export const noPreflightResult: PreflightResult = { kind: 'nothing' };

@@ -6,7 +6,7 @@ import { accountId, domainName, serverName, streamKey, streamName } from '../../
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
-import { changesMembers, planCommand, verdictOf } from './actions';
+import { changesPeers, planCommand, verdictOf } from './actions';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const remove = (name: string) => ({ kind: 'streamPeerRemove', stream, server: serverName(name) }) as const;
@@ -271,7 +271,7 @@ describe('a change of copies', () => {
   });
 
   it('is one at a time; elections are not', () => {
-    expect([remove('n1'), move('n1'), cancel].map((command) => changesMembers(command))).toEqual([true, true, true]);
-    expect(changesMembers({ kind: 'streamStepDown', stream, preferred: null })).toBe(false);
+    expect([remove('n1'), move('n1'), cancel].map((command) => changesPeers(command))).toEqual([true, true, true]);
+    expect(changesPeers({ kind: 'streamStepDown', stream, preferred: null })).toBe(false);
   });
 });
