@@ -12,8 +12,8 @@ import {
   streamKey,
   streamPlace,
   type ConsumerKey,
+  type StreamAddress,
   type StreamKey,
-  type StreamPlace,
 } from '../domain/base/ids';
 import { lowestVersion } from '../domain/base/version';
 import type { ClusterModel } from '../domain/cluster/model/model';
@@ -95,7 +95,7 @@ async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: str
  */
 async function withExpiredCount(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   { content, stored }: StreamTold,
   asked: string,
 ): Promise<Stored> {
@@ -108,7 +108,7 @@ async function withExpiredCount(
   return kept.ok ? { ...stored, older: subtract(kept.value.sequence, content.firstSeq) } : stored;
 }
 
-function streamEnvironmentOf(model: ClusterModel, place: StreamPlace): StreamWorld {
+function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamWorld {
   const { account, domain, name } = place;
   const stream = model.streams.get(streamKey(domain, account, name));
   return {
@@ -150,7 +150,7 @@ function otherConsumers({ consumers }: ClusterModel, key: ConsumerKey) {
 /** With a filter also how many messages match it, and the first of them. */
 async function contentOf(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   filter: string | null,
 ): Promise<Result<StreamContent, AccountQueryFailure>> {
   const info = await requestStreamInfo(deps, place);
@@ -164,14 +164,14 @@ async function contentOf(
   return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
 }
 
-function requestStreamInfo(deps: PipelineDeps, place: StreamPlace): Promise<Result<StreamTold, AccountQueryFailure>> {
+function requestStreamInfo(deps: PipelineDeps, place: StreamAddress): Promise<Result<StreamTold, AccountQueryFailure>> {
   return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
 }
 
 /** One message without its body, as `STREAM.MSG.GET` is asked for it. */
 export function requestMessageHead(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   body: string,
 ): Promise<Result<MessageTold, AccountQueryFailure>> {
   return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);

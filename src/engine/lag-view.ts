@@ -1,5 +1,5 @@
+import { keepIdentity } from '../domain/base/equality';
 import type { ServerName, StreamKey } from '../domain/base/ids';
-import { keepIdentity } from '../domain/base/same';
 import { lagBoard, sizeOf } from '../domain/cluster/lag/board';
 import { LagHistory } from '../domain/cluster/lag/history';
 import type { LagBoard, LagRow, LagSeries } from '../domain/cluster/lag/model';

@@ -1,5 +1,5 @@
+import { keepIdentity } from '../domain/base/equality';
 import type { DomainName, PeerId, ServerName } from '../domain/base/ids';
-import { keepIdentity } from '../domain/base/same';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { evidenceOf, note, type Evidence } from '../domain/cluster/meta/evidence';
 import { spansOf, type Leaderships } from '../domain/cluster/meta/leaderships';

@@ -1,5 +1,5 @@
+import { keepIdentity } from '../domain/base/equality';
 import type { StreamKey } from '../domain/base/ids';
-import { keepIdentity } from '../domain/base/same';
 import type { Facts } from '../domain/cluster/facts/facts';
 import type { ClusterModel } from '../domain/cluster/model/model';
 import { assembleRaftLog } from '../domain/cluster/raft-log/assemble';

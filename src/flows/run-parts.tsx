@@ -1,5 +1,5 @@
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import { deepEqual } from '../domain/base/same';
+import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useStatus } from '../state/use-engine-state';

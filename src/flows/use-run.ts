@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import { deepEqual } from '../domain/base/same';
+import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useCommand, usePlan } from '../state/use-command';

@@ -1,4 +1,4 @@
-import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamPlace } from '../domain/base/ids';
+import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamAddress } from '../domain/base/ids';
 import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { FindingSubject } from '../domain/cluster/model/finding';
 import { bucketOf, type BucketKind } from '../domain/config/stream/bucket-names';
@@ -26,14 +26,14 @@ export const paths = {
   rollingRestart: (cluster: string, search?: Search) => place(cluster, ['rolling-restart'], search),
   lag: (cluster: string, search?: Search) => place(cluster, ['lag'], search),
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),
-  stream: (cluster: string, stream: StreamPlace, search?: Search) =>
+  stream: (cluster: string, stream: StreamAddress, search?: Search) =>
     // Only leaf nodes with a domain of their own need it to tell streams apart.
     place(cluster, ['streams', stream.account, stream.name], { domain: stream.domain, ...search }),
-  consumer: (cluster: string, stream: StreamPlace, consumer: ConsumerName) =>
+  consumer: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
     place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer], { domain: stream.domain }),
-  publish: (cluster: string, stream: StreamPlace) =>
+  publish: (cluster: string, stream: StreamAddress) =>
     place(cluster, ['streams', stream.account, stream.name, 'publish'], { domain: stream.domain }),
-  fetch: (cluster: string, stream: StreamPlace, consumer: ConsumerName) =>
+  fetch: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
     place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer, 'fetch'], { domain: stream.domain }),
   /** What something is said of. */
   subject: (cluster: string, subject: FindingSubject): string => {
@@ -51,26 +51,26 @@ export const paths = {
     }
   },
   /** `bucket`: the stream of it. */
-  bucket: (cluster: string, kind: BucketKind, bucket: StreamPlace, search?: Search) => {
+  bucket: (cluster: string, kind: BucketKind, bucket: StreamAddress, search?: Search) => {
     const name = bucketOf(bucket.name)?.name ?? bucket.name;
     return place(cluster, [bucketPlaces[kind], bucket.account, name], { domain: bucket.domain, ...search });
   },
-  messages: (cluster: string, stream: StreamPlace, search?: Search) =>
+  messages: (cluster: string, stream: StreamAddress, search?: Search) =>
     place(cluster, ['streams', stream.account, stream.name, 'messages'], { domain: stream.domain, ...search }),
-  subjects: (cluster: string, stream: StreamPlace, search?: Search) =>
+  subjects: (cluster: string, stream: StreamAddress, search?: Search) =>
     place(cluster, ['streams', stream.account, stream.name, 'subjects'], { domain: stream.domain, ...search }),
   createBucket: (cluster: string, kind: BucketKind, search?: Search) =>
     place(cluster, ['create', bucketPlaces[kind]], search),
   restore: (cluster: string, search?: Search) => place(cluster, ['restore'], search),
   createStream: (cluster: string, search?: Search) => place(cluster, ['create', 'stream'], search),
-  editStream: (cluster: string, stream: StreamPlace, search?: Search) => within(cluster, stream, ['edit'], search),
-  createConsumer: (cluster: string, stream: StreamPlace, search?: Search) =>
+  editStream: (cluster: string, stream: StreamAddress, search?: Search) => within(cluster, stream, ['edit'], search),
+  createConsumer: (cluster: string, stream: StreamAddress, search?: Search) =>
     within(cluster, stream, ['create', 'consumer'], search),
-  editConsumer: (cluster: string, stream: StreamPlace, consumer: ConsumerName, search?: Search) =>
+  editConsumer: (cluster: string, stream: StreamAddress, consumer: ConsumerName, search?: Search) =>
     within(cluster, stream, ['consumers', consumer, 'edit'], search),
 };
 
-function within(cluster: string, stream: StreamPlace, parts: readonly string[], search: Search = {}): string {
+function within(cluster: string, stream: StreamAddress, parts: readonly string[], search: Search = {}): string {
   const { account, name, domain } = stream;
   return place(cluster, ['streams', account, name, ...parts], { domain, ...search });
 }
@@ -83,7 +83,7 @@ function place(cluster: string, parts: readonly string[], search: Search = {}): 
 }
 
 /** The screens of one stream. */
-export function streamHrefs(cluster: string, stream: StreamPlace) {
+export function streamHrefs(cluster: string, stream: StreamAddress) {
   return {
     overview: paths.stream(cluster, stream),
     messages: paths.messages(cluster, stream),

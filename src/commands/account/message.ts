@@ -1,7 +1,7 @@
 import type { MessageAt, StreamMessage } from '../../domain/account/queries/messages';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
+import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
 import { readHeaderBlock, storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
@@ -39,7 +39,7 @@ export interface MessageQuery {
 /** `null`: the server has no such message. */
 export async function getMessage(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   query: MessageQuery,
 ): Promise<Result<StoredMessage | null, AccountQueryFailure>> {
   const subject = query.last_by_subj ?? query.next_by_subj;

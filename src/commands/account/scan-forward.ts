@@ -1,6 +1,6 @@
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, compare, type Count } from '../../domain/base/count';
-import type { StreamPlace } from '../../domain/base/ids';
+import type { StreamAddress } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
@@ -47,7 +47,7 @@ const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>(
  */
 export async function scanReplicas(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   scan: ScanRequest,
 ): Promise<Result<ScanResult, AccountQueryFailure> | null> {
   const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
@@ -107,7 +107,7 @@ function upTo(scan: ScanRequest, messages: readonly ScannedMessage[], hasPending
  */
 export async function scanLeader(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   scan: ScanRequest,
   signal: AbortSignal,
 ): Promise<Result<ScanResult, AccountQueryFailure>> {

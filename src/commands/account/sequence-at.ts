@@ -1,6 +1,6 @@
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, compare, max, subtract, type Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
+import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
@@ -27,7 +27,7 @@ export async function sequenceAt(
 
 async function binarySearch(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   time: ServerMs,
   signal: AbortSignal,
 ): Promise<Result<Count | null, AccountQueryFailure>> {

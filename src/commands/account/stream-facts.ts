@@ -1,6 +1,6 @@
 import type { StreamFacts } from '../../domain/account/queries/messages';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import type { StreamPlace } from '../../domain/base/ids';
+import type { StreamAddress } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
 import { streamFactsReply } from '../../wire/ops/stream-inside';
 import type { PipelineDeps } from '../deps';
@@ -9,7 +9,7 @@ import { requestApi } from './api-request';
 /** Asks the leader of a stream where it stands. */
 export async function streamFacts(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
 ): Promise<Result<StreamFacts, AccountQueryFailure>> {
   const answer = await requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamFactsReply);
   return answer.ok ? ok({ ...answer.value, asOf: deps.clock.now() }) : answer;

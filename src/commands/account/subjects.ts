@@ -7,7 +7,7 @@ import {
   type SubjectList,
 } from '../../domain/account/queries/subject-list';
 import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '../../domain/account/queries/subjects';
-import { streamPlace, type StreamPlace } from '../../domain/base/ids';
+import { streamPlace, type StreamAddress } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
@@ -69,7 +69,7 @@ export async function subjects(
 /** Page after page, until there are as many as are wanted. */
 async function readMore(
   deps: PipelineDeps,
-  place: StreamPlace,
+  place: StreamAddress,
   filter: string,
   known: CachedSubjects | null,
   wanted: number,

@@ -37,14 +37,14 @@ export function streamKey(domain: DomainName, account: AccountId, name: StreamNa
 }
 
 /** A stream as an address names it. */
-export interface StreamPlace {
+export interface StreamAddress {
   readonly domain: DomainName;
   readonly account: AccountId;
   readonly name: StreamName;
 }
 
 /** What {@link streamKey} put together. */
-export function streamPlace(key: StreamKey): StreamPlace {
+export function streamPlace(key: StreamKey): StreamAddress {
   const [domain = '', account = '', name = ''] = key.split(separator);
   return { domain: domainName(domain), account: accountId(account), name: streamName(name) };
 }

@@ -37,13 +37,15 @@ export function natsRequest(subject: readonly string[], body: string, options: r
 }
 
 /** The option by which a command reaches the streams of a domain. */
-export function inDomain(domain: DomainName): readonly string[] {
+export function domainOptions(domain: DomainName): readonly string[] {
   return domain === '' ? [] : [`--js-domain=${domain}`];
 }
 
 /** A command on what is in a domain: without it the tool reaches what is called the same in the domain of its login. */
-export function commandIn(domain: DomainName, command: string): string {
-  return command.replace(/^nats (?!request )/, () => ['nats', ...inDomain(domain).map(shellArgument), ''].join(' '));
+export function withDomainOption(domain: DomainName, command: string): string {
+  return command.replace(/^nats (?!request )/, () =>
+    ['nats', ...domainOptions(domain).map(shellArgument), ''].join(' '),
+  );
 }
 
 /** A command of which each option stands on a line of its own. */

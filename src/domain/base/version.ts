@@ -44,7 +44,7 @@ export function lowestVersion(servers: Iterable<Versioned>): Version | null {
 }
 
 /** Is every server that answers at least so new? A cluster is as old as its oldest server. */
-export function allKnow(servers: Iterable<Versioned>, since: Version): boolean {
+export function allAtLeast(servers: Iterable<Versioned>, since: Version): boolean {
   const version = lowestVersion(servers);
   return version !== null && compareVersions(version, since) >= 0;
 }

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import * as v from 'valibot';
 import type { SubjectRow } from '../../domain/account/queries/subjects';
 import { approximate } from '../../domain/base/count';
-import { streamPlace, type StreamKey, type StreamPlace } from '../../domain/base/ids';
+import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { paths, streamHrefs } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Bar } from '../../ui/bar';
@@ -88,7 +88,7 @@ export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
 
 interface BranchProps {
   readonly query: SubjectsQuery;
-  readonly place: StreamPlace;
+  readonly place: StreamAddress;
   readonly cluster: string;
   /** More subjects were read, as many as these. */
   readonly onRead: (subjects: number) => void;

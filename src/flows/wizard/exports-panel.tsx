@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
-import { commandIn } from '../../domain/base/shell';
+import { withDomainOption } from '../../domain/base/shell';
 import { CodeBlock } from '../../ui/code-block';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
@@ -29,7 +29,7 @@ export function ExportsPanel({ exports, command }: ExportsPanelProps) {
   const [form, setForm] = useState<ExportForm>('cli');
   const { text, note } = exports[form];
   const place = accountAndDomainOf(command);
-  const shown = form === 'cli' && place !== null ? commandIn(place.domain, text) : text;
+  const shown = form === 'cli' && place !== null ? withDomainOption(place.domain, text) : text;
   return (
     <Panel
       title={t('wizard:review.exports')}

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { deepEqual } from '../../domain/base/same';
+import { deepEqual } from '../../domain/base/equality';
 import { forgetDraft, keepDraft, type KeptDraft } from '../../state/kept-drafts';
 
 /**

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import { deepEqual } from '../../domain/base/same';
+import { deepEqual } from '../../domain/base/equality';
 import { adoptDrafts, draftsOf, readDrafts, type Drafts } from '../../domain/config/form/draft';
 import type { Fields } from '../../domain/config/schema/field';
 import type { Unknown } from '../../domain/config/schema/read';

@@ -1,4 +1,4 @@
-import { deepEqual } from '../../domain/base/same';
+import { deepEqual } from '../../domain/base/equality';
 import { isInteger } from '../../domain/config/schema/config';
 import type { Shape } from '../../domain/config/schema/field';
 import { isRecord } from '../../lib/is-record';

@@ -1,5 +1,5 @@
 import { count } from '../../domain/base/count';
-import { deepEqual } from '../../domain/base/same';
+import { deepEqual } from '../../domain/base/equality';
 import { assertConfig, defaults } from '../../domain/config/schema/config';
 import type { ConfigOf, Shape, Shapes } from '../../domain/config/schema/field';
 import type { Json } from '../../domain/config/schema/write';

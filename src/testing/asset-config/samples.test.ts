@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deepEqual } from '../../domain/base/same';
+import { deepEqual } from '../../domain/base/equality';
 import { consumerFields } from '../../domain/config/consumer/fields';
 import type { Fields, Shape, Shapes } from '../../domain/config/schema/field';
 import { streamFields } from '../../domain/config/stream/fields';

@@ -1,6 +1,6 @@
 import type { AccountId, DomainName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
-import { allKnow, type Version } from '../../base/version';
+import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/model';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
 import type { Preflight, PreflightResult } from './preflight';
@@ -66,7 +66,7 @@ export function isTooOld(at: LocalMs, { now, maxAge }: PermitContext): boolean {
 
 /** Is every server that answers at least so new? */
 export function allServersSupport(model: ClusterModel, since: Version): boolean {
-  return allKnow(model.servers.values(), since);
+  return allAtLeast(model.servers.values(), since);
 }
 
 /** Body of a step-down: empty, the only form that every version takes, unless a server is preferred. */

@@ -1,6 +1,6 @@
 import { approximate } from '../../base/count';
 import type { DomainName, ServerName } from '../../base/ids';
-import { allKnow } from '../../base/version';
+import { allAtLeast } from '../../base/version';
 import type { ReplicaModel, StreamModel } from '../../cluster/model/model';
 import { isChanging, isInSync, isSingleReplicaAtRisk, leaderOf } from '../preconditions/group';
 import { durableMoveSince } from '../preconditions/min-versions';
@@ -25,7 +25,7 @@ export function evacuation(
 ): Evacuation {
   const began = new Set(run?.streams);
   const placer = new ReplicaPlacer(cluster.servers, server);
-  const keepsMoved = allKnow(cluster.servers, durableMoveSince);
+  const keepsMoved = allAtLeast(cluster.servers, durableMoveSince);
   const rows: EvacuationRow[] = [];
   for (const stream of cluster.streams) {
     if (stream.domain !== domain) continue;

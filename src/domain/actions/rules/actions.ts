@@ -1,4 +1,4 @@
-import { commandIn } from '../../base/shell';
+import { withDomainOption } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/model';
 import { accountAndDomainOf } from '../commands/account-of';
@@ -60,8 +60,8 @@ export function planCommand(model: ClusterModel, command: Command, context: Perm
   const place = accountAndDomainOf(command);
   if (place === null) return plan;
   const { cli, olderCli } = plan;
-  const older = olderCli === undefined ? {} : { olderCli: commandIn(place.domain, olderCli) };
-  return { ...plan, cli: commandIn(place.domain, cli), ...older };
+  const older = olderCli === undefined ? {} : { olderCli: withDomainOption(place.domain, olderCli) };
+  return { ...plan, cli: withDomainOption(place.domain, cli), ...older };
 }
 
 /** Has it come about, by what was read after the request? */

@@ -1,5 +1,5 @@
 import type { DomainName, ServerName } from '../../base/ids';
-import { inDomain, natsCommand, natsRequest } from '../../base/shell';
+import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import type { ClusterModel, MetaGroup } from '../../cluster/model/model';
 import { isStaying } from '../../cluster/model/presence';
@@ -50,7 +50,7 @@ export const metaRescue: Action<MetaRescueCommand> = {
       request: have === 0 ? null : { subject, body },
       // It asks for the number of votes.
       ...cliWithFallback(
-        natsCommand('server cluster rescue', [], inDomain(command.domain)),
+        natsCommand('server cluster rescue', [], domainOptions(command.domain)),
         natsRequest(subject, body, ['--replies=0']),
       ),
       madeAt: context.now,

@@ -1,5 +1,5 @@
 import type { DomainName, ServerName } from '../../base/ids';
-import { inDomain, natsCommand } from '../../base/shell';
+import { domainOptions, natsCommand } from '../../base/shell';
 import type { Version } from '../../base/version';
 import type { ClusterModel, MetaGroup } from '../../cluster/model/model';
 import { isStaying } from '../../cluster/model/presence';
@@ -133,7 +133,7 @@ function cli({ domain, preferred, within }: MetaStepDownCommand): string {
       ...(preferred === null ? [] : [`--host=${preferred}`]),
       ...(within?.kind === 'cluster' ? [`--cluster=${within.name}`] : []),
       ...(within?.kind === 'tag' ? [`--tags=${within.tag}`] : []),
-      ...inDomain(domain),
+      ...domainOptions(domain),
     ],
   );
 }

@@ -1,4 +1,4 @@
-import { inDomain, natsCommand, natsRequest } from '../../base/shell';
+import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel } from '../../cluster/model/model';
 import {
   allServersSupport,
@@ -40,7 +40,7 @@ export const serverEvacuate: Action<ServerEvacuate> = {
       effect: { kind: 'serverEmpties', server: command.server, streams: rowsOf(model, command).length },
       request: { subject, body },
       ...cliWithFallback(
-        natsCommand('server cluster evacuate', [command.server], inDomain(command.domain)),
+        natsCommand('server cluster evacuate', [command.server], domainOptions(command.domain)),
         natsRequest(subject, body),
       ),
       madeAt: context.now,

@@ -1,5 +1,5 @@
+import { keepMapIdentity } from '../../base/equality';
 import type { AccountId } from '../../base/ids';
-import { keepMapIdentity } from '../../base/same';
 import type { LocalMs } from '../../base/time';
 import type { AccountFacts } from '../facts/facts';
 import type { AccountModel } from '../model/model';

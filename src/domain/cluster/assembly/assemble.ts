@@ -1,5 +1,5 @@
+import { keepIdentity, keepMapIdentity } from '../../base/equality';
 import type { DomainName, ServerName } from '../../base/ids';
-import { keepIdentity, keepMapIdentity } from '../../base/same';
 import type { LocalMs } from '../../base/time';
 import { lastHeard, type Facts } from '../facts/facts';
 import { holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';

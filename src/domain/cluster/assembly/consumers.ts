@@ -1,5 +1,5 @@
+import { deepEqual } from '../../base/equality';
 import { consumerKey, type ConsumerKey, type ConsumerName, type ServerName, type StreamName } from '../../base/ids';
-import { deepEqual } from '../../base/same';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { ConsumerDetail } from '../../replies/jsz';
 import type { PeerFacts } from '../../replies/raft';

@@ -1,5 +1,5 @@
+import { keepIdentity } from '../../base/equality';
 import type { DomainName, PeerId, ServerName } from '../../base/ids';
-import { keepIdentity } from '../../base/same';
 import type { LocalMs } from '../../base/time';
 import type { MetaFacts, PeerFacts } from '../../replies/raft';
 import { contactOf, logFollowerMark } from '../model/marks';

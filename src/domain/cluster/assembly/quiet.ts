@@ -1,4 +1,4 @@
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { DurationMs } from '../../base/time';
 import type { StreamConfig, StreamDetail } from '../../replies/jsz';
 import type { GroupFacts, PeerFacts } from '../../replies/raft';

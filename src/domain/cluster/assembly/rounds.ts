@@ -1,4 +1,4 @@
-import { keepMapIdentity } from '../../base/same';
+import { keepMapIdentity } from '../../base/equality';
 import type { RequestKind } from '../../replies/observation';
 import type { RoundModel } from '../model/model';
 import type { Context } from './context';

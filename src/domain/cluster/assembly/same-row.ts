@@ -1,4 +1,4 @@
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
 import type { Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/model';

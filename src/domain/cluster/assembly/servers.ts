@@ -1,6 +1,6 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
+import { keepIdentity } from '../../base/equality';
 import type { DomainName, ServerName } from '../../base/ids';
-import { keepIdentity } from '../../base/same';
 import { localMs } from '../../base/time';
 import { uptime } from '../../replies/statsz';
 import type { Alarms, ServerFacts } from '../facts/facts';

@@ -1,4 +1,4 @@
-import { keepIdentity } from '../../base/same';
+import { keepIdentity } from '../../base/equality';
 import type { LocalMs } from '../../base/time';
 import type { Finding } from '../model/finding';
 import type { ClusterModel } from '../model/model';

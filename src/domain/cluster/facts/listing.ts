@@ -1,6 +1,6 @@
 import type { Count } from '../../base/count';
+import { deepEqual } from '../../base/equality';
 import type { AccountId, ConsumerName, StreamName } from '../../base/ids';
-import { deepEqual } from '../../base/same';
 import type { ServerMs } from '../../base/time';
 import type { AccountDetail, ConsumerConfig, ConsumerDetail, StreamConfig, StreamDetail } from '../../replies/jsz';
 import type { ServerFacts } from './facts';

@@ -1,5 +1,5 @@
+import { deepEqual } from '../../base/equality';
 import type { ClusterName, ServerName } from '../../base/ids';
-import { deepEqual } from '../../base/same';
 import type { LocalMs } from '../../base/time';
 import type { Mark, Presence } from '../model/model';
 import { gatewaysOf, gatewayTable, type GatewayTable } from './gateways';

@@ -1,5 +1,5 @@
 import { compare } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { second } from '../schema/duration';
 import { overlapBetween } from '../schema/subjects';
 import type { ConsumerContext } from './context';

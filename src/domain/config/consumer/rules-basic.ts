@@ -1,5 +1,5 @@
 import { compare } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { codeOfUnknownField, knows, tooNew } from '../schema/release';
 import { isServerMetadata } from '../schema/server-metadata';
 import {

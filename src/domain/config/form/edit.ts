@@ -1,4 +1,4 @@
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { assertConfig } from '../schema/config';
 import type { ConfigOf, Fields } from '../schema/field';
 import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts } from './draft';

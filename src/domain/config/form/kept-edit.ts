@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { ConfigOf, Fields } from '../schema/field';
 import { jsonText, parseJsonText } from '../schema/json-text';
 import { readConfig } from '../schema/read';

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { Shape } from '../schema/field';
 import { identities } from './identity';
 

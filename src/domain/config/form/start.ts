@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../lib/result';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { consumerFields } from '../consumer/fields';
 import type { ConfigOf, Shape } from '../schema/field';
 import { maxText, parseJsonText } from '../schema/json-text';

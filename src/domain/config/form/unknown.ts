@@ -1,4 +1,4 @@
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { ConfigOf, Fields } from '../schema/field';
 import type { Unknown } from '../schema/read';
 import { identities } from './identity';

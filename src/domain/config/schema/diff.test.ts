@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { anyConfig } from '../../../testing/asset-config/any-config';
 import { test } from '../../../testing/property';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../stream/fields';
 import { changesBetween, type Mark } from './diff';
 

@@ -1,4 +1,4 @@
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { ConfigOf, Edit, Fields } from './field';
 
 /** What becomes of a change when it is sent. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { anyConfig, anyText } from '../../../testing/asset-config/any-config';
 import { source } from '../../../testing/asset-config/sources';
 import { fc, test } from '../../../testing/property';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { streamConfig, streamFields, type StreamConfig } from '../stream/fields';
 import { readStreamConfig } from '../stream/wire';
 import type { Mark } from './diff';

@@ -1,7 +1,7 @@
 import { isRecord } from '../../../lib/is-record';
 import type { Count } from '../../base/count';
+import { deepEqual } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
-import { deepEqual } from '../../base/same';
 import type { Mark } from './diff';
 import type { ConfigOf, Shape, Shapes } from './field';
 import { jsonText, parseJsonText } from './json-text';

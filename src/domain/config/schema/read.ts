@@ -1,6 +1,6 @@
 import { isRecord } from '../../../lib/is-record';
 import { count, type Count, type Limit } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { assertConfig, defaults } from './config';
 import type { ConfigOf, Shape, Shapes } from './field';
 import { isServerMetadata } from './server-metadata';

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { compareVersions, type Version } from '../../base/version';
 import type { Shapes, Since } from './field';
 

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../lib/is-record';
 import type { Count } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { DurationNs } from '../../base/time';
 import { isInteger } from './config';
 import { goDuration } from './duration';

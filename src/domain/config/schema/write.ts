@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { ConfigOf, Shape, Shapes } from './field';
 import type { JsonPath, Unknown } from './read';
 import { isServerMetadata } from './server-metadata';

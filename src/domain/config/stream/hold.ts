@@ -1,6 +1,6 @@
 import { max, type Count } from '../../base/count';
+import { deepEqual } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
-import { deepEqual } from '../../base/same';
 import type { Version } from '../../base/version';
 import {
   changesOf,

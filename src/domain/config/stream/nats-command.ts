@@ -1,5 +1,5 @@
 import type { Count, Limit } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { argumentsOnly, looksLikeOption, shellCommand, withHereDocument, withNames } from '../../base/shell';
 import { defaults } from '../schema/config';
 import { goDuration } from '../schema/duration';

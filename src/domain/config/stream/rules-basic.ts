@@ -1,5 +1,5 @@
 import { compare, type Count } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import { durationNs, goDuration, millisecond, second } from '../schema/duration';
 import { codeOfUnknownField, tooNew } from '../schema/release';
 import { isServerMetadata } from '../schema/server-metadata';

@@ -1,5 +1,5 @@
 import { compare, type Limit } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { DurationNs } from '../../base/time';
 import { knows } from '../schema/release';
 import type { Edited, StreamContext } from './context';

@@ -1,5 +1,5 @@
 import { add, compare, subtract, type Count, type Limit } from '../../base/count';
-import { deepEqual } from '../../base/same';
+import { deepEqual } from '../../base/equality';
 import type { ServerModel } from '../../cluster/model/model';
 import { limitsFor, type AccountLimits, type Edited, type Limits, type Room, type StreamContext } from './context';
 import type { StreamConfig } from './fields';

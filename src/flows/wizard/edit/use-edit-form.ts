@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
-import { deepEqual, keepIdentity } from '../../../domain/base/same';
+import { deepEqual, keepIdentity } from '../../../domain/base/equality';
 import { adoptDrafts, draftsOf, type Drafts } from '../../../domain/config/form/draft';
 import {
   beginEdit,

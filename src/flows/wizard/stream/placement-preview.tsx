@@ -1,4 +1,4 @@
-import { deepEqual } from '../../../domain/base/same';
+import { deepEqual } from '../../../domain/base/equality';
 import { freeBytes } from '../../../domain/cluster/placement/fit';
 import type { Room, StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
