@@ -1,5 +1,5 @@
 import type { AccountId, ServerName, StreamName } from '../domain/base/ids';
-import { isMereName } from '../domain/cluster/assembly/mere-name';
+import { isNameOnly } from '../domain/cluster/assembly/name-only';
 import type { AccountDetail } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 
@@ -64,7 +64,7 @@ export class AccountIndex {
     const counts = this.#replicaCount.get(account.id) ?? new Map<ServerName, number>();
     this.#replicaCount.set(account.id, counts.set(server, account.streams.length));
     const detailedStreams = this.#detailedStreams.get(account.id) ?? new Map<ServerName, ReadonlySet<StreamName>>();
-    const names = account.streams.filter((stream) => !isMereName(stream)).map(({ name }) => name);
+    const names = account.streams.filter((stream) => !isNameOnly(stream)).map(({ name }) => name);
     this.#detailedStreams.set(account.id, detailedStreams.set(server, new Set(names)));
   }
 }

@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import { localMs, type DurationMs, type LocalMs } from '../domain/base/time';
-import { fewServers, topologyPeriod } from '../domain/cluster/topology/period';
+import { smallClusterSize, topologyPeriod } from '../domain/cluster/topology/period';
 import { Cadence, type AfterPoll } from './cadence';
 import type { HeavyRequestQueue } from './heavy-request-queue';
 import { topologyRounds } from './requests';
@@ -55,7 +55,7 @@ export class TopologyPoll {
     const { lane, round, servers } = this.#deps;
     if (!this.#watched) return 'wait';
     const results = await Promise.all(
-      topologyRounds.map((spec) => (servers() > fewServers ? lane.run(1, () => round(spec)) : round(spec))),
+      topologyRounds.map((spec) => (servers() > smallClusterSize ? lane.run(1, () => round(spec)) : round(spec))),
     );
     return Math.max(...results.map(({ tookMs }) => tookMs));
   }

@@ -16,8 +16,8 @@ import {
   type StreamKey,
 } from '../domain/base/ids';
 import { lowestVersion } from '../domain/base/version';
-import type { ClusterModel } from '../domain/cluster/model/model';
-import { fitContext } from '../domain/cluster/placement/fit';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { placementContext } from '../domain/cluster/placement/constraints';
 import { consumerConfig } from '../domain/config/consumer/fields';
 import { holdConsumer } from '../domain/config/consumer/hold';
 import { readAsked, type HeldConfig } from '../domain/config/schema/hold';
@@ -114,7 +114,7 @@ function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamW
   return {
     version: lowestVersion(model.servers.values()),
     streams: existingStreams(model, place).filter((other) => other.name !== name),
-    room: { fit: fitContext([...model.servers.values()]), domain, cluster: null },
+    room: { fit: placementContext([...model.servers.values()]), domain, cluster: null },
     members: stream ? peersOf(stream) : [],
   };
 }
@@ -133,7 +133,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
     stream: readStreamConfig(info.value.config).config,
     consumers: otherConsumers(model, key),
     limits: null,
-    serverLimits: serverLimits({ fit: fitContext([...model.servers.values()]), domain: place.domain }),
+    serverLimits: serverLimits({ fit: placementContext([...model.servers.values()]), domain: place.domain }),
   });
   return { kind: 'consumerAgainst', comparison, facts: own.ok ? own.value.facts : null };
 }

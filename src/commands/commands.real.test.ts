@@ -13,7 +13,7 @@ import { planLeadersOff, stepOf } from '../domain/actions/balance/leaders';
 import { runSteps, type SequenceStepState } from '../domain/actions/balance/run-steps';
 import type { Command } from '../domain/actions/commands/command';
 import { clusterName, serverName, type ServerName } from '../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
+import type { ConsumerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
 import { createCommands } from './create-commands';
 
@@ -120,7 +120,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       const leaders = (await copies('THREE')).filter(({ leads }) => leads).map(({ server }) => server);
       expect(leaders).toEqual([outcome.result.leader]);
       const preferred = row('THREE')!
-        .copies.map(({ server }) => server)
+        .replicas.map(({ server }) => server)
         .find((name) => name !== leaders[0])!;
       const wish = { kind: 'streamStepDown', stream: key, preferred } as const;
       if (!knowsPreferred) {
@@ -310,7 +310,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const name = keepsMoved ? 'ONE' : 'MOVED';
     await until((stream) => stream.health === 'healthy', name, 'a healthy stream');
     const wish = { kind: 'streamMove', stream: row(name)!.key, from: leaderOf(row(name))! } as const;
-    const before = row(name)!.copies.map(({ server }) => server!);
+    const before = row(name)!.replicas.map(({ server }) => server!);
     const { effect } = await permitted(page, wish);
     if (effect.kind !== 'copyGoes' || typeof effect.tags !== 'object') throw new Error(JSON.stringify(effect));
     const [first] = effect.candidates;
@@ -380,7 +380,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
         for (const name of frozen) await cluster.freeze(name);
       });
       await until((stream) => stream.health === 'healthy', 'DEAD', 'a healthy stream');
-      const { key, copies: all } = row('DEAD')!;
+      const { key, replicas: all } = row('DEAD')!;
       frozen.push(...all.flatMap(({ server, role }) => (role === 'follower' && server !== null ? [server] : [])));
       try {
         const outcome = await run(page, { kind: 'streamStepDown', stream: key, preferred: null });
@@ -396,7 +396,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const { page, row, until } = await connected();
     await until((stream) => stream.health === 'healthy', 'WIDE', 'a healthy stream');
     const { key } = row('WIDE')!;
-    const [first] = row('WIDE')!.copies.map(({ server }) => server!);
+    const [first] = row('WIDE')!.replicas.map(({ server }) => server!);
     // Until the servers that were frozen a moment ago have found back there may be other reasons.
     await refusedFor(page, { kind: 'streamMove', stream: key, from: first! }, 'noRoomElsewhere');
     await refusedFor(page, { kind: 'streamCancelMove', stream: key }, 'notChanging');
@@ -408,8 +408,8 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     async () => {
       const { page, row, until } = await connected();
       await until((stream) => stream.health === 'healthy', 'DEAD', 'a healthy stream');
-      const dead = row('DEAD')!.copies.find(({ role }) => role === 'follower')!.server!;
-      const only = row('ONE')!.copies[0]!.server!;
+      const dead = row('DEAD')!.replicas.find(({ role }) => role === 'follower')!.server!;
+      const only = row('ONE')!.replicas[0]!.server!;
       await cluster.kill(dead);
       try {
         await until((stream) => stream.health === 'reduced', 'DEAD', 'a silent copy');
@@ -459,7 +459,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   it('a dead server is removed from the meta group once what is lost with it is given up, and a living one is not', async () => {
     const { page, row, until } = await connected();
     await until((stream) => stream.health === 'healthy', 'ONE', 'a healthy stream');
-    const name = row('ONE')!.copies[0]!.server!;
+    const name = row('ONE')!.replicas[0]!.server!;
     // Which servers hold the other stream of one copy is the cluster's choice: what is lost is asked of the servers.
     const lost: { account: string; name: string }[] = [];
     for (const stream of ['ONE', 'SCALED']) {

@@ -1,7 +1,7 @@
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { AccountLogin } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';

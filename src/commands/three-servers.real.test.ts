@@ -38,7 +38,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
     it('a copy that was removed although none fits is made anew, by way of a single one, with all messages', async () => {
       const { page, row, until } = await connected((rows) => rows.length === 1 && rows[0]!.config !== null);
       await until((stream) => stream.health === 'healthy', 'KEPT', 'a healthy stream');
-      const { key, copies: all } = row('KEPT')!;
+      const { key, replicas: all } = row('KEPT')!;
       const peer = all.find(({ role }) => role === 'follower')!.server;
       await ask('$JS.API.STREAM.PEER.REMOVE.KEPT', { peer });
       await until(isUnderReplicated, 'KEPT', 'a stream that is short of a copy');

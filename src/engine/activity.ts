@@ -2,7 +2,7 @@ import type { EvacuationRun, EvacuationRunState } from '../domain/actions/evacua
 import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import type { ActivityRow } from '../domain/cluster/model/activity';
-import type { ClusterModel, Presence } from '../domain/cluster/model/model';
+import type { ClusterModel, Presence } from '../domain/cluster/model/cluster-model';
 import type { Leadership } from '../domain/cluster/raft/leadership';
 import type { Advisory, Observation } from '../domain/replies/observation';
 

@@ -7,9 +7,9 @@ import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { StreamKey } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
-import type { ClusterModel } from '../domain/cluster/model/model';
-import { wholeName } from '../domain/cluster/model/whole-name';
-import { knowsRaftz } from '../domain/cluster/raft-log/known';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { deploymentName } from '../domain/cluster/model/deployment-name';
+import { supportsRaftz } from '../domain/cluster/raft-log/raftz-support';
 import type { ConnectProblem } from '../domain/session/access/errors';
 import type { Identity } from '../domain/session/access/identity';
 import type { AccessReport } from '../domain/session/access/route';
@@ -140,7 +140,7 @@ export class EngineSession {
     this.#identity = this.request.readOnly === true ? { ...greeted.value, readOnly: true } : greeted.value;
     this.#host.flush();
     // Not before: who has not answered yet would be missing in it. From now on it is fixed for the session.
-    this.#name = wholeName(this.#host.model?.servers.values() ?? []);
+    this.#name = deploymentName(this.#host.model?.servers.values() ?? []);
     this.#recall();
     this.#deps.onStatus();
     return ok(this.#identity);
@@ -259,7 +259,7 @@ export class EngineSession {
     this.#activity.evacuation(evacuations.get(''), next.now);
     this.#leaderships.compare(next);
     this.#kept?.see(next);
-    const name = this.#name ?? wholeName(next.servers.values()) ?? '';
+    const name = this.#name ?? deploymentName(next.servers.values()) ?? '';
     this.#row = clusterRow(next, name, this.#kept?.store ?? null, this.#row);
     this.#applyWatched(next);
     this.#collector.setUnread(unreadStreams(next));
@@ -286,7 +286,7 @@ export class EngineSession {
     const detailed = this.#watched.consumers ? [...(model?.streams.values() ?? [])] : rowsOf(this.#watched.streams);
     this.#collector.setDetails(new Set(detailed.map(({ account }) => account)));
     // A server that does not know RAFTZ would leave the question unanswered.
-    const rows = model && knowsRaftz(model) ? rowsOf(this.#watched.raftLogs) : [];
+    const rows = model && supportsRaftz(model) ? rowsOf(this.#watched.raftLogs) : [];
     this.#collector.setRaftGroups(
       rows.flatMap(({ account, group }) => (group.name === null ? [] : [{ account, group: group.name }])),
     );

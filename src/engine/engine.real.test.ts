@@ -8,8 +8,8 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { placementPeriod } from '../collect/periods';
 import { createCommands } from '../commands/create-commands';
 import type { Command } from '../domain/actions/commands/command';
-import type { StreamModel } from '../domain/cluster/model/model';
-import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane } from '../domain/cluster/raft-log/model';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane } from '../domain/cluster/raft-log/raft-log';
 import { operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import type { ClusterRow, ConnectRequest } from './protocol';
@@ -93,7 +93,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     );
     const app = only(row.rows()).accounts.find(({ id }) => id === 'APP');
     expect(app?.access).toBe(line === '2.9' ? 'none' : 'prefix');
-    expect(streams.rows().map(({ name, copies }) => [name, copies.length])).toEqual(
+    expect(streams.rows().map(({ name, replicas: copies }) => [name, copies.length])).toEqual(
       expect.arrayContaining([
         ['ONE', 1],
         ['TWO', 3],
@@ -149,7 +149,7 @@ describeLines('2.9')('five servers of %s', (line) => {
   it('tell what a stream holds and how far a copy is behind, also where they do not tell their Raft logs', async () => {
     const page = await connected(login('n1'));
     const { streams } = await healthy(page);
-    const { key, copies: all } = streams.rows().find(({ name }) => name === 'THREE')!;
+    const { key, replicas: all } = streams.rows().find(({ name }) => name === 'THREE')!;
     const follower = all.find(({ role, server }) => role === 'follower' && server !== 'n1')!.server!;
     await publish('THREE', 10);
     await api('STREAM.MSG.DELETE.THREE', { seq: 2 });

@@ -206,7 +206,7 @@ describe('the picture', () => {
     const streams = await one
       .watch('streams')
       .until((rows) => rows.length === 20 && rows.every(({ config }) => config !== null), 'all streams, configured');
-    expect(streams.filter(({ copies }) => copies.length === 3)).toHaveLength(10);
+    expect(streams.filter(({ replicas: copies }) => copies.length === 3)).toHaveLength(10);
     expect(streams.every(({ health }) => health === 'healthy')).toBe(true);
   });
 

@@ -5,7 +5,7 @@ import { request } from '../../scripts/cluster/request.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { hasLine } from '../../scripts/nats-server/tested-lines.mjs';
 import { createCommands } from '../commands/create-commands';
-import type { Presence, ServerModel } from '../domain/cluster/model/model';
+import type { Presence, ServerModel } from '../domain/cluster/model/cluster-model';
 import { leaderOf, operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 
@@ -97,7 +97,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
   it('a frozen server is silent, and its copy is not called complete until it is thawed', async () => {
     const followers = (await copies('THREE')).filter(({ leads }) => !leads).map(({ server }) => server);
     const frozen = followers.find((name) => name !== 'n1')!;
-    const copy = () => seen.stream('THREE')?.copies.find(({ server }) => server === frozen);
+    const copy = () => seen.stream('THREE')?.replicas.find(({ server }) => server === frozen);
     await seen.streams.until(() => copy()?.store.kind === 'complete', 'a complete copy', settle);
     await cluster.freeze(frozen);
     await seen.untilServer(frozen, 'silent');

@@ -1,4 +1,4 @@
-import { clusterSurplus, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
+import { clustersToEvict, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
 import { keysFrom, openDatabase } from './indexed-db';
 import { inventoryRange } from './inventory-store';
 
@@ -41,7 +41,7 @@ export function indexedDbKnownClusterStore(): KnownClusterStore {
           if (!chosen) return;
           rows.put(chosen, [...prefix, chosen.store]);
           // The journal stays: it is what people did.
-          for (const { store } of clusterSurplus(known, chosen)) {
+          for (const { store } of clustersToEvict(known, chosen)) {
             rows.delete([...prefix, store]);
             rows.delete(inventoryRange(store));
           }

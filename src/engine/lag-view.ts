@@ -1,10 +1,10 @@
 import { keepIdentity } from '../domain/base/equality';
 import type { ServerName, StreamKey } from '../domain/base/ids';
-import { lagBoard, sizeOf } from '../domain/cluster/lag/board';
+import { lagBoard, messageLagOf } from '../domain/cluster/lag/board';
 import { LagHistory } from '../domain/cluster/lag/history';
-import type { LagBoard, LagRow, LagSeries } from '../domain/cluster/lag/model';
+import type { LagBoard, LagRow, LagSeries } from '../domain/cluster/lag/lag-model';
 import { readSeries, seriesVersion } from '../domain/cluster/lag/read';
-import type { ClusterModel, StreamModel } from '../domain/cluster/model/model';
+import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 
 /** Copies whose history is drawn at once. */
 const drawn = 5;
@@ -62,10 +62,10 @@ export class LagView {
 
 /** The most that a copy is, or was, behind. */
 function weightOf(row: LagRow): number {
-  return Math.max(sizeOf(row) ?? 0, row.peak?.messages ?? 0);
+  return Math.max(messageLagOf(row) ?? 0, row.peak?.messages ?? 0);
 }
 
 function copiesOf(stream: StreamModel | undefined): readonly (readonly [StreamModel, ServerName])[] {
-  if (!stream || stream.copies.length < 2) return [];
-  return stream.copies.flatMap(({ server }) => (server === null ? [] : [[stream, server] as const]));
+  if (!stream || stream.replicas.length < 2) return [];
+  return stream.replicas.flatMap(({ server }) => (server === null ? [] : [[stream, server] as const]));
 }

@@ -9,7 +9,7 @@ import type { RollingRestart } from '../domain/actions/checklists/checklist';
 import { newestStart, rollingRestart } from '../domain/actions/checklists/rolling-restart';
 import { domainName } from '../domain/base/ids';
 import type { ServerMs } from '../domain/base/time';
-import { isLeaving } from '../domain/cluster/model/presence';
+import { isInLameDuck } from '../domain/cluster/model/presence';
 import { compareNames } from '../lib/compare-names';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 
@@ -79,7 +79,7 @@ describe('a server in lame duck mode that goes on answering', () => {
       60_000,
     );
     const late = await watched(cluster, leader);
-    const isTold = () => isLeaving(late.serverOf(first)?.presence ?? { kind: 'unknown' });
+    const isTold = () => isInLameDuck(late.serverOf(first)?.presence ?? { kind: 'unknown' });
     await late.servers.until(isTold, 'the word of its peers, after the announcement');
     expect(stateOf(late.listOf(since), 'stop')).toBe(`${first} busy`);
     await gone;

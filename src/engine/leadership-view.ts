@@ -1,9 +1,9 @@
 import { keepIdentity } from '../domain/base/equality';
 import type { DomainName, PeerId, ServerName } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import { evidenceOf, note, type Evidence } from '../domain/cluster/meta/evidence';
-import { spansOf, type Leaderships } from '../domain/cluster/meta/leaderships';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import { addEvidence, evidenceOf, type LeaderEvidence } from '../domain/cluster/meta/leader-evidence';
+import { spansOf, type LeaderHistory } from '../domain/cluster/meta/leader-history';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 
 /** Models come at least once a second: after so long (ms) without one this program did not run. */
@@ -11,19 +11,19 @@ const slept: DurationMs = 15_000;
 /** Elections kept until somebody names the peer. */
 const waitingMost = 64;
 
-type Election = Extract<Evidence, { kind: 'elected' }>;
+type Election = Extract<LeaderEvidence, { kind: 'elected' }>;
 
 /** Who led the meta groups since this engine looks, from advisories and polls. */
 export class LeadershipView {
-  readonly #evidence = new Map<DomainName, readonly Evidence[]>();
+  readonly #evidence = new Map<DomainName, readonly LeaderEvidence[]>();
   readonly #names = new Map<PeerId, ServerName>();
   /** An advisory does not tell the group: it is the one that has the peer. */
   #waiting: readonly Election[] = [];
-  #rows: ReadonlyMap<DomainName, Leaderships> = new Map();
+  #rows: ReadonlyMap<DomainName, LeaderHistory> = new Map();
   #lastModel: LocalMs | null = null;
 
   /** By domain; rows that did not change are identical from one model to the next. */
-  get rows(): ReadonlyMap<DomainName, Leaderships> {
+  get rows(): ReadonlyMap<DomainName, LeaderHistory> {
     return this.#rows;
   }
 
@@ -42,14 +42,14 @@ export class LeadershipView {
     for (const [domain, meta] of metas) {
       const known = this.#evidence.get(domain) ?? [];
       const peers = new Set(meta.peers.flatMap(({ peer }) => peer ?? []));
-      const fresh: readonly Evidence[] = [
+      const fresh: readonly LeaderEvidence[] = [
         ...(before !== null && now - before > slept ? [{ kind: 'unseen' as const, at: before }] : []),
         ...this.#waiting.filter(({ leader }) => peers.has(leader)),
         evidenceOf(meta, now),
       ];
       this.#waiting = this.#waiting.filter(({ leader }) => !peers.has(leader));
       for (const { peer, server } of meta.peers) if (peer !== null && server !== null) this.#names.set(peer, server);
-      const evidence = fresh.reduce(note, known);
+      const evidence = fresh.reduce(addEvidence, known);
       if (evidence === known) continue;
       this.#evidence.set(domain, evidence);
       rows.set(domain, keepIdentity(rows.get(domain), { domain, spans: spansOf(evidence, this.#names) }));

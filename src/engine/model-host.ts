@@ -1,13 +1,13 @@
 import type { Cancel, Clock } from '../domain/base/clock';
 import type { StreamKey } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
-import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
+import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
-import type { ClusterModel } from '../domain/cluster/model/model';
-import type { RaftLog } from '../domain/cluster/raft-log/model';
-import type { TopologyModel } from '../domain/cluster/topology/model';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
+import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { Observation } from '../domain/replies/observation';
 import { Later } from './later';
 import { mergeInventories } from './merge-inventories';
@@ -34,7 +34,7 @@ export class ModelHost {
   readonly #topology: Later<TopologyView>;
   readonly #raftLog: Later<RaftLogView>;
   #facts = emptyFacts();
-  #picture: Picture = newPicture(emptyInventory());
+  #picture: ModelState = initialModelState(emptyInventory());
   #cancel: Cancel | null = null;
   #due = Number.POSITIVE_INFINITY;
   #stopped = false;
@@ -94,7 +94,7 @@ export class ModelHost {
 
   #assemble(): void {
     const previous = this.#picture;
-    const next = advance(previous, this.#facts, this.#deps.clock.now());
+    const next = advanceModel(previous, this.#facts, this.#deps.clock.now());
     this.#picture = next;
     if (next.inventory !== previous.inventory) this.#deps.onInventory(next.inventory);
     this.#deps.onModel(next.model, previous.model);

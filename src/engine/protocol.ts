@@ -5,10 +5,9 @@ import type { Command, Outcome, Plan } from '../domain/actions/commands/command'
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
-import type { Leaderships } from '../domain/cluster/meta/leaderships';
+import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
+import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ActivityRow } from '../domain/cluster/model/activity';
-import type { Finding } from '../domain/cluster/model/finding';
 import type {
   AccountModel,
   ConsumerModel,
@@ -16,10 +15,11 @@ import type {
   RoundModel,
   ServerModel,
   StreamModel,
-} from '../domain/cluster/model/model';
+} from '../domain/cluster/model/cluster-model';
+import type { Finding } from '../domain/cluster/model/finding';
 import type { Summary } from '../domain/cluster/model/summary';
-import type { RaftLog } from '../domain/cluster/raft-log/model';
-import type { TopologyModel } from '../domain/cluster/topology/model';
+import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
+import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { LinkState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
@@ -81,7 +81,7 @@ export interface Topics {
   /** Changes that were asked for from this browser, and what came of them. */
   readonly audit: AuditEntry;
   /** Who led each meta group since the engine looks. */
-  readonly leaderships: Leaderships;
+  readonly leaderships: LeaderHistory;
   /** One row at most: the evacuation that this engine drives, or drove last. */
   readonly evacuation: EvacuationRun;
   /** One row. Needs a stream in the filter; the engine asks its group for its log while watched. */

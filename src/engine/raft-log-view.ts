@@ -1,15 +1,15 @@
 import { keepIdentity } from '../domain/base/equality';
 import type { StreamKey } from '../domain/base/ids';
-import type { Facts } from '../domain/cluster/facts/facts';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import type { ClusterFacts } from '../domain/cluster/facts/facts';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { assembleRaftLog } from '../domain/cluster/raft-log/assemble';
-import type { RaftLog } from '../domain/cluster/raft-log/model';
+import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 
 /** Where the copies of a stream are in their Raft log, when somebody looks; the known object while nothing changed. */
 export class RaftLogView {
   #last: RaftLog | undefined;
 
-  of(facts: Facts, model: ClusterModel, stream: StreamKey): RaftLog | null {
+  of(facts: ClusterFacts, model: ClusterModel, stream: StreamKey): RaftLog | null {
     const fresh = assembleRaftLog(facts, model, stream);
     if (fresh === null) return null;
     this.#last = keepIdentity(this.#last, fresh);

@@ -1,10 +1,14 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
-import { seenAgain, seenFirst, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
-import { sightOf, type Connection, type Sight } from '../domain/cluster/known-clusters/sight';
-import { whichCluster } from '../domain/cluster/known-clusters/which-cluster';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import {
+  fingerprintOf,
+  type ClusterFingerprint,
+  type ConnectionEpoch,
+} from '../domain/cluster/known-clusters/fingerprint';
+import { identifyCluster } from '../domain/cluster/known-clusters/identify-cluster';
+import { newKnownCluster, updateKnownCluster, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { inTime } from './in-time';
 import type { InventoryStore } from './inventory-store';
 import type { KnownClusterStore } from './known-cluster-store';
@@ -29,11 +33,11 @@ export interface RecognitionDeps {
 export class Recognition {
   readonly #deps: RecognitionDeps;
   readonly #inventories = new Map<string, Inventory>();
-  #connection: Connection;
+  #connection: ConnectionEpoch;
   #known: KnownCluster | null = null;
   #isCertain = false;
   /** The one that the database is asked about. */
-  #asked: Connection | null = null;
+  #asked: ConnectionEpoch | null = null;
   #isStopped = false;
 
   constructor(deps: RecognitionDeps, since: LocalMs) {
@@ -64,12 +68,12 @@ export class Recognition {
 
   see(model: ClusterModel): void {
     if (this.#asked === this.#connection || model.link !== 'live') return;
-    const sight = sightOf(model, this.#connection);
+    const sight = fingerprintOf(model, this.#connection);
     if (sight.runs.size === 0 || (this.#isCertain && this.#isWritten(sight))) return;
     this.#ask(sight).catch(this.#deps.onError);
   }
 
-  async #ask(sight: Sight): Promise<void> {
+  async #ask(sight: ClusterFingerprint): Promise<void> {
     const { clock, onError, onUntold } = this.#deps;
     const connection = this.#connection;
     this.#asked = connection;
@@ -90,10 +94,10 @@ export class Recognition {
       },
     );
     const isTold = await inTime(clock, answer);
-    if (isTold !== true && this.#known === null && isCurrent()) onUntold(seenFirst(sight).store);
+    if (isTold !== true && this.#known === null && isCurrent()) onUntold(newKnownCluster(sight).store);
   }
 
-  #isWritten({ runs, clusters }: Sight): boolean {
+  #isWritten({ runs, clusters }: ClusterFingerprint): boolean {
     const known = this.#known;
     return (
       known !== null &&
@@ -102,14 +106,14 @@ export class Recognition {
     );
   }
 
-  async #recognise(sight: Sight): Promise<KnownCluster | null> {
+  async #recognise(sight: ClusterFingerprint): Promise<KnownCluster | null> {
     let unread: readonly string[] = [];
     const memories = { inventories: this.#inventories, followed: this.#known?.store ?? null };
     const found = await this.#deps.clusters.settle((known) => {
-      const recognised = whichCluster(known, sight, memories);
+      const recognised = identifyCluster(known, sight, memories);
       if (recognised.kind === 'open') unread = recognised.unread;
-      if (recognised.kind === 'known') return seenAgain(recognised.cluster, sight);
-      return recognised.kind === 'new' ? seenFirst(sight) : null;
+      if (recognised.kind === 'known') return updateKnownCluster(recognised.cluster, sight);
+      return recognised.kind === 'new' ? newKnownCluster(sight) : null;
     });
     if (unread.length === 0) return found;
     for (const store of unread) this.#inventories.set(store, await this.#deps.inventory.load(store));

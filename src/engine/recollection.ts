@@ -1,9 +1,9 @@
 import type { LocalMs } from '../domain/base/time';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
-import { inherit } from '../domain/cluster/known-clusters/inherit';
+import { fingerprintOf } from '../domain/cluster/known-clusters/fingerprint';
 import type { KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
-import { sightOf } from '../domain/cluster/known-clusters/sight';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import { inheritLegacyInventory } from '../domain/cluster/known-clusters/legacy-inventory';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
 import type { EngineDeps } from './deps';
@@ -109,10 +109,10 @@ export class Recollection {
 
   #inherit(old: Inventory, model: ClusterModel): void {
     const { engine, since, recall, onError } = this.#deps;
-    const sight = sightOf(model, { since, first: true });
-    if (!sight.told) return;
+    const sight = fingerprintOf(model, { since, first: true });
+    if (!sight.streamsReported) return;
     this.#old = null;
-    recall(inherit(old, sight, model.servers));
+    recall(inheritLegacyInventory(old, sight, model.servers));
     const isOwn = ({ store }: KnownCluster) => store === this.#cluster;
     engine.clusters
       .settle((known) => known.filter(isOwn).map((own) => ({ ...own, inherited: true }))[0] ?? null)

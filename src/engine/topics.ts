@@ -1,13 +1,13 @@
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { DomainName, StreamKey } from '../domain/base/ids';
-import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
-import type { Leaderships } from '../domain/cluster/meta/leaderships';
+import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
+import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ActivityRow } from '../domain/cluster/model/activity';
-import type { ClusterModel } from '../domain/cluster/model/model';
-import { wholeMembers } from '../domain/cluster/model/whole-name';
-import type { RaftLog } from '../domain/cluster/raft-log/model';
-import type { TopologyModel } from '../domain/cluster/topology/model';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { deploymentServers } from '../domain/cluster/model/deployment-name';
+import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
+import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 
 /** Everything that topics show, as of one moment. */
@@ -16,7 +16,7 @@ export interface View {
   readonly cluster: ClusterRow;
   readonly activity: ReadonlyMap<string, ActivityRow>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
-  readonly leaderships: ReadonlyMap<DomainName, Leaderships>;
+  readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
   readonly evacuation: ReadonlyMap<string, EvacuationRun>;
   /** Made when it is asked for: seldom does somebody look. */
   readonly topology: () => TopologyModel | null;
@@ -86,7 +86,7 @@ export function clusterRow(
 
 /** A server that is in no cluster is all there is, and goes by its own name. */
 function nameOfSingle({ servers }: ClusterModel): string {
-  const [one, another] = wholeMembers(servers.values());
+  const [one, another] = deploymentServers(servers.values());
   return one === undefined || another !== undefined ? '' : one.name;
 }
 

@@ -1,18 +1,18 @@
 import type { DurationMs } from '../domain/base/time';
-import type { Facts } from '../domain/cluster/facts/facts';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import type { ClusterFacts } from '../domain/cluster/facts/facts';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { assembleTopology } from '../domain/cluster/topology/assemble';
-import type { TopologyModel } from '../domain/cluster/topology/model';
+import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 
 /** Words age: so long (ms) the last picture stands while nothing was said. */
 const stands: DurationMs = 2000;
 
 /** Draws how servers are joined, when somebody asks; again only after something that matters to it changed. */
 export class TopologyView {
-  #last: { readonly words: Facts['links']; readonly servers: string; readonly at: number } | null = null;
+  #last: { readonly words: ClusterFacts['links']; readonly servers: string; readonly at: number } | null = null;
   #topology: TopologyModel | null = null;
 
-  of(facts: Facts, { servers, now }: ClusterModel): TopologyModel {
+  of(facts: ClusterFacts, { servers, now }: ClusterModel): TopologyModel {
     const words = facts.links;
     const known = [...servers.values()].map(({ name, id, cluster, mark, presence }) =>
       [name, id, cluster, mark, JSON.stringify(presence)].join(' '),
@@ -22,7 +22,7 @@ export class TopologyView {
     const stale = last?.words !== words || last.servers !== key.servers || now - last.at >= stands;
     if (this.#topology !== null && !stale) return this.#topology;
     this.#last = key;
-    this.#topology = assembleTopology({ words, servers, now }, this.#topology);
+    this.#topology = assembleTopology({ reports: words, servers, now }, this.#topology);
     return this.#topology;
   }
 }

@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react';
 import type { AcceptedLoss } from '../domain/actions/commands/command';
 import { isChanging } from '../domain/actions/preconditions/group';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
+import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { isStuck } from '../domain/cluster/raft/leadership';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
@@ -96,8 +96,8 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
   const first = targets[0]?.target;
   const changing = isChanging(stream);
   const dead =
-    stream.copies.length > 1
-      ? stream.copies.find(({ presence }) => presence.kind === 'silent' || presence.kind === 'neverHeard')
+    stream.replicas.length > 1
+      ? stream.replicas.find(({ presence }) => presence.kind === 'silent' || presence.kind === 'neverHeard')
       : undefined;
   return (
     <>
@@ -119,8 +119,8 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
       <CommandButton command={changing ? { kind: 'streamCancelMove', stream: key } : null} name={name} />
       <CommandButton
         command={
-          stream.replicas !== null && !changing
-            ? { kind: 'streamScale', stream: key, replicas: stream.replicas === 3 ? 5 : 3 }
+          stream.configuredReplicas !== null && !changing
+            ? { kind: 'streamScale', stream: key, replicas: stream.configuredReplicas === 3 ? 5 : 3 }
             : null
         }
         name={name}

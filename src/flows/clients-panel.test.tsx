@@ -3,7 +3,7 @@ import { cleanup, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { Plan } from '../domain/actions/commands/command';
 import { accountId, serverId, serverName } from '../domain/base/ids';
-import type { ServerModel } from '../domain/cluster/model/model';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { ConnectionFacts } from '../domain/replies/servers';
 import { EngineClient } from '../state/engine-client';
 import { EngineProvider } from '../state/engine-context';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { isLeafNode } from '../domain/actions/commands/clients';
 import type { ServerName } from '../domain/base/ids';
-import type { ServerModel } from '../domain/cluster/model/model';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { ConnectionFacts } from '../domain/replies/servers';
 import { useAccountNames } from '../state/use-account-names';
 import { useClients } from '../state/use-clients';

@@ -2,7 +2,7 @@ import { pauseSince, resetSince } from '../domain/actions/preconditions/min-vers
 import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
-import type { ConsumerModel } from '../domain/cluster/model/model';
+import type { ConsumerModel } from '../domain/cluster/model/cluster-model';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';
 import { useServers } from '../state/use-rows';

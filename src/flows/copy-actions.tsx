@@ -1,6 +1,6 @@
 import { isChanging } from '../domain/actions/preconditions/group';
 import type { ServerName } from '../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../domain/cluster/model/model';
+import type { ConsumerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { CommandButton } from './command-button';
 import { useTargets } from './copy-targets';
 
@@ -24,7 +24,7 @@ export function CopyActions({ stream, server, consumer }: CopyActionsProps) {
         name={consumer.name}
       />
     );
-  const { key, name, copies, group } = stream;
+  const { key, name, replicas: copies, group } = stream;
   const copy = copies.find((one) => one.server === server);
   if (copy === undefined) return null;
   const isDead = copy.presence.kind === 'silent' || copy.presence.kind === 'neverHeard';

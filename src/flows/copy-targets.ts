@@ -1,5 +1,5 @@
 import type { ServerName } from '../domain/base/ids';
-import type { StreamModel } from '../domain/cluster/model/model';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { joinFacts } from '../ui/locale';
 import { useTranslation, type Translate } from '../ui/translate';
 import { literal } from '../widgets/literal';
@@ -11,7 +11,7 @@ export function targetOf(t: Translate, server: ServerName, word: string): Target
 }
 
 /** The servers with a copy of a stream. */
-export function useTargets({ copies }: StreamModel): readonly Target[] {
+export function useTargets({ replicas: copies }: StreamModel): readonly Target[] {
   const { t } = useTranslation();
   return copies.flatMap(({ server, role, presence }) => {
     if (server === null) return [];

@@ -1,6 +1,6 @@
 import type { LeaderMove } from '../domain/actions/balance/leaders';
 import type { SequenceStep, SequenceStepState, StopReason } from '../domain/actions/balance/run-steps';
-import type { Mark } from '../domain/cluster/model/model';
+import type { HealthMark } from '../domain/cluster/model/cluster-model';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
 import { readRate, textOf } from '../widgets/format';
@@ -68,7 +68,7 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
   );
 }
 
-function words(t: Translate, state: SequenceStepState): { readonly mark: Mark; readonly word: string } {
+function words(t: Translate, state: SequenceStepState): { readonly mark: HealthMark; readonly word: string } {
   switch (state.kind) {
     case 'waiting':
       return { mark: 'unknown', word: '' };

@@ -8,7 +8,7 @@ import {
 } from '../domain/actions/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
-import { isSilent } from '../domain/cluster/model/presence';
+import { isConfirmedDown } from '../domain/cluster/model/presence';
 import type { ClusterRow } from '../engine/protocol';
 import { beginWork } from '../state/under-way';
 import { useCommand } from '../state/use-command';
@@ -188,7 +188,7 @@ function useSequence() {
     silent: new Set(),
   });
   useEffect(() => {
-    const silent = servers.flatMap(({ name, presence }) => (isSilent(presence) ? [name] : []));
+    const silent = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
     seen.current = { cluster, silent: new Set(silent) };
   }, [cluster, servers]);
   // Leaving the page stops it as well.

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from 'react';
 import { isUnderReplicated } from '../domain/actions/preconditions/group';
-import type { StreamModel } from '../domain/cluster/model/model';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import type { RepairDialogProps } from './repair-dialog';
@@ -11,7 +11,7 @@ const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog
 export function RepairButton({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const [opened, setOpened] = useState<Omit<RepairDialogProps, 'onClose'> | null>(null);
-  const { key, name, replicas } = stream;
+  const { key, name, configuredReplicas: replicas } = stream;
   return (
     <>
       {isUnderReplicated(stream) && replicas !== null && (

@@ -5,8 +5,8 @@ import { preferredSince } from '../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { compareVersions, lowestVersion } from '../domain/base/version';
-import type { ServerModel, StreamModel } from '../domain/cluster/model/model';
-import { rateAt, readRates, type Readings } from '../domain/cluster/placement/rates';
+import type { ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import { rateAt, readRates, type RateSamples } from '../domain/cluster/placement/rates';
 import { useReached } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
 
@@ -25,9 +25,9 @@ export interface LeaderSteps {
 
 class RateReader {
   #streams: readonly StreamModel[] | null = null;
-  #readings: Readings = new Map();
+  #readings: RateSamples = new Map();
 
-  read(streams: readonly StreamModel[]): Readings {
+  read(streams: readonly StreamModel[]): RateSamples {
     if (streams !== this.#streams) this.#readings = readRates(this.#readings, streams);
     this.#streams = streams;
     return this.#readings;

@@ -1,6 +1,6 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
+import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/config/stream/bucket-names';
 import type { AccountReach } from '../domain/session/access/route';
 import { useOnlyReads } from './use-engine-state';

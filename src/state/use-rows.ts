@@ -2,16 +2,16 @@ import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
-import type { LagBoard, LagSeries } from '../domain/cluster/lag/model';
-import { unheardLagBoard } from '../domain/cluster/lag/unheard';
-import type { Leaderships } from '../domain/cluster/meta/leaderships';
+import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
+import { toStaleLagBoard } from '../domain/cluster/lag/stale-lag-board';
+import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ActivityRow } from '../domain/cluster/model/activity';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/model';
-import { unheardConsumer, unheardMeta, unheardServer, unheardStream } from '../domain/cluster/model/unheard';
-import type { RaftLog } from '../domain/cluster/raft-log/model';
-import { unheardRaftLog } from '../domain/cluster/raft-log/unheard';
-import type { TopologyModel } from '../domain/cluster/topology/model';
-import { unheardTopology } from '../domain/cluster/topology/unheard';
+import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import { toStaleConsumer, toStaleMeta, toStaleServer, toStaleStream } from '../domain/cluster/model/stale-model';
+import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
+import { toStaleRaftLog } from '../domain/cluster/raft-log/stale-raft-log';
+import { toStaleTopology } from '../domain/cluster/topology/stale-topology';
+import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicName, Topics } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import type { Listing } from './row-store';
@@ -51,13 +51,13 @@ function useHonest<Part>(part: Part, unheard: (part: NonNullable<Part>) => Part)
 const eachOf =
   <Row>(unheard: (row: Row) => Row) =>
   (listing: Listing<Row>): Listing<Row> => ({ ...listing, rows: listing.rows.map(unheard) });
-const unheardServers = eachOf(unheardServer);
-const unheardStreams = eachOf(unheardStream);
-const unheardConsumers = eachOf(unheardConsumer);
+const unheardServers = eachOf(toStaleServer);
+const unheardStreams = eachOf(toStaleStream);
+const unheardConsumers = eachOf(toStaleConsumer);
 const unheardCluster = (row: ClusterRow): ClusterRow => ({
   ...row,
   link: row.link === 'live' ? 'stale' : row.link,
-  metas: row.metas.map(unheardMeta),
+  metas: row.metas.map(toStaleMeta),
 });
 
 /** State of the cluster as a whole; `null` until the first picture. */
@@ -93,7 +93,7 @@ export function useServer(name: ServerName): ServerModel | null | undefined {
   const row = useSelected('servers', undefined, (listing) =>
     listing.loaded ? (listing.rows.find((server) => server.name === name) ?? null) : undefined,
   );
-  return useHonest<ServerModel | null | undefined>(row, unheardServer);
+  return useHonest<ServerModel | null | undefined>(row, toStaleServer);
 }
 
 export function useStreams(): Listing<StreamModel> {
@@ -118,7 +118,7 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
   const isBeingRead = useSelected('cluster', undefined, ({ rows }) =>
     rows.some(({ accounts }) => accounts.some(({ id, streams }) => id === account && streams === 'reading')),
   );
-  return useHonest<StreamModel | null | undefined>(row === null && isBeingRead ? undefined : row, unheardStream);
+  return useHonest<StreamModel | null | undefined>(row === null && isBeingRead ? undefined : row, toStaleStream);
 }
 
 /** Consumers of one stream; the engine asks for its details while this is mounted. `null`: of none. */
@@ -134,19 +134,19 @@ export function useAllConsumers(): Listing<ConsumerModel> {
 /** How the servers are joined; the engine asks for it while this is mounted. `null` until the first picture. */
 export function useTopology(): TopologyModel | null {
   const row = useSelected('topology', undefined, (listing) => listing.rows[0] ?? null);
-  return useHonest<TopologyModel | null>(row, unheardTopology);
+  return useHonest<TopologyModel | null>(row, toStaleTopology);
 }
 
 /** Where the copies of a stream are in their Raft log; the engine asks while this is mounted. `null`: not yet known. */
 export function useRaftLog(stream: StreamKey): RaftLog | null {
   const row = useSelected('raftLog', stream, (listing) => listing.rows[0] ?? null);
-  return useHonest<RaftLog | null>(row, unheardRaftLog);
+  return useHonest<RaftLog | null>(row, toStaleRaftLog);
 }
 
 /** Copies that are behind, the worst first; `null` until the first picture. */
 export function useLagBoard(): LagBoard | null {
   const row = useSelected('lag', undefined, (listing) => listing.rows[0] ?? null);
-  return useHonest<LagBoard | null>(row, unheardLagBoard);
+  return useHonest<LagBoard | null>(row, toStaleLagBoard);
 }
 
 /** How far behind over time: the copies of a stream, else the worst of the board. */
@@ -155,7 +155,7 @@ export function useLagHistory(stream?: StreamKey): Listing<LagSeries> {
 }
 
 /** Who led each meta group since this page looks. */
-export function useLeaderships(): Listing<Leaderships> {
+export function useLeaderships(): Listing<LeaderHistory> {
   return useSelected('leaderships', undefined, whole);
 }
 

@@ -2,7 +2,7 @@ import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Command, Plan } from '../domain/actions/commands/command';
-import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
+import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';
@@ -51,7 +51,7 @@ export async function commandSession(
   const stream = addStream(cluster, 'APP', 'S', ['n1', 'n2', 'n3']);
   const transport = fakeTransport(cluster, clock);
   let facts = emptyFacts();
-  let picture: Picture = newPicture(emptyInventory());
+  let picture: ModelState = initialModelState(emptyInventory());
   const collector = new Collector({
     transport,
     clock,
@@ -68,7 +68,7 @@ export async function commandSession(
   const starting = collector.start();
   await clock.advance(8000);
   await starting;
-  const draw = () => (picture = advance(picture, facts, clock.now()));
+  const draw = () => (picture = advanceModel(picture, facts, clock.now()));
   draw();
   const commands = createCommands({
     transport,

@@ -6,7 +6,7 @@ import { IntakeRecording } from '../collect/recording';
 import { configuration, health, liveness, placement, statsz, summary, withExpected } from '../collect/requests';
 import { runRound, type RoundSpec } from '../collect/round';
 import { serverName } from '../domain/base/ids';
-import { advance, newPicture, type Picture } from '../domain/cluster/assembly/picture';
+import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';
@@ -42,7 +42,7 @@ test.each([1_000, 10_000])('bytes by tier and time of assembly at %i streams', a
   ends.push(() => transport.close());
 
   let facts = emptyFacts();
-  let picture: Picture = newPicture(emptyInventory());
+  let picture: ModelState = initialModelState(emptyInventory());
   let taken: Observation[] = [];
   const take = createIngest(new IntakeRecording(), (observations) => taken.push(...observations));
   take({ kind: 'link', at: clock.now(), link: 'live' }, true);
@@ -78,7 +78,7 @@ test.each([1_000, 10_000])('bytes by tier and time of assembly at %i streams', a
       for (const observation of taken) facts = observe(facts, observation);
       taken = [];
       const folded = performance.now();
-      picture = advance(picture, facts, clock.now());
+      picture = advanceModel(picture, facts, clock.now());
       fold.push(folded - started);
       draw.push(performance.now() - folded);
     }

@@ -6,7 +6,7 @@ import {
 } from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName } from '../domain/base/ids';
-import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model/model';
+import type { ClusterModel, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { at, type TestCluster } from './builders';
 import { modelOf } from './replay';
 

@@ -1,8 +1,8 @@
 import { serverName } from '../domain/base/ids';
 import type { LagHistory } from '../domain/cluster/lag/history';
-import type { LagSeries } from '../domain/cluster/lag/model';
+import type { LagSeries } from '../domain/cluster/lag/lag-model';
 import { readSeries } from '../domain/cluster/lag/read';
-import type { StreamModel } from '../domain/cluster/model/model';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
 
 /** Points of a series: the value of each holds until the next. */
 export interface Points {

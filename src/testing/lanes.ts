@@ -1,6 +1,6 @@
 import type { Count } from '../domain/base/count';
 import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import type { RaftLog, RaftLogLane, RaftPosition } from '../domain/cluster/raft-log/model';
+import type { RaftLog, RaftLogLane, RaftPosition } from '../domain/cluster/raft-log/raft-log';
 import { at, peerOf, streamState } from './builders';
 
 /** A log that is well: everything up to entry 1,000 is committed and applied. */

@@ -1,5 +1,5 @@
 import { localMs, type DurationMs } from '../domain/base/time';
-import type { ClusterModel, MetaGroup } from '../domain/cluster/model/model';
+import type { ClusterModel, MetaGroup } from '../domain/cluster/model/cluster-model';
 
 /** The same picture, but its meta groups have been without a leader for that much longer: no test waits ten minutes. */
 export function leaderlessLonger(model: ClusterModel | null, by: DurationMs): ClusterModel | null {

@@ -1,6 +1,6 @@
 import { clusterName, serverName } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { JszTotals } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 import type { GroupFacts } from '../domain/replies/raft';

@@ -1,5 +1,5 @@
 import { clusterName, serverName } from '../domain/base/ids';
-import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '../domain/cluster/model/model';
+import type { ClusterModel, ReplicaModel, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import {
   holdersOf,
   placementColumns,
@@ -37,7 +37,7 @@ export function oneStream(on: readonly string[], spec: Partial<StreamSpec> = {})
 export function theStream(model: ClusterModel, config: Partial<StreamConfig> = {}): StreamModel {
   const [stream] = model.streams.values();
   if (stream === undefined) throw new Error('no stream');
-  const replicas = stream.replicas ?? stream.copies.length;
+  const replicas = stream.configuredReplicas ?? stream.replicas.length;
   return { ...stream, config: { ...streamConfig({ name: stream.name, replicas }), ...config } };
 }
 
@@ -66,8 +66,8 @@ export function serversWith(
 
 /** A stream with one of its copies changed. */
 export function withCopy(stream: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
-  const copies = stream.copies.map((copy) => (copy.server === serverName(server) ? { ...copy, ...change } : copy));
-  return { ...stream, copies };
+  const copies = stream.replicas.map((copy) => (copy.server === serverName(server) ? { ...copy, ...change } : copy));
+  return { ...stream, replicas: copies };
 }
 
 /** The same with every server of a version, and at its limit of HA assets. */

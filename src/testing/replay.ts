@@ -1,14 +1,14 @@
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { assemble } from '../domain/cluster/assembly/assemble';
-import { advance, newPicture, type DrawnPicture } from '../domain/cluster/assembly/picture';
-import { emptyFacts, type Facts } from '../domain/cluster/facts/facts';
+import { advanceModel, initialModelState, type AssembledModelState } from '../domain/cluster/assembly/model-state';
+import { emptyFacts, type ClusterFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
-import type { ClusterModel, StreamModel } from '../domain/cluster/model/model';
+import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 import { at, live } from './builders';
 
-export function fold(observations: readonly Observation[], facts: Facts = emptyFacts()): Facts {
+export function fold(observations: readonly Observation[], facts: ClusterFacts = emptyFacts()): ClusterFacts {
   return observations.reduce(observe, facts);
 }
 
@@ -28,15 +28,15 @@ export function streamIn(model: ClusterModel, name: string, domain = '', account
 /** Replays as the engine does: observations, then a picture; and so on. */
 export class Replay {
   private facts = fold([live()]);
-  picture: DrawnPicture;
+  picture: AssembledModelState;
 
   constructor(inventory: Inventory = emptyInventory()) {
-    this.picture = advance(newPicture(inventory), this.facts, at(-1));
+    this.picture = advanceModel(initialModelState(inventory), this.facts, at(-1));
   }
 
   then(ms: number, ...observations: readonly (readonly Observation[])[]): ClusterModel {
     this.facts = fold(observations.flat(), this.facts);
-    this.picture = advance(this.picture, this.facts, at(ms));
+    this.picture = advanceModel(this.picture, this.facts, at(ms));
     return this.picture.model;
   }
 

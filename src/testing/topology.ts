@@ -2,9 +2,9 @@ import { accountId, clusterName, domainName, serverId, serverName } from '../dom
 import { serverMs, type DurationMs } from '../domain/base/time';
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
-import type { Presence, ServerModel } from '../domain/cluster/model/model';
+import type { Presence, ServerModel } from '../domain/cluster/model/cluster-model';
 import { assembleTopology } from '../domain/cluster/topology/assemble';
-import type { TopologyModel } from '../domain/cluster/topology/model';
+import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { Observation } from '../domain/replies/observation';
 import type { ServerInfo } from '../domain/replies/server';
 import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
@@ -99,7 +99,7 @@ export class TestTopology {
     previous: TopologyModel | null = null,
   ): TopologyModel {
     const facts = words.reduce(observe, emptyFacts());
-    return assembleTopology({ words: facts.links, servers: this.rows(), now: at(now) }, previous);
+    return assembleTopology({ reports: facts.links, servers: this.rows(), now: at(now) }, previous);
   }
 
   #wordsOf(server: TestServer, ms: number): readonly Observation[] {
@@ -206,7 +206,7 @@ function serverRow(server: TestServer): ServerModel {
     tags: [],
     presence,
     mark: server.presence === 'answering' ? 'ok' : 'unknown',
-    lastHeard: server.presence === 'neverHeard' ? null : at(0),
+    lastSeen: server.presence === 'neverHeard' ? null : at(0),
     jetstream: true,
     load: null,
     loadAt: null,
@@ -220,7 +220,7 @@ function serverRow(server: TestServer): ServerModel {
     health: null,
     metaRole: 'member',
     leads: null,
-    copies: null,
-    onlyCopies: null,
+    replicaCount: null,
+    singleReplicaCount: null,
   };
 }

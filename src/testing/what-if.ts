@@ -1,11 +1,11 @@
-import { stoppingSetSteps, type StoppingSets } from '../domain/cluster/failure-impact/stopping-sets';
-import type { WhatIfCluster } from '../domain/cluster/failure-impact/what-if';
-import type { ClusterModel } from '../domain/cluster/model/model';
+import { criticalSetSteps, type CriticalSets } from '../domain/cluster/failure-impact/critical-sets';
+import type { FailureImpactCluster } from '../domain/cluster/failure-impact/failure-impact';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { aCluster, type TestCluster } from './builders';
 import { fc } from './property';
 
 /** The rows that a page has of a model. */
-export function rowsOf({ servers, metas, streams, consumers }: ClusterModel): WhatIfCluster {
+export function rowsOf({ servers, metas, streams, consumers }: ClusterModel): FailureImpactCluster {
   return {
     servers: [...servers.values()],
     metas: [...metas.values()],
@@ -51,8 +51,8 @@ export const wide: fc.Arbitrary<TestCluster> = fc
   );
 
 /** All steps at once. */
-export function smallestStoppingSets(cluster: WhatIfCluster, most: number): StoppingSets {
-  const steps = stoppingSetSteps(cluster, most);
+export function smallestStoppingSets(cluster: FailureImpactCluster, most: number): CriticalSets {
+  const steps = criticalSetSteps(cluster, most);
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import type { ReplicaModel } from '../domain/cluster/model/model';
+import type { ReplicaModel } from '../domain/cluster/model/cluster-model';
 import { Mark } from '../ui/mark';
 import { useTranslation } from '../ui/translate';
 import { Crown } from './crown';

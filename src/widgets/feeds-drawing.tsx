@@ -1,14 +1,14 @@
 import { clsx } from 'clsx';
-import type { Feed, Feeds } from '../domain/cluster/model/feeds';
-import type { Mark } from '../domain/cluster/model/model';
+import type { HealthMark } from '../domain/cluster/model/cluster-model';
+import type { UpstreamLink, UpstreamLinks } from '../domain/cluster/model/upstreams';
 import { useTranslation } from '../ui/translate';
 import { literal } from './literal';
 import { shortenToWidth } from './text-width';
 
 interface FeedsDrawingProps {
   readonly name: string;
-  readonly feeds: Feeds;
-  readonly markOf: (feed: Feed) => Mark;
+  readonly feeds: UpstreamLinks;
+  readonly markOf: (feed: UpstreamLink) => HealthMark;
 }
 
 /** Boxes on one side; more are in the table only. */
@@ -17,7 +17,7 @@ const box = { width: 200, height: 30, gap: 10 };
 const reach = 130;
 const inset = 1;
 
-const strokes: Readonly<Record<Mark, string>> = {
+const strokes: Readonly<Record<HealthMark, string>> = {
   ok: 'stroke-ok',
   busy: 'stroke-busy',
   warn: 'stroke-warn [stroke-dasharray:6_3]',
@@ -77,8 +77,8 @@ function heightOf(index: number, count: number, middle: number): number {
 }
 
 interface ArmProps {
-  readonly feed: Feed;
-  readonly mark: Mark;
+  readonly feed: UpstreamLink;
+  readonly mark: HealthMark;
   /** Left edge of the other stream's box. */
   readonly box: number;
   readonly from: readonly [x: number, y: number];

@@ -6,9 +6,9 @@ import { I18nextProvider, initReactI18next } from 'react-i18next';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { english } from '../app/i18n/catalogues';
 import { localMs } from '../domain/base/time';
-import type { Presence, ReplicaModel } from '../domain/cluster/model/model';
-import type { ContactLamp, LogLamp } from '../domain/cluster/raft/lamps';
-import type { StoreLamp } from '../domain/cluster/raft/store-lamp';
+import type { Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
+import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
+import type { StoreStatus } from '../domain/cluster/raft/store-status';
 import { Contact, Log, Store } from './lamps';
 
 const words = i18next.createInstance();
@@ -33,9 +33,9 @@ function seen(lamp: ReactNode): string {
 
 const answering: Presence = { kind: 'answering' };
 const silent: Presence = { kind: 'silent', since: localMs(now - 14_000), missed: 7, announced: null };
-const contact = (lamp: ContactLamp, presence: Presence = answering) =>
+const contact = (lamp: ContactStatus, presence: Presence = answering) =>
   seen(<Contact lamp={lamp} presence={presence} />);
-const log = (lamp: LogLamp) => seen(<Log lamp={lamp} />);
+const log = (lamp: LogStatus) => seen(<Log lamp={lamp} />);
 const state = {
   messages: 328_917,
   bytes: 1,
@@ -48,7 +48,7 @@ const state = {
   lost: 0,
   consumers: 0,
 } as const;
-const store = (lamp: StoreLamp, presence: Presence = answering, own: ReplicaModel['state'] = state) =>
+const store = (lamp: StoreStatus, presence: Presence = answering, own: ReplicaModel['state'] = state) =>
   seen(<Store copy={{ store: lamp, presence, state: own }} />);
 const asOf = localMs(now - 14_000);
 

@@ -1,7 +1,7 @@
-import type { Mark, Presence, ReplicaModel } from '../domain/cluster/model/model';
-import { isLeaving, isStaying } from '../domain/cluster/model/presence';
-import type { ContactLamp, LogLamp } from '../domain/cluster/raft/lamps';
-import type { CatchUp } from '../domain/cluster/raft/store-lamp';
+import type { HealthMark, Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
+import { isInLameDuck, isInService } from '../domain/cluster/model/presence';
+import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
+import type { CatchUp } from '../domain/cluster/raft/store-status';
 import { formatClock, joinFacts } from '../ui/locale';
 import { Mark as MarkGlyph } from '../ui/mark';
 import { useTranslation, type Translate } from '../ui/translate';
@@ -10,12 +10,12 @@ import { presenceInk, PresenceWord } from './presence';
 import { Status } from './status';
 
 /** Lamp 1. A copy on a server that does not answer is silent, whatever its leader last heard. */
-export function Contact({ lamp, presence }: { readonly lamp: ContactLamp; readonly presence: Presence }) {
+export function Contact({ lamp, presence }: { readonly lamp: ContactStatus; readonly presence: Presence }) {
   const { t } = useTranslation();
-  if (!isStaying(presence)) {
+  if (!isInService(presence)) {
     return (
       <span className={`inline-flex items-center gap-1.5 ${presenceInk(presence)}`}>
-        <MarkGlyph tone={isLeaving(presence) ? 'busy' : 'unknown'} />
+        <MarkGlyph tone={isInLameDuck(presence) ? 'busy' : 'unknown'} />
         <span>
           <PresenceWord presence={presence} />
         </span>
@@ -26,7 +26,7 @@ export function Contact({ lamp, presence }: { readonly lamp: ContactLamp; readon
   return <Status mark={contactMark(lamp)} word={t(`model:contact.${lamp.kind}`, { age })} />;
 }
 
-function contactMark(lamp: ContactLamp): Mark {
+function contactMark(lamp: ContactStatus): HealthMark {
   switch (lamp.kind) {
     case 'self':
     case 'fresh':
@@ -41,7 +41,7 @@ function contactMark(lamp: ContactLamp): Mark {
 }
 
 /** Lamp 2: entries of the Raft log, never messages. */
-export function Log({ lamp }: { readonly lamp: LogLamp }) {
+export function Log({ lamp }: { readonly lamp: LogStatus }) {
   const { t } = useTranslation();
   switch (lamp.kind) {
     case 'leader':

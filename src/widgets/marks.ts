@@ -6,7 +6,7 @@ import type {
   ReplicaModel,
   ServerModel,
   StreamModel,
-} from '../domain/cluster/model/model';
+} from '../domain/cluster/model/cluster-model';
 
 /**
  * What a screen says, for programs: tests of truth read these attributes from the page, not the model behind it.
@@ -43,8 +43,8 @@ export function serverMarks(server: ServerModel): Marks {
     'data-state': server.mark,
     'data-presence': server.presence.kind,
     'data-leads': server.leads,
-    'data-copies': server.copies,
-    'data-as-of': server.lastHeard,
+    'data-copies': server.replicaCount,
+    'data-as-of': server.lastSeen,
   };
 }
 
@@ -65,7 +65,7 @@ export function streamMarks(stream: StreamModel): Marks {
 }
 
 /** Messages that the copy furthest behind is behind; empty while that of any copy is not known. */
-function furthestBehind({ copies }: StreamModel): string {
+function furthestBehind({ replicas: copies }: StreamModel): string {
   let most: Count = 0;
   for (const { store, role } of copies) {
     if (store.kind === 'behind') most = max(most, store.messages);

@@ -1,4 +1,4 @@
-import type { MessageRate, ServerModel } from '../domain/cluster/model/model';
+import type { MessageRate, ServerModel } from '../domain/cluster/model/cluster-model';
 
 /** What servers are compared by: messages of clients, if each of them counts these apart. */
 export function countedOf(servers: readonly Pick<ServerModel, 'messageRate'>[]): keyof MessageRate {

@@ -1,5 +1,5 @@
-import type { RoundModel } from '../domain/cluster/model/model';
-import type { Reading, Summary } from '../domain/cluster/model/summary';
+import type { RoundModel } from '../domain/cluster/model/cluster-model';
+import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import type { LinkState, RequestKind } from '../domain/replies/observation';
 import { Chip } from '../ui/chip';
 import { formatClock, formatList, formatNumber } from '../ui/locale';
@@ -51,7 +51,7 @@ export function PartialChip({ cluster, of }: PartialChipProps) {
   );
 }
 
-function ReadingChip({ reading: { read, of } }: { readonly reading: Reading }) {
+function ReadingChip({ reading: { read, of } }: { readonly reading: LoadProgress }) {
   const { t } = useTranslation();
   return (
     <Tooltip text={t('model:reading.rest')}>

@@ -1,5 +1,5 @@
 import type { LocalMs } from '../domain/base/time';
-import type { Presence } from '../domain/cluster/model/model';
+import type { Presence } from '../domain/cluster/model/cluster-model';
 import { Message } from '../ui/message';
 import { useTranslation, type MessageKey } from '../ui/translate';
 import { Age } from './age';

@@ -28,8 +28,8 @@ const quiet: Summary = {
   mark: 'ok',
   silent: [],
   leaving: [],
-  strangers: [],
-  unheard: [],
+  unnamedPeers: [],
+  unknownServers: [],
   servers: 5,
   alone: [],
   streams: 34,
@@ -137,7 +137,7 @@ describe('the first line of the overview', () => {
     ],
     [
       'tells of a member that no server can name',
-      { strangers: [peerId('C8OtEtgR')], unreachable: 1, surviveOne: 10, ...noSingles },
+      { unnamedPeers: [peerId('C8OtEtgR')], unreachable: 1, surviveOne: 10, ...noSingles },
       `Critical. C8OtEtgR is in the cluster but has not responded since this page connected. 1 stream is unavailable. | ${ten}`,
     ],
     [
@@ -162,7 +162,7 @@ describe('the first line of the overview', () => {
     ],
     [
       'claims nothing of streams whose state is not known',
-      { uncertain: 6, unknown: 7, surviveOne: 20, unheard: n('n2'), ...noSingles },
+      { uncertain: 6, unknown: 7, surviveOne: 20, unknownServers: n('n2'), ...noSingles },
       'Status incomplete. The state of n2 is unknown. 7 streams are in an unknown state. | 20 of 20 replicated streams with known quorum tolerate any one server failure.',
     ],
     [

@@ -1,7 +1,7 @@
 import type { LocalMs } from '../domain/base/time';
+import type { AccountModel, MetaGroup } from '../domain/cluster/model/cluster-model';
 import type { Finding } from '../domain/cluster/model/finding';
-import type { AccountModel, MetaGroup } from '../domain/cluster/model/model';
-import type { Reading, Summary } from '../domain/cluster/model/summary';
+import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';
@@ -75,7 +75,7 @@ const mostHeads = 3;
 function silence(t: Translate, { summary, now }: SentenceInput): readonly string[] {
   const fell = summary.silent.filter(({ since }) => since !== null);
   const unheard = summary.silent.flatMap(({ server, since }) => (since === null ? [server] : []));
-  const never = [...unheard, ...summary.strangers];
+  const never = [...unheard, ...summary.unnamedPeers];
   const { leaving } = summary;
   const longest = fell[0]?.since ?? now;
   const age = formatAge(Math.max(now - longest, 0));
@@ -90,7 +90,11 @@ function silence(t: Translate, { summary, now }: SentenceInput): readonly string
   ];
 }
 
-function isAnyLost({ silent, strangers, leaving }: Pick<Summary, 'silent' | 'strangers' | 'leaving'>): boolean {
+function isAnyLost({
+  silent,
+  unnamedPeers: strangers,
+  leaving,
+}: Pick<Summary, 'silent' | 'unnamedPeers' | 'leaving'>): boolean {
   return silent.length + strangers.length + leaving.length > 0;
 }
 
@@ -124,7 +128,7 @@ function metaGroups(t: Translate, { metas, summary }: SentenceInput): readonly s
 }
 
 function beingRead(t: Translate, { reading, readingConsumers }: Summary): readonly string[] {
-  const shareOf = ({ read, of }: Reading) => ({ share: formatShare(of === 0 ? 0 : read / of) });
+  const shareOf = ({ read, of }: LoadProgress) => ({ share: formatShare(of === 0 ? 0 : read / of) });
   if (reading !== null) return [t('overview:sentence.reading', shareOf(reading))];
   return readingConsumers === null ? [] : [t('overview:sentence.readingConsumers', shareOf(readingConsumers))];
 }
@@ -171,7 +175,7 @@ function metaNextLoss(t: Translate, { summary, metas }: SentenceInput): readonly
   return [t(key, { servers: listed(summary.metaNextLoss, 'or') })];
 }
 
-function notKnown(t: Translate, { unheard, unknown }: Summary): readonly string[] {
+function notKnown(t: Translate, { unknownServers: unheard, unknown }: Summary): readonly string[] {
   return [
     ...(unheard.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unheard) })]),
     ...(unknown === 0 ? [] : [t('overview:sentence.unknown', { count: unknown })]),
@@ -182,7 +186,7 @@ function unseen(t: Translate, { summary, accounts }: SentenceInput): readonly st
   if (summary.unseenAccounts.length === 0) return [];
   const names = summary.unseenAccounts.map((id) => accounts.find((account) => account.id === id)?.name ?? id);
   const key =
-    summary.silent.length + summary.strangers.length > 0 ? 'overview:sentence.unseen' : 'overview:sentence.unsure';
+    summary.silent.length + summary.unnamedPeers.length > 0 ? 'overview:sentence.unseen' : 'overview:sentence.unsure';
   return [t(key, { accounts: listed(names) })];
 }
 

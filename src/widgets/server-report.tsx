@@ -1,5 +1,5 @@
 import { compare, type Count } from '../domain/base/count';
-import type { ServerModel } from '../domain/cluster/model/model';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { JszTotals } from '../domain/replies/jsz';
 import type { Column } from '../ui/data-table/column';
 import type { Translate } from '../ui/translate';

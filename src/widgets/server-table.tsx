@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { useMemo, type ReactNode } from 'react';
 import { approximate, type Count, type Limit } from '../domain/base/count';
-import type { MessageRate, ServerModel } from '../domain/cluster/model/model';
-import { isStaying } from '../domain/cluster/model/presence';
-import { isUsedUp } from '../domain/cluster/model/storage';
+import type { MessageRate, ServerModel } from '../domain/cluster/model/cluster-model';
+import { isInService } from '../domain/cluster/model/presence';
+import { isNearlyFull } from '../domain/cluster/model/storage';
 import { compareNames } from '../lib/compare-names';
 import { Bar } from '../ui/bar';
 import type { Column, Sort } from '../ui/data-table/column';
@@ -90,7 +90,7 @@ function nameColumn(t: Translate): Column<ServerModel> {
           <Name text={server.name} />
         </span>
         {server.metaRole === 'leader' && <Crown />}
-        {!isStaying(server.presence) && (
+        {!isInService(server.presence) && (
           <span className={clsx('shrink-0', presenceInk(server.presence))}>
             <PresenceWord presence={server.presence} />
           </span>
@@ -138,8 +138,8 @@ function healthColumns(
       align: 'end',
       first: 'descending',
       priority: 2,
-      compare: (a, b) => (a.copies ?? -1) - (b.copies ?? -1),
-      cell: (server) => <Shares server={server} count={server.copies} />,
+      compare: (a, b) => (a.replicaCount ?? -1) - (b.replicaCount ?? -1),
+      cell: (server) => <Shares server={server} count={server.replicaCount} />,
     },
     {
       id: 'only',
@@ -148,8 +148,8 @@ function healthColumns(
       align: 'end',
       first: 'descending',
       priority: 3,
-      compare: (a, b) => (a.onlyCopies ?? -1) - (b.onlyCopies ?? -1),
-      cell: (server) => <Shares server={server} count={server.onlyCopies} />,
+      compare: (a, b) => (a.singleReplicaCount ?? -1) - (b.singleReplicaCount ?? -1),
+      cell: (server) => <Shares server={server} count={server.singleReplicaCount} />,
     },
     {
       id: 'storage',
@@ -235,7 +235,7 @@ function Storage({ server }: { readonly server: ServerModel }) {
         used={approximate(totals.storage)}
         reserved={totals.reservedStorage === 'unlimited' ? null : approximate(totals.reservedStorage)}
         limit={totals.maxStorage === 'unlimited' ? null : approximate(totals.maxStorage)}
-        isUsedUp={isUsedUp(totals.storage, totals.maxStorage)}
+        isUsedUp={isNearlyFull(totals.storage, totals.maxStorage)}
       />
     </span>
   );

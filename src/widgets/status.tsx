@@ -1,4 +1,4 @@
-import type { Mark as MarkValue } from '../domain/cluster/model/model';
+import type { HealthMark as MarkValue } from '../domain/cluster/model/cluster-model';
 import { Mark } from '../ui/mark';
 import { toneText } from '../ui/tone';
 

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { compare, type Count } from '../domain/base/count';
+import type { HealthMark, StreamModel } from '../domain/cluster/model/cluster-model';
 import { conditionOf } from '../domain/cluster/model/health';
-import type { Mark, StreamModel } from '../domain/cluster/model/model';
 import { compareNames } from '../lib/compare-names';
 import type { Column, Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
@@ -111,7 +111,7 @@ function consumersOf({ consumers }: StreamModel): Reading {
   return { value: atLeast, unit: '', exact: atLeast };
 }
 
-const severity: Readonly<Record<Mark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
+const severity: Readonly<Record<HealthMark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
 const byCount = (read: (stream: StreamModel) => Count | null) => (a: StreamModel, b: StreamModel) =>
   compare(read(a) ?? -1, read(b) ?? -1);
 
@@ -156,14 +156,14 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       compare: (a, b) => severity[a.mark] - severity[b.mark],
       cell: (stream) => <Health stream={stream} />,
     },
-    number('replicas', t('streams:replicasShort'), (stream) => stream.replicas, { width: '2.75rem' }),
+    number('replicas', t('streams:replicasShort'), (stream) => stream.configuredReplicas, { width: '2.75rem' }),
     {
       id: 'copies',
       header: t('streams:replicas'),
       width: 'minmax(14.5rem, 3fr)',
       priority: 2,
       compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
-      cell: ({ copies, offline }) => {
+      cell: ({ replicas: copies, offline }) => {
         if (offline !== null) return <Name text={offline} className="truncate text-text-2" />;
         return copies.length === 0 ? unknownText : <Copies copies={copies} />;
       },

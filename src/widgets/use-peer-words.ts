@@ -1,5 +1,5 @@
-import type { MetaPeer } from '../domain/cluster/model/model';
-import { isLeaving, isStaying } from '../domain/cluster/model/presence';
+import type { MetaPeer } from '../domain/cluster/model/cluster-model';
+import { isInLameDuck, isInService } from '../domain/cluster/model/presence';
 import { useTranslation, type Translate } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { formatAge, formatHeard } from './format';
@@ -25,7 +25,7 @@ export function usePeerWords(peer: MetaPeer): PeerWords {
 }
 
 function contactWords(t: Translate, { presence, contact }: MetaPeer, now: number): string {
-  if (!isStaying(presence)) {
+  if (!isInService(presence)) {
     const since = presenceSince(presence);
     if (since === null) return t(`model:presence.${presenceKey(presence)}`);
     return t(since.id, { age: formatAge(Math.max(now - since.at, 0)) });
@@ -45,7 +45,7 @@ function logWords(t: Translate, { log }: MetaPeer): string | null {
 
 function shortWords(t: Translate, peer: MetaPeer, now: number): string {
   const { presence, contact, log } = peer;
-  if (isLeaving(presence)) return t('meta:short.leaving');
+  if (isInLameDuck(presence)) return t('meta:short.leaving');
   if (presence.kind === 'silent' && presence.announced !== 'shutdown')
     return t('meta:short.silent', { age: formatAge(Math.max(now - presence.since, 0)) });
   if (presence.kind !== 'answering') return contactWords(t, peer, now);

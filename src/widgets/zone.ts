@@ -1,4 +1,4 @@
-import type { ServerModel } from '../domain/cluster/model/model';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import { isZoneTag } from '../domain/cluster/model/zones';
 
 /** Gives the availability tag of a server by name; empty where there is none. */

@@ -1,4 +1,4 @@
-import type { ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
 import { navItems, type Screen } from './nav';

@@ -1,4 +1,4 @@
-import type { RoundModel } from '../../domain/cluster/model/model';
+import type { RoundModel } from '../../domain/cluster/model/cluster-model';
 import type { Undecodable } from '../../domain/replies/observation';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';

@@ -1,20 +1,26 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
-import type { Mark } from '../../domain/cluster/model/model';
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { crumbsOf, useRouteInfo } from './route-info';
 
-const titlePrefixes: Readonly<Record<Mark, string>> = { ok: '', busy: '◐ ', warn: '▲ ', crit: '⬣ ', unknown: '◌ ' };
+const titlePrefixes: Readonly<Record<HealthMark, string>> = {
+  ok: '',
+  busy: '◐ ',
+  warn: '▲ ',
+  crit: '⬣ ',
+  unknown: '◌ ',
+};
 
 /** Title and icon of the tab carry the worst mark; a picture that is not live is unknown, never good. */
 export function useTabStatus(): void {
   const { t } = useTranslation();
   const staleness = useStaleness();
   const mark = useCluster()?.summary.mark ?? 'unknown';
-  const shown: Mark = staleness === null ? mark : 'unknown';
+  const shown: HealthMark = staleness === null ? mark : 'unknown';
   const crumbs = crumbsOf(useRouteInfo(), (screen) => t(`shell:nav.${screen}`));
   const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), t('shell:product')]);
   useEffect(() => {

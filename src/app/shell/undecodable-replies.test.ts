@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { localMs } from '../../domain/base/time';
-import type { RoundModel } from '../../domain/cluster/model/model';
+import type { RoundModel } from '../../domain/cluster/model/cluster-model';
 import { recentUndecodable } from './undecodable-replies';
 
 const undecodable = [{ what: 'JSZ', reason: 'data: not an object', server: null }];

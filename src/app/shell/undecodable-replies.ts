@@ -1,5 +1,5 @@
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { RoundModel } from '../../domain/cluster/model/model';
+import type { RoundModel } from '../../domain/cluster/model/cluster-model';
 import type { Undecodable } from '../../domain/replies/observation';
 
 /** Rounds older than that are of requests that are no longer made: the rarest comes once a minute. */

@@ -5,7 +5,7 @@ import type {
   SelfReportedHealth,
 } from '../../domain/actions/checklists/checklist';
 import type { ServerName } from '../../domain/base/ids';
-import type { Leaving, Presence, StreamModel } from '../../domain/cluster/model/model';
+import type { LameDuck, Presence, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { withLabel } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
@@ -135,7 +135,7 @@ function stopWords(
   ];
 }
 
-function leavingWords(t: Translate, { since }: Leaving, name: { readonly server: string }, now: number): string {
+function leavingWords(t: Translate, { since }: LameDuck, name: { readonly server: string }, now: number): string {
   if (since === null) return t('checks:stop.offline', name);
   return t('checks:stop.draining', { ...name, age: formatAge(Math.max(0, now - since)) });
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { ChecklistStep } from '../../domain/actions/checklists/checklist';
 import { decommissionChecklist } from '../../domain/actions/checklists/decommission';
 import type { DomainName, ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useReached } from '../../state/use-access';
 import { useEvacuationCluster } from '../../state/use-evacuation';

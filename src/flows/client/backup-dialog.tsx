@@ -4,7 +4,7 @@ import { backupCommands } from '../../domain/account/backup/commands';
 import { checksWhileSending, isBackupUnsupported } from '../../domain/account/backup/restore-draft';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
 import { useJob } from '../../state/use-job';

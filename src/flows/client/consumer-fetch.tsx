@@ -1,5 +1,5 @@
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { useOwnConnection } from '../../state/use-access';
 import { useInside } from '../../state/use-inside';
 import { useConsumers } from '../../state/use-rows';

@@ -1,5 +1,5 @@
 import { streamPlace } from '../../domain/base/ids';
-import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/model';
+import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { useId } from 'react';
 import { maxPublishCount } from '../../domain/account/queries/publish';
 import { matchesStreamSubjects, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { Button, IconButton } from '../../ui/button';
 import { TextArea, TextField } from '../../ui/field';
 import { formatList } from '../../ui/locale';

@@ -11,7 +11,7 @@ import {
 } from '../../domain/account/queries/publish-draft';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { paths } from '../../state/paths';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { lazy, Suspense } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { searchChoice, usePageSearch } from '../../state/use-page-search';
 import { useEvacuationRun } from '../../state/use-rows';
 import { Button } from '../../ui/button';

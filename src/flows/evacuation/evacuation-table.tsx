@@ -106,7 +106,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
 
 function Copies({ row: { stream, leads } }: { readonly row: EvacuationRow }) {
   const { t } = useTranslation();
-  const copies = stream.replicas ?? stream.copies.length;
+  const copies = stream.configuredReplicas ?? stream.replicas.length;
   const notes = [...(copies === 1 ? [t('evacuate:only')] : []), ...(leads && copies > 1 ? [t('evacuate:leader')] : [])];
   return <>{joinFacts([`R${String(copies)}`, ...notes])}</>;
 }

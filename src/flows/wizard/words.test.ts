@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { english } from '../../app/i18n/catalogues';
 import { clusterName, domainName } from '../../domain/base/ids';
-import { fitContext } from '../../domain/cluster/placement/fit';
+import { placementContext } from '../../domain/cluster/placement/constraints';
 import { consumerFields } from '../../domain/config/consumer/fields';
 import { consumerRules } from '../../domain/config/consumer/rules';
 import { consumerTemplates } from '../../domain/config/consumer/templates';
@@ -102,7 +102,7 @@ describe('every rule has words', () => {
   const servers = ['a', 'b', 'c'].map((zone, index) =>
     aServer({ name: `n${index + 1}`, tags: [`az:${zone}`], leads: index === 0, totals: {} }),
   );
-  const room = { fit: fitContext(servers), domain: domainName(''), cluster: clusterName('C1') };
+  const room = { fit: placementContext(servers), domain: domainName(''), cluster: clusterName('C1') };
   /** Nothing is left to be filled in, and nothing is filled in with nothing. */
   const isWhole = (text: string) => text !== '' && !/[{}]|undefined|NaN|\[object/.test(text);
 

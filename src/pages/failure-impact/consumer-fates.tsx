@@ -1,7 +1,16 @@
 import { useMemo } from 'react';
-import { withoutServers, type Consequence, type ConsumerFates } from '../../domain/cluster/failure-impact/what-if';
-import type { ConsumerModel, Mark as MarkValue, ServerModel, StreamModel } from '../../domain/cluster/model/model';
-import { unreadConsumers } from '../../domain/cluster/model/tally';
+import {
+  failureImpactOf,
+  type ConsumerImpacts,
+  type FailureImpact,
+} from '../../domain/cluster/failure-impact/failure-impact';
+import type {
+  ConsumerModel,
+  HealthMark as MarkValue,
+  ServerModel,
+  StreamModel,
+} from '../../domain/cluster/model/cluster-model';
+import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';
@@ -18,7 +27,7 @@ const most = 20;
 interface ConsumerFateListProps {
   readonly servers: readonly ServerModel[];
   readonly streams: readonly StreamModel[];
-  readonly consequence: Consequence;
+  readonly consequence: FailureImpact;
 }
 
 /** What becomes of the consumers of streams that have copies on the lost servers; these are asked for while it is shown. */
@@ -30,7 +39,8 @@ export function ConsumerFateList({ servers, streams, consequence }: ConsumerFate
     const stops = new Set(consequence.streams.stops);
     return streams
       .filter(
-        ({ copies, consumers }) => consumers?.count !== 0 && copies.some(({ server }) => server && gone.has(server)),
+        ({ replicas: copies, consumers }) =>
+          consumers?.count !== 0 && copies.some(({ server }) => server && gone.has(server)),
       )
       .toSorted((a, b) => Number(stops.has(b)) - Number(stops.has(a)) || a.name.localeCompare(b.name, 'en'));
   }, [streams, lost, consequence]);
@@ -78,7 +88,7 @@ const marks: Readonly<Record<Fate, MarkValue>> = {
 interface OfStreamProps {
   readonly stream: StreamModel;
   readonly servers: readonly ServerModel[];
-  readonly lost: Consequence['lost'];
+  readonly lost: FailureImpact['lost'];
 }
 
 function OfStream({ stream, servers, lost }: OfStreamProps) {
@@ -86,10 +96,10 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
   const cluster = useClusterKey();
   const { rows, loaded } = useConsumers(stream.key);
   const fates = useMemo(
-    () => fatesOf(withoutServers({ servers, metas: [], streams: [stream], consumers: rows }, lost).consumers),
+    () => fatesOf(failureImpactOf({ servers, metas: [], streams: [stream], consumers: rows }, lost).consumers),
     [servers, stream, rows, lost],
   );
-  const unread = unreadConsumers(stream);
+  const unread = unloadedConsumerCount(stream);
   const none = unread > 0 ? t('model:reading.consumers', { read: 0, of: unread }) : t('what-if:allKeep');
   const place = (
     <td className="px-3 text-text-2">
@@ -132,7 +142,7 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
 }
 
 /** The worst first; those that go on are left out. */
-function fatesOf(fates: ConsumerFates | null) {
+function fatesOf(fates: ConsumerImpacts | null) {
   const of = (fate: Fate, rows: readonly ConsumerModel[]) => rows.map((consumer) => ({ consumer, fate }));
   if (fates === null) return [];
   return [

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Fates } from '../../domain/cluster/failure-impact/what-if';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { RowImpacts } from '../../domain/cluster/failure-impact/failure-impact';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { EmptyState } from '../../ui/empty-state';
@@ -14,7 +14,7 @@ export const fateLists = [...streamLists, 'consumers'] as const;
 type FateList = (typeof fateLists)[number];
 
 interface FateListsProps {
-  readonly fates: Fates<StreamModel>;
+  readonly fates: RowImpacts<StreamModel>;
   /** The consumers in question. */
   readonly consumers: () => ReactNode;
   readonly current: FateList;

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
-import { stoppingSetSteps, type StoppingSets } from '../../domain/cluster/failure-impact/stopping-sets';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import { criticalSetSteps, type CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
+import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 
 /** Milliseconds of work at a time: the page stays free between two of them. */
 const slice = 8;
@@ -14,11 +14,11 @@ export function useStoppingSets(
   metas: readonly MetaGroup[],
   streams: readonly StreamModel[],
   most: number,
-): StoppingSets | null {
-  const [found, setFound] = useState<StoppingSets | null>(null);
+): CriticalSets | null {
+  const [found, setFound] = useState<CriticalSets | null>(null);
   const cluster = useMemo(() => ({ servers, metas, streams }), [servers, metas, streams]);
   useEffect(() => {
-    const steps = stoppingSetSteps(cluster, most);
+    const steps = criticalSetSteps(cluster, most);
     let timer = setTimeout(work);
     function work() {
       const end = performance.now() + slice;

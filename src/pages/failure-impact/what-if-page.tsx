@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import type { ServerName } from '../../domain/base/ids';
+import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
-import type { Consequence } from '../../domain/cluster/failure-impact/what-if';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLossRows } from '../../state/use-rows';
@@ -100,7 +100,13 @@ export function WhatIfPage() {
   );
 }
 
-function Outcome({ consequence, streamsKnown }: { readonly consequence: Consequence; readonly streamsKnown: boolean }) {
+function Outcome({
+  consequence,
+  streamsKnown,
+}: {
+  readonly consequence: FailureImpact;
+  readonly streamsKnown: boolean;
+}) {
   const { t } = useTranslation();
   const { silent, notKnown } = consequence;
   const valuesOf = (names: readonly ServerName[]) => ({ count: names.length, servers: formatList(names.map(literal)) });

@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
 import * as v from 'valibot';
 import { streamPlace } from '../../domain/base/ids';
-import { sizeOf } from '../../domain/cluster/lag/board';
-import type { LagBoard, LagRow } from '../../domain/cluster/lag/model';
+import { messageLagOf } from '../../domain/cluster/lag/board';
+import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
@@ -74,7 +74,7 @@ function Board({ board }: { readonly board: LagBoard }) {
   const cluster = useCluster();
   const [{ filter }, set] = usePageSearch(search);
   const [behind, recovered] = useMemo(
-    () => [board.rows.filter((row) => sizeOf(row) !== 0), board.rows.filter((row) => sizeOf(row) === 0)],
+    () => [board.rows.filter((row) => messageLagOf(row) !== 0), board.rows.filter((row) => messageLagOf(row) === 0)],
     [board.rows],
   );
   return (

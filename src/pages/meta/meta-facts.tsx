@@ -1,6 +1,6 @@
 import { isAtLeast } from '../../domain/base/version';
-import type { Leaderships } from '../../domain/cluster/meta/leaderships';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/model';
+import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { KeyValues } from '../../ui/key-values';
@@ -68,7 +68,7 @@ function Leader({ meta: { leadership, mark } }: { readonly meta: MetaGroup }) {
 }
 
 /** Since when the present leader leads, as far as this page has seen it. */
-export function LeadsSince({ spans }: { readonly spans: Leaderships['spans'] }) {
+export function LeadsSince({ spans }: { readonly spans: LeaderHistory['spans'] }) {
   const { t } = useTranslation();
   const now = useNow();
   const last = spans.at(-1);

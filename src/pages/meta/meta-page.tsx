@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
-import type { MetaGroup } from '../../domain/cluster/model/model';
+import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { peerKey } from '../../domain/cluster/meta/arrange';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/model';
+import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import type { Column } from '../../ui/data-table/column';

@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import { localMs } from '../../domain/base/time';
-import type { Mark } from '../../domain/cluster/model/model';
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import type { ClusterRow } from '../../engine/protocol';
 import { useStaleness } from '../../state/use-engine-state';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { sentence } from '../../widgets/sentence';
 
-const edge: Readonly<Record<Mark, string>> = {
+const edge: Readonly<Record<HealthMark, string>> = {
   ok: 'border-ok',
   busy: 'border-busy',
   warn: 'border-warn',

@@ -1,5 +1,5 @@
-import type { Span } from '../../domain/cluster/meta/leaderships';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/model';
+import type { LeaderSpan } from '../../domain/cluster/meta/leader-history';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useLeaderships } from '../../state/use-rows';
@@ -56,7 +56,7 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
 }
 
 /** `n3 → n1, 4.4 s without a leader`: the last change of leader that this page saw. */
-function latestChange(t: Translate, spans: readonly Span[]): string {
+function latestChange(t: Translate, spans: readonly LeaderSpan[]): string {
   const reigns = spans.filter((span) => span.kind === 'reign');
   const [from, to] = [reigns.at(-2), reigns.at(-1)];
   const [first] = spans;
@@ -69,6 +69,6 @@ function latestChange(t: Translate, spans: readonly Span[]): string {
     : t('meta:line.latestAfterGap', { ...names, length: formatDuration(to.from - gap.from) });
 }
 
-function nameOf({ leader: { server, peer } }: Extract<Span, { kind: 'reign' }>): string {
+function nameOf({ leader: { server, peer } }: Extract<LeaderSpan, { kind: 'reign' }>): string {
   return shorten(literal(server ?? peer ?? '?'), 24);
 }

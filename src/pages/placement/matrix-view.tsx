@@ -3,7 +3,7 @@ import { streamPlace, type ServerName, type StreamKey } from '../../domain/base/
 import { Arranger } from '../../domain/cluster/placement/arrange';
 import type { PlacementColumn } from '../../domain/cluster/placement/columns';
 import { placementCsv } from '../../domain/cluster/placement/csv';
-import { hottest } from '../../domain/cluster/placement/heat';
+import { maxHeat } from '../../domain/cluster/placement/heat';
 import { columnTotals, holdingsOf, measures } from '../../domain/cluster/placement/totals';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -41,7 +41,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
   const shown = useMemo(() => groups.flatMap((one) => one.rows), [groups]);
   const holdings = useMemo(() => holdingsOf(shown), [shown]);
   const totals = useMemo(() => columnTotals(holdings, columns), [holdings, columns]);
-  const most = useMemo(() => hottest(shown, heat, rateOf), [shown, heat, rateOf]);
+  const most = useMemo(() => maxHeat(shown, heat, rateOf), [shown, heat, rateOf]);
 
   const [spot, select] = useHasty(values.at, spotOf, spotText, (at) => set({ at }));
   const [zoom, zoomTo] = useHasty(values.zoom, zoomOf, String, (text) => set({ zoom: zoomOf(text) }));

@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import { localMs, type LocalMs } from '../../domain/base/time';
-import type { ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import {
   holdersOf,
   placementColumns,
@@ -8,10 +8,10 @@ import {
   type ColumnOrder,
   type PlacementColumn,
 } from '../../domain/cluster/placement/columns';
-import { fitContext, type FitContext } from '../../domain/cluster/placement/fit';
+import { placementContext, type PlacementContext } from '../../domain/cluster/placement/constraints';
 import type { RateOf } from '../../domain/cluster/placement/heat';
-import { rateAt, readRates, type Readings } from '../../domain/cluster/placement/rates';
-import { RowMaker, type PlacementRow } from '../../domain/cluster/placement/row';
+import { rateAt, readRates, type RateSamples } from '../../domain/cluster/placement/rates';
+import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/placement/row';
 import { useCluster, useServers, useStreams } from '../../state/use-rows';
 import { useCalm } from '../../ui/use-calm';
 
@@ -21,7 +21,7 @@ export interface Placement {
   readonly servers: readonly ServerModel[];
   readonly rows: readonly PlacementRow[];
   readonly columns: readonly PlacementColumn[];
-  readonly context: FitContext;
+  readonly context: PlacementContext;
   readonly rateOf: RateOf;
 }
 
@@ -37,11 +37,11 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
   const now = useCluster()?.now ?? localMs(0);
   const asked = useMemo(() => ({ servers, streams, loaded }), [servers, streams, loaded]);
   const then = useDeferredValue(useCalm(asked, loaded && streams.length > many ? pause : 0));
-  const [maker] = useState(() => new RowMaker());
+  const [maker] = useState(() => new PlacementRowCache());
   const rows = useMemo(() => maker.rows(then.streams, unreadServers(then.servers)), [maker, then]);
   const holders = useMemo(() => holdersOf(rows), [rows]);
   const columns = useMemo(() => placementColumns(then.servers, holders, order), [then, holders, order]);
-  const context = useMemo(() => fitContext(then.servers), [then]);
+  const context = useMemo(() => placementContext(then.servers), [then]);
   const rateOf = useRates(then.streams, now, needsRates);
   return useMemo(
     () => ({ loaded: then.loaded, servers: then.servers, rows, columns, context, rateOf }),
@@ -52,9 +52,9 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
 /** Remembers where each stream was. */
 class RateReader {
   #streams: readonly StreamModel[] | null = null;
-  #readings: Readings = new Map();
+  #readings: RateSamples = new Map();
 
-  read(streams: readonly StreamModel[]): Readings {
+  read(streams: readonly StreamModel[]): RateSamples {
     if (streams !== this.#streams) this.#readings = readRates(this.#readings, streams);
     this.#streams = streams;
     return this.#readings;
@@ -62,7 +62,7 @@ class RateReader {
 }
 
 const nobody: readonly StreamModel[] = [];
-const nothing: Readings = new Map();
+const nothing: RateSamples = new Map();
 const never = localMs(0);
 
 /** While nobody asks for rates, the function stays the same one: what depends on it is not drawn anew. */

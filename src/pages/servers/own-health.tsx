@@ -1,4 +1,4 @@
-import type { ServerModel } from '../../domain/cluster/model/model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import type { HealthError } from '../../domain/replies/servers';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';

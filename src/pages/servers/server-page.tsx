@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -73,10 +73,10 @@ function Server({ server }: { readonly server: ServerModel }) {
       lead={
         <>
           <PresenceWord presence={server.presence} />
-          {server.lastHeard !== null && (
+          {server.lastSeen !== null && (
             <>
               {' · '}
-              {t('servers:lastSeen', { time: formatMoment(server.lastHeard) })}
+              {t('servers:lastSeen', { time: formatMoment(server.lastSeen) })}
             </>
           )}
         </>
@@ -92,7 +92,7 @@ function Server({ server }: { readonly server: ServerModel }) {
       <Readings
         items={[
           { label: t('servers:leads'), value: formatCount(server.leads) },
-          { label: t('servers:copies'), value: formatCount(server.copies) },
+          { label: t('servers:copies'), value: formatCount(server.replicaCount) },
           {
             label: t('servers:cpu'),
             value: answers && server.load !== null ? `${formatCount(Math.round(server.load.cpu))}%` : unknownText,
@@ -217,7 +217,7 @@ function Holding({ title, count, rows, none }: HoldingProps) {
 }
 
 function split(streams: readonly StreamModel[], server: ServerName) {
-  const here = streams.filter((stream) => stream.copies.some((copy) => copy.server === server));
+  const here = streams.filter((stream) => stream.replicas.some((copy) => copy.server === server));
   const leads = ({ group: { leadership } }: StreamModel) => leadership.kind === 'led' && leadership.by === server;
   return { led: here.filter(leads), held: here.filter((stream) => !leads(stream)) };
 }

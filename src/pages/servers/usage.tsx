@@ -1,5 +1,5 @@
 import { approximate, type Count, type Limit } from '../../domain/base/count';
-import { isUsedUp } from '../../domain/cluster/model/storage';
+import { isNearlyFull } from '../../domain/cluster/model/storage';
 import { Bar } from '../../ui/bar';
 import { useTranslation } from '../../ui/translate';
 import { usageWords } from '../../widgets/server-table';
@@ -24,7 +24,7 @@ export function Usage({ used, reserved, limit }: UsageProps) {
           used={approximate(used)}
           reserved={reserved === 'unlimited' ? null : approximate(reserved)}
           limit={approximate(limit)}
-          isUsedUp={isUsedUp(used, limit)}
+          isUsedUp={isNearlyFull(used, limit)}
         />
       )}
     </span>

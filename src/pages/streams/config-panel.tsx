@@ -1,4 +1,4 @@
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { StreamConfig } from '../../domain/replies/jsz';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';

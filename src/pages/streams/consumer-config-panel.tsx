@@ -1,7 +1,7 @@
 import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import { consumerSettings } from '../../domain/config/consumer/wire';
 import { jsonText } from '../../domain/config/schema/json-text';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ServerMs } from '../../domain/base/time';
-import type { ConsumerModel, ReplicaModel } from '../../domain/cluster/model/model';
+import type { ConsumerModel, ReplicaModel } from '../../domain/cluster/model/cluster-model';
 import { useClusterKey } from '../../state/use-page-search';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -28,7 +28,7 @@ export function ConsumerCopiesPanel({ consumer }: { readonly consumer: ConsumerM
     >
       <DataTable
         label={t('consumer:replicas')}
-        rows={consumer.copies}
+        rows={consumer.replicas}
         columns={columns}
         rowKey={(copy) => copy.server ?? copy.peer ?? ''}
         rowHref={(copy) => copyPlace(cluster, copy)}

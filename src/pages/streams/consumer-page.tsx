@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
-import type { ConsumerModel } from '../../domain/cluster/model/model';
-import { unreadConsumers } from '../../domain/cluster/model/tally';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
+import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';
@@ -40,7 +40,7 @@ export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey
   const [opened, setOpened] = useState<ServerMs | null>(null);
   if (present !== undefined && present !== last) setLast(present);
   if (present !== undefined && opened === null && present.created !== null) setOpened(present.created);
-  const isRead = stream != null && consumers.loaded && unreadConsumers(stream) === 0;
+  const isRead = stream != null && consumers.loaded && unloadedConsumerCount(stream) === 0;
   const isGone = present === undefined && (stream === null || isRead);
   const shown = present ?? last;
   if (shown === null) return <Nothing consumer={key} isLoading={!isGone} isStreamGone={stream === null} />;

@@ -1,4 +1,4 @@
-import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerFacts } from '../../domain/config/consumer/info';
 import type { ConsumerPosition } from '../../domain/replies/jsz';
 import { KeyValues, Readings, type KeyValue } from '../../ui/key-values';

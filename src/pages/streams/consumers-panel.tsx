@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { compare, type Count } from '../../domain/base/count';
-import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/model';
-import { unreadConsumers } from '../../domain/cluster/model/tally';
+import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { useFlows, type Flows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -24,7 +24,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const consumers = useConsumers(stream.key);
-  const unread = unreadConsumers(stream);
+  const unread = unloadedConsumerCount(stream);
   const isCounted = stream.consumers !== null && (stream.config !== null || stream.consumers.count === 0);
   const { ConsumerActions, CreateConsumer } = useFlows();
   const columns = useMemo(() => [...consumerColumns(t), ...actionColumn(t, ConsumerActions)], [t, ConsumerActions]);
@@ -119,7 +119,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       header: t('streams:replicas'),
       width: 'minmax(9rem, 2fr)',
       priority: 3,
-      cell: (consumer) => <Copies copies={consumer.copies} />,
+      cell: (consumer) => <Copies copies={consumer.replicas} />,
     },
   ];
 }

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useClusterKey } from '../../state/use-page-search';
 import { useTranslation } from '../../ui/translate';
 import { Contact, Log, Store } from '../../widgets/lamps';
@@ -12,7 +12,7 @@ export function CopiesList({ stream }: { readonly stream: StreamModel }) {
   const cluster = useClusterKey();
   return (
     <ul aria-label={t('streams:replicas')}>
-      {stream.copies.map((copy) => (
+      {stream.replicas.map((copy) => (
         <li
           key={copy.server ?? copy.peer}
           data-testid="copy-row"

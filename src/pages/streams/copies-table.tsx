@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react';
 import type { ServerMs } from '../../domain/base/time';
-import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/model';
+import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useClusterKey } from '../../state/use-page-search';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -18,7 +18,7 @@ export function CopiesTable({ stream }: { readonly stream: StreamModel }) {
   const frame = useRef<HTMLDivElement>(null);
   const width = useWidth(frame);
   const narrow = width > 0 && width < 600;
-  if (stream.copies.length === 0) return <EmptyState title={t('streams:lead.named')} />;
+  if (stream.replicas.length === 0) return <EmptyState title={t('streams:lead.named')} />;
   return <div ref={frame}>{narrow ? <CopiesList stream={stream} /> : <Wide stream={stream} />}</div>;
 }
 
@@ -30,7 +30,7 @@ function Wide({ stream }: { readonly stream: StreamModel }) {
   return (
     <DataTable
       label={t('streams:replicas')}
-      rows={stream.copies}
+      rows={stream.replicas}
       columns={columns}
       rowKey={(copy) => copy.server ?? copy.peer ?? ''}
       rowHref={(copy) => copyPlace(cluster, copy)}

@@ -1,5 +1,5 @@
 import type { ServerMs } from '../../domain/base/time';
-import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/model';
+import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';

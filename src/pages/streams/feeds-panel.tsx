@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { feedsOf, type Feed, type FeedState } from '../../domain/cluster/model/feeds';
-import type { Mark, StreamModel } from '../../domain/cluster/model/model';
+import type { HealthMark, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { upstreamLinksOf, type UpstreamLink, type UpstreamState } from '../../domain/cluster/model/upstreams';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useStreams } from '../../state/use-rows';
@@ -15,9 +15,9 @@ import { formatCount, formatHeard } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 
-type Row = Feed & { readonly way: 'into' | 'outOf' };
+type Row = UpstreamLink & { readonly way: 'into' | 'outOf' };
 
-const marks: Readonly<Record<FeedState, Mark>> = {
+const marks: Readonly<Record<UpstreamState, HealthMark>> = {
   even: 'ok',
   behind: 'busy',
   silent: 'warn',
@@ -30,7 +30,7 @@ export function FeedsPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { rows: streams } = useStreams();
-  const feeds = useMemo(() => feedsOf(stream, streams), [stream, streams]);
+  const feeds = useMemo(() => upstreamLinksOf(stream, streams), [stream, streams]);
   const columns = useMemo(() => feedColumns(t), [t]);
   const rows: readonly Row[] = [
     ...feeds.into.map((feed) => ({ ...feed, way: 'into' as const })),
@@ -111,6 +111,6 @@ function feedColumns(t: Translate): readonly Column<Row>[] {
   ];
 }
 
-function stateWords(t: Translate, { state, lag }: Feed): string {
+function stateWords(t: Translate, { state, lag }: UpstreamLink): string {
   return t(`streams:feeds.states.${state}`, { count: lag });
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';

@@ -1,6 +1,6 @@
 import { isChanging } from '../../domain/actions/preconditions/group';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf, type Condition } from '../../domain/cluster/model/health';
-import type { StreamModel } from '../../domain/cluster/model/model';
 
 /** Which sentence says most of a stream: its condition, or what is special about it. */
 export function leadOf(stream: StreamModel): Condition | 'offline' | 'named' | 'single' | 'stuckChange' {

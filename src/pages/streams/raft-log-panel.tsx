@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { StreamModel } from '../../domain/cluster/model/model';
-import type { RaftLog } from '../../domain/cluster/raft-log/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
 import { searchChoice, usePageSearch } from '../../state/use-page-search';
 import { useRaftLog } from '../../state/use-rows';
 import { Mark } from '../../ui/mark';

@@ -1,6 +1,6 @@
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf } from '../../domain/cluster/model/health';
-import type { StreamModel } from '../../domain/cluster/model/model';
 import { useFlows } from '../../state/flows';
 import { paths, streamHrefs } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
@@ -89,7 +89,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
       >
         <CopiesTable stream={stream} />
       </Panel>
-      {stream.copies.length > 1 && (
+      {stream.replicas.length > 1 && (
         <>
           <RaftLogPanel stream={stream} />
           <LagHistoryPanel stream={stream} />
@@ -146,7 +146,7 @@ function Title({ stream }: { readonly stream: StreamModel }) {
 function Lead({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const leader = literal(leaderOf(stream));
-  const replicas = stream.replicas ?? unknownText;
+  const replicas = stream.configuredReplicas ?? unknownText;
   return (
     <>
       <Name text={stream.accountName} className="text-text" />

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
-import { isOdd } from '../../domain/cluster/topology/tally';
+import { hasIssue } from '../../domain/cluster/topology/tally';
+import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
@@ -34,7 +34,7 @@ export function LinkList({ topology, selected, link, values, set }: LinkListProp
       topology.links.filter(
         (one) =>
           (kind === '' || one.kind === kind) &&
-          (show === '' || isOdd(one)) &&
+          (show === '' || hasIssue(one)) &&
           (selected.size === 0 || selected.has(one.from) || (one.to !== null && selected.has(one.to))),
       ),
     [topology.links, kind, show, selected],

@@ -1,9 +1,9 @@
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
-import { odditiesOf, type Oddity } from '../../domain/cluster/topology/odd';
-import { isOdd } from '../../domain/cluster/topology/tally';
+import { hasIssue } from '../../domain/cluster/topology/tally';
+import { topologyIssues, type TopologyIssue } from '../../domain/cluster/topology/topology-issues';
+import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button, IconButton } from '../../ui/button';
@@ -89,13 +89,13 @@ type OddLinksProps = Pick<SidePanelProps, 'topology' | 'onSelect' | 'onLink'>;
 function OddLinks({ topology, onSelect, onLink }: OddLinksProps) {
   const { t } = useTranslation();
   const { links } = topology;
-  const oddities = useMemo(() => odditiesOf(links), [links]);
-  const follow = (odd: Oddity) => {
+  const oddities = useMemo(() => topologyIssues(links), [links]);
+  const follow = (odd: TopologyIssue) => {
     if (odd.kind === 'link') onLink(odd.link);
     else onSelect([odd.server]);
   };
   return (
-    <Panel title={t('topology:problems')} meta={formatCount(links.filter(isOdd).length)} padding="none">
+    <Panel title={t('topology:problems')} meta={formatCount(links.filter(hasIssue).length)} padding="none">
       {oddities.length === 0 ? (
         <p className="px-3 py-3 text-text-2">{t('topology:noProblemsFound')}</p>
       ) : (
@@ -123,7 +123,7 @@ function OddLinks({ topology, onSelect, onLink }: OddLinksProps) {
   );
 }
 
-function OddWords({ odd }: { readonly odd: Oddity }) {
+function OddWords({ odd }: { readonly odd: TopologyIssue }) {
   const { t } = useTranslation();
   const { name, state } = useLinkWords();
   const [what, how] =

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import * as v from 'valibot';
 import type { ServerName } from '../../domain/base/ids';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
+import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLossRows, useServers, useTopology } from '../../state/use-rows';

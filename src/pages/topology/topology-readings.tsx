@@ -1,7 +1,7 @@
+import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
 import { worstMark } from '../../domain/cluster/model/marks';
-import type { Mark as MarkValue } from '../../domain/cluster/model/model';
-import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/model';
-import { isUp, tallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
+import { isUp, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
+import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { Readings } from '../../ui/key-values';
 import { formatList, joinSentences } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
@@ -15,8 +15,8 @@ import { formatRtt } from '../../widgets/topology/link-words';
 export function TopologyReadings({ topology }: { readonly topology: TopologyModel }) {
   const { t } = useTranslation();
   const { servers, links } = topology;
-  const all = tallyOf(links);
-  const of = (kind: LinkKind) => tallyOf(links.filter((link) => link.kind === kind));
+  const all = linkTallyOf(links);
+  const of = (kind: LinkKind) => linkTallyOf(links.filter((link) => link.kind === kind));
   const known = servers.filter(({ presence }) => presence !== null);
   const told = known.filter(({ asOf }) => asOf !== null);
   const routes = of('route');

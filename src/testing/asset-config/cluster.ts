@@ -5,8 +5,8 @@ import { mayPass } from '../../../scripts/demo/ask.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import { clusterName, domainName, serverName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/model';
-import { fitContext } from '../../domain/cluster/placement/fit';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { placementContext } from '../../domain/cluster/placement/constraints';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { Json } from '../../domain/config/schema/write';
 import type { AccountLimits, Limits, Room } from '../../domain/config/stream/context';
@@ -127,7 +127,7 @@ export class World {
   async room(): Promise<Room> {
     const leader = await this.cluster.waitForMetaLeader();
     const servers = await Promise.all(this.cluster.servers.map(({ name }) => this.#server(name, leader)));
-    return { fit: fitContext(servers), domain: domainName(''), cluster: clusterName('C1') };
+    return { fit: placementContext(servers), domain: domainName(''), cluster: clusterName('C1') };
   }
 
   async #server(name: string, leader: string): Promise<ServerModel> {
@@ -173,7 +173,7 @@ export function aServer(given: {
     tags: given.tags,
     presence: { kind: 'answering' },
     mark: 'ok',
-    lastHeard: null,
+    lastSeen: null,
     jetstream: true,
     load: null,
     loadAt: null,
@@ -187,8 +187,8 @@ export function aServer(given: {
     health: null,
     metaRole: given.leads ? 'leader' : 'member',
     leads: null,
-    copies: null,
-    onlyCopies: null,
+    replicaCount: null,
+    singleReplicaCount: null,
   };
 }
 

@@ -7,7 +7,7 @@ import type { SequencePort } from '../../domain/actions/balance/run-steps';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import { accountId, serverName, type ServerName } from '../../domain/base/ids';
-import type { StreamModel } from '../../domain/cluster/model/model';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { EngineDeps } from '../../engine/deps';
 import type { ClusterRow } from '../../engine/protocol';
 import { connectTransport } from '../../transport/connect';

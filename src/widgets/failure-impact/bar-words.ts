@@ -1,9 +1,9 @@
-import type { Consequence } from '../../domain/cluster/failure-impact/what-if';
-import type { Mark } from '../../domain/cluster/model/model';
+import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import type { Translate } from '../../ui/translate';
 
 /** The worst that follows. */
-export function barTone({ metas, streams, notKnown }: Consequence, streamsKnown: boolean): Mark {
+export function barTone({ metas, streams, notKnown }: FailureImpact, streamsKnown: boolean): HealthMark {
   if (metas.some(({ fate }) => fate === 'stops') || streams.stops.length > 0) return 'crit';
   if (!streamsKnown || notKnown.length + streams.notKnown.length > 0 || metas.some(({ fate }) => fate === 'notKnown'))
     return 'unknown';
@@ -13,7 +13,7 @@ export function barTone({ metas, streams, notKnown }: Consequence, streamsKnown:
 /** First how many are chosen, then what their loss stops: `2 servers selected`, `3 streams would stop`. */
 export function barWords(
   t: Translate,
-  consequence: Consequence,
+  consequence: FailureImpact,
   chosen: number,
   streamsKnown: boolean,
 ): readonly string[] {

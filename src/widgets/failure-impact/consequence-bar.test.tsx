@@ -3,7 +3,7 @@ import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
-import { withoutServers } from '../../domain/cluster/failure-impact/what-if';
+import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
 import { speakEnglish } from '../../testing/words';
@@ -26,7 +26,7 @@ function show(fixture: FixtureName, names: readonly string[], loaded = true) {
       onClear={onClear}
     />,
   );
-  return { onClear, expected: withoutServers({ servers, metas, streams }, chosen) };
+  return { onClear, expected: failureImpactOf({ servers, metas, streams }, chosen) };
 }
 
 const bar = () => screen.getByTestId('consequence-bar');

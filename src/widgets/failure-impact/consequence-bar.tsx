@@ -1,6 +1,6 @@
 import type { ServerName } from '../../domain/base/ids';
 import { selectionText } from '../../domain/cluster/failure-impact/selection';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { Button, ButtonLink } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';

@@ -1,5 +1,5 @@
-import { stored, type Consequence, type MetaConsequence } from '../../domain/cluster/failure-impact/what-if';
-import type { Mark as MarkValue, StreamModel } from '../../domain/cluster/model/model';
+import { storedTotals, type FailureImpact, type MetaImpact } from '../../domain/cluster/failure-impact/failure-impact';
+import type { HealthMark as MarkValue, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
@@ -19,7 +19,7 @@ interface Line {
 }
 
 interface ConsequenceLinesProps {
-  readonly consequence: Consequence;
+  readonly consequence: FailureImpact;
   /** The streams have been read. */
   readonly streamsKnown: boolean;
 }
@@ -66,7 +66,7 @@ export function ConsequenceLines({ consequence, streamsKnown }: ConsequenceLines
 
 const metaMarks = { keeps: 'ok', stops: 'crit', without: 'crit', notKnown: 'unknown' } as const;
 
-function metaLine(t: Translate, { domain, fate, after, moves }: MetaConsequence): Line {
+function metaLine(t: Translate, { domain, fate, after, moves }: MetaImpact): Line {
   return {
     id: `meta ${domain}`,
     label: domain === '' ? t('what-if:meta.title') : t('what-if:meta.titleDomain', { domain: literal(domain) }),
@@ -81,7 +81,7 @@ function metaLine(t: Translate, { domain, fate, after, moves }: MetaConsequence)
   };
 }
 
-function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } }: Consequence): Line {
+function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } }: FailureImpact): Line {
   const rest = [
     t('what-if:keep', { count: keep }),
     ...(without.length === 0 ? [] : [t('what-if:without', { count: without.length })]),
@@ -96,8 +96,8 @@ function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } 
   };
 }
 
-function dataLine(t: Translate, { streams: { unreachable, notKnown } }: Consequence): Line {
-  const { single, messages, bytes } = stored(unreachable);
+function dataLine(t: Translate, { streams: { unreachable, notKnown } }: FailureImpact): Line {
+  const { single, messages, bytes } = storedTotals(unreachable);
   const count = unreachable.length;
   const values = { count, messages: formatCount(messages), bytes: formatBytes(bytes) };
   return {
@@ -109,7 +109,7 @@ function dataLine(t: Translate, { streams: { unreachable, notKnown } }: Conseque
   };
 }
 
-function consumerLine(t: Translate, { streams: { stops } }: Consequence): Line {
+function consumerLine(t: Translate, { streams: { stops } }: FailureImpact): Line {
   const { count, complete } = consumersOf(stops);
   return {
     id: 'consumers',
@@ -126,7 +126,7 @@ function consumersOf(streams: readonly StreamModel[]) {
   return { count, complete: streams.every(({ consumers }) => consumers?.complete === true) };
 }
 
-function leaderLine(t: Translate, { streams: { moves } }: Consequence): Line {
+function leaderLine(t: Translate, { streams: { moves } }: FailureImpact): Line {
   return {
     id: 'leaders',
     label: t('what-if:leaders'),
@@ -136,7 +136,7 @@ function leaderLine(t: Translate, { streams: { moves } }: Consequence): Line {
   };
 }
 
-function connectionLine(t: Translate, { connections, remaining }: Consequence): Line {
+function connectionLine(t: Translate, { connections, remaining }: FailureImpact): Line {
   return {
     id: 'connections',
     label: t('what-if:connections'),

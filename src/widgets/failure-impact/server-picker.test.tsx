@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serverName, type ServerName } from '../../domain/base/ids';
-import { withoutServers } from '../../domain/cluster/failure-impact/what-if';
+import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
 import { speakEnglish } from '../../testing/words';
@@ -56,7 +56,7 @@ describe('the list of servers to lose', () => {
 describe('the lines of what follows', () => {
   function lines(fixture: FixtureName, names: readonly string[], streamsKnown = true) {
     const { servers, metas, streams } = rowsOf(modelFixture(fixture));
-    const consequence = withoutServers({ servers, metas, streams }, names.map(serverName));
+    const consequence = failureImpactOf({ servers, metas, streams }, names.map(serverName));
     render(<ConsequenceLines consequence={consequence} streamsKnown={streamsKnown} />);
     const found = screen.getAllByTestId('what-if-line');
     return { consequence, of: (id: string) => found.find(({ dataset }) => dataset['line']?.startsWith(id)) };

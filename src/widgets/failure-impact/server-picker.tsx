@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { zoneKinds } from '../../domain/cluster/model/zones';
 import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';

@@ -1,12 +1,12 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { StoppingSet, StoppingSets } from '../../domain/cluster/failure-impact/stopping-sets';
+import type { CriticalSet, CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../literal';
 
 interface StoppingSetListProps {
-  readonly found: StoppingSets;
+  readonly found: CriticalSets;
   /** What the page asks now. */
   readonly chosen: string;
   readonly textOf: (servers: readonly ServerName[]) => string;
@@ -57,12 +57,12 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
 const shown = 8;
 const short = (name: string) => shorten(literal(name), 40);
 
-function streamNames({ streams }: StoppingSet): string {
+function streamNames({ streams }: CriticalSet): string {
   const names = streams.slice(0, shown).map(({ name }) => short(name));
   return formatList(streams.length > shown ? [...names, '…'] : names, 'comma');
 }
 
-function Stops({ set: { streams, single, metas } }: { readonly set: StoppingSet }) {
+function Stops({ set: { streams, single, metas } }: { readonly set: CriticalSet }) {
   const { t } = useTranslation();
   return joinFacts([
     metas.length === 0 ? '' : t('what-if:sets.meta'),

@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { withoutServers, type Consequence } from '../../domain/cluster/failure-impact/what-if';
-import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/model';
+import { failureImpactOf, type FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
+import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 
 /** Counted after the page has answered to a press or shown a poll: of 10,000 streams it takes some 10 ms. */
 export function useConsequence(
@@ -9,8 +9,8 @@ export function useConsequence(
   metas: readonly MetaGroup[],
   streams: readonly StreamModel[],
   chosen: readonly ServerName[],
-): { readonly consequence: Consequence; readonly asked: readonly ServerName[] } {
+): { readonly consequence: FailureImpact; readonly asked: readonly ServerName[] } {
   const now = useMemo(() => ({ servers, metas, streams, chosen }), [servers, metas, streams, chosen]);
   const then = useDeferredValue(now);
-  return useMemo(() => ({ consequence: withoutServers(then, then.chosen), asked: then.chosen }), [then]);
+  return useMemo(() => ({ consequence: failureImpactOf(then, then.chosen), asked: then.chosen }), [then]);
 }

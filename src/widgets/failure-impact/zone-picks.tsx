@@ -1,5 +1,5 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { zoneKinds, type Zone } from '../../domain/cluster/model/zones';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';

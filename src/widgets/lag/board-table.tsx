@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import { approximate } from '../../domain/base/count';
-import type { LagRow } from '../../domain/cluster/lag/model';
+import type { LagRow } from '../../domain/cluster/lag/lag-model';
 import { compareNames } from '../../lib/compare-names';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';

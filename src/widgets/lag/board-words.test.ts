@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lagBoard } from '../../domain/cluster/lag/board';
 import { LagHistory } from '../../domain/cluster/lag/history';
-import type { LagBoard } from '../../domain/cluster/lag/model';
+import type { LagBoard } from '../../domain/cluster/lag/lag-model';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { Replay } from '../../testing/replay';
 import { englishWords } from '../../testing/words';

@@ -1,5 +1,5 @@
-import type { LagBoard, LagRow } from '../../domain/cluster/lag/model';
-import type { Mark } from '../../domain/cluster/model/model';
+import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes } from '../format';
@@ -7,8 +7,8 @@ import { literal, shorten } from '../literal';
 import type { Marks } from '../marks';
 
 /** The board in a sentence: how many are behind, who the most, and of how many nothing is known. */
-export function boardWords(t: Translate, board: LagBoard): { readonly mark: Mark; readonly text: string } {
-  const { rows, behind, unknown, copies } = board;
+export function boardWords(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {
+  const { rows, behind, unknown, replicaCount: copies } = board;
   if (copies === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
   const unknownLag = unknown === 0 ? '' : t('lag:board.unknown', { count: unknown });
   const [worst] = rows;

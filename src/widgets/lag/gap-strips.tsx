@@ -1,11 +1,11 @@
-import type { Gap } from '../../domain/cluster/lag/gaps';
-import type { Window } from '../../domain/cluster/lag/sample';
+import type { LagGap } from '../../domain/cluster/lag/gaps';
+import type { SampleWindow } from '../../domain/cluster/lag/sample';
 import { plot } from './chart-size';
 import type { SeriesLine } from './series-key';
 
 export interface GapStripsProps {
-  readonly strips: readonly { readonly line: SeriesLine; readonly gaps: readonly Gap[] }[];
-  readonly window: Window;
+  readonly strips: readonly { readonly line: SeriesLine; readonly gaps: readonly LagGap[] }[];
+  readonly window: SampleWindow;
   readonly label: string;
 }
 

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useMemo, useRef, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import { gapsOf } from '../../domain/cluster/lag/gaps';
-import type { LagSeries } from '../../domain/cluster/lag/model';
-import { readingOf, sampleSeries, stepsOf } from '../../domain/cluster/lag/sample';
+import type { LagSeries } from '../../domain/cluster/lag/lag-model';
+import { peakAndLatest, sampleSeries, stepsOf } from '../../domain/cluster/lag/sample';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
@@ -100,7 +100,7 @@ function Drawing(props: HistoryPanelProps) {
   const { rows, lines, strips, top, window } = useMemo(() => {
     const window = windowOf(span, now, 'drawn');
     const samples = sampleSeries(series, window).filter(({ from }) => from < now);
-    const readings = series.map((_, index) => readingOf(samples, index));
+    const readings = series.map((_, index) => peakAndLatest(samples, index));
     const looks = looksOf(
       series.map(({ server }) => server),
       servers,

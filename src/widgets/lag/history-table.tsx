@@ -1,4 +1,4 @@
-import type { Step, Window } from '../../domain/cluster/lag/sample';
+import type { SampleStep, SampleWindow } from '../../domain/cluster/lag/sample';
 import { formatClock } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount } from '../format';
@@ -7,8 +7,8 @@ export interface HistoryTableProps {
   readonly caption: string;
   readonly labels: readonly string[];
   /** What each series says of each step. */
-  readonly steps: readonly (readonly Step[])[];
-  readonly window: Window;
+  readonly steps: readonly (readonly SampleStep[])[];
+  readonly window: SampleWindow;
   /** What lies after is not yet. */
   readonly until: number;
 }
@@ -53,11 +53,11 @@ export function HistoryTable({ caption, labels, steps, window, until }: HistoryT
   );
 }
 
-function cell(t: Translate, step: Step | undefined) {
-  if (!step || step.most === null) return <span className="text-unknown-ink">{t('lag:history.unknown')}</span>;
+function cell(t: Translate, step: SampleStep | undefined) {
+  if (!step || step.peak === null) return <span className="text-unknown-ink">{t('lag:history.unknown')}</span>;
   return (
     <>
-      {formatCount(step.most)}
+      {formatCount(step.peak)}
       {step.hasGap && <span className="text-unknown-ink"> · {t('lag:history.partly')}</span>}
     </>
   );

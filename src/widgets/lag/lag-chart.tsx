@@ -1,5 +1,5 @@
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
-import type { Window } from '../../domain/cluster/lag/sample';
+import type { SampleWindow } from '../../domain/cluster/lag/sample';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, readCount, textOf } from '../format';
@@ -10,7 +10,7 @@ import type { SeriesLook } from './series-look';
 export interface LagChartProps {
   readonly rows: readonly ChartRow[];
   readonly lines: readonly { readonly key: string; readonly label: string; readonly look: SeriesLook }[];
-  readonly window: Window;
+  readonly window: SampleWindow;
   readonly ticks: readonly number[];
   readonly top: number;
   readonly width: number;

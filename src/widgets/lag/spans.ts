@@ -1,4 +1,4 @@
-import type { Window } from '../../domain/cluster/lag/sample';
+import type { SampleWindow } from '../../domain/cluster/lag/sample';
 
 const minute = 60_000;
 
@@ -16,7 +16,7 @@ const lengths: Readonly<
 };
 
 /** The window that ends now. Its steps stay where they are while time goes on, so that only the last one changes. */
-export function windowOf(span: Span, now: number, steps: 'drawn' | 'listed'): Window {
+export function windowOf(span: Span, now: number, steps: 'drawn' | 'listed'): SampleWindow {
   const { ms, steps: drawn, rows } = lengths[span];
   const count = steps === 'drawn' ? drawn : rows;
   const width = ms / count;
@@ -25,7 +25,7 @@ export function windowOf(span: Span, now: number, steps: 'drawn' | 'listed'): Wi
 }
 
 /** Moments to mark on the axis, on round local times. */
-export function ticksOf(span: Span, { from, to }: Window): readonly number[] {
+export function ticksOf(span: Span, { from, to }: SampleWindow): readonly number[] {
   const { tick } = lengths[span];
   const offset = new Date(from).getTimezoneOffset() * minute;
   const first = Math.ceil((from - offset) / tick) * tick + offset;

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import { answeringIn, peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
-import type { MetaPeer } from '../../domain/cluster/model/model';
+import { peerKey, respondingIn, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
+import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
@@ -78,7 +78,7 @@ function Bay({ zone, most, placed, use }: BayProps) {
       {(tag !== '' || !placed) && (
         <div className="flex items-center justify-between gap-2 px-2 pt-1">
           <PlaceName name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
-          <span className="type-small text-text-3">{t('meta:responding', answeringIn(zone))}</span>
+          <span className="type-small text-text-3">{t('meta:responding', respondingIn(zone))}</span>
         </div>
       )}
       <div className="grid grid-flow-col gap-x-3 p-1" style={{ ...grid(columns), ...rowsOf(peers.length, columns) }}>

@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServerName } from '../../domain/base/ids';
-import type { ClusterModel } from '../../domain/cluster/model/model';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { aCluster, type TestCluster } from '../../testing/builders';
 import { fixtureNow, modelFixture } from '../../testing/model-fixtures';
 import { modelOf } from '../../testing/replay';

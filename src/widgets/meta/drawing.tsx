@@ -1,7 +1,7 @@
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { arrange, type MetaCluster } from '../../domain/cluster/meta/arrange';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/model';
+import { arrangeMetaGroup, type MetaCluster } from '../../domain/cluster/meta/arrange';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { MetaBays } from './bays';
@@ -44,7 +44,7 @@ export function MetaDrawing({ meta, metas, servers, pick = null, hrefOf, compact
   const { t } = useTranslation();
   const frame = useRef<HTMLDivElement>(null);
   const width = useWidth(frame) || usualWidth;
-  const arrangement = useMemo(() => arrange(meta, metas, servers), [meta, metas, servers]);
+  const arrangement = useMemo(() => arrangeMetaGroup(meta, metas, servers), [meta, metas, servers]);
   const roving = useRoving();
   const use: MetaUse = { asOf: meta.asOf, pick, hrefOf, roving };
   const { leader, outsiders } = arrangement;

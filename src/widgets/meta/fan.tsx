@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { Fragment, type ReactNode } from 'react';
 import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
-import type { MetaPeer } from '../../domain/cluster/model/model';
+import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
 import { usePeerWords } from '../use-peer-words';

@@ -1,4 +1,4 @@
-import type { MetaGroup } from '../../domain/cluster/model/model';
+import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
 import { Name } from '../name';

@@ -2,7 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
-import type { Span } from '../../domain/cluster/meta/leaderships';
+import type { LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { at, peerOf } from '../../testing/builders';
 import { speakEnglish } from '../../testing/words';
 import { MetaLeaderships } from './leaderships';
@@ -19,14 +19,14 @@ const led = (
   from: number,
   to: number | null,
   begin: 'before' | 'elected' | 'seen' = 'elected',
-): Span => ({
+): LeaderSpan => ({
   kind: 'reign',
   leader: { server: serverName(leader), peer: peerOf(leader) },
   from: at(from),
   to: to === null ? null : at(to),
   begin,
 });
-const line: readonly Span[] = [
+const line: readonly LeaderSpan[] = [
   led('n1', 0, 20_000, 'before'),
   { kind: 'gap', from: at(20_000), to: at(24_400), why: 'electing' },
   led('n2', 24_400, 60_000),
@@ -51,7 +51,7 @@ describe('the list of leaderships', () => {
   it('names a leader by its peer while nobody has told its name', () => {
     render(
       <MetaLeaderships
-        spans={[{ ...led('n9', 0, null), leader: { server: null, peer: peerOf('n9') } } as Span]}
+        spans={[{ ...led('n9', 0, null), leader: { server: null, peer: peerOf('n9') } } as LeaderSpan]}
         most={5}
       />,
     );

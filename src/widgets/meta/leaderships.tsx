@@ -1,5 +1,5 @@
 import { Crown } from 'lucide-react';
-import type { Leaderships, Span } from '../../domain/cluster/meta/leaderships';
+import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { formatClock, formatExact } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';
@@ -9,7 +9,7 @@ import { formatAge, formatDuration } from '../format';
 import { Name } from '../name';
 
 interface MetaLeadershipsProps {
-  readonly spans: Leaderships['spans'];
+  readonly spans: LeaderHistory['spans'];
   /** Rows shown; the latest. */
   readonly most: number;
 }
@@ -30,7 +30,7 @@ export function MetaLeaderships({ spans, most }: MetaLeadershipsProps) {
   );
 }
 
-function Row({ span }: { readonly span: Span }) {
+function Row({ span }: { readonly span: LeaderSpan }) {
   return (
     <li
       data-testid="leadership"
@@ -57,18 +57,18 @@ function Row({ span }: { readonly span: Span }) {
 }
 
 /** Leadership is a role, and no status: a crown. */
-function Sign({ span }: { readonly span: Span }) {
+function Sign({ span }: { readonly span: LeaderSpan }) {
   if (span.kind !== 'reign') return <Mark tone={toneOf(span)} size={10} />;
   return <Crown size={12} aria-hidden className={span.to === null ? 'text-text' : 'text-text-3'} />;
 }
 
-function toneOf({ kind, to }: Span) {
+function toneOf({ kind, to }: LeaderSpan) {
   if (kind === 'unseen') return 'unknown';
   if (kind === 'gap') return 'crit';
   return to === null ? 'ok' : 'unknown';
 }
 
-function Words({ span }: { readonly span: Span }) {
+function Words({ span }: { readonly span: LeaderSpan }) {
   const { t } = useTranslation();
   switch (span.kind) {
     case 'reign': {
@@ -84,7 +84,7 @@ function Words({ span }: { readonly span: Span }) {
 }
 
 /** The open span ticks with the page's clock; a closed one has the exact length. */
-function Length({ span: { from, to } }: { readonly span: Span }) {
+function Length({ span: { from, to } }: { readonly span: LeaderSpan }) {
   const now = useNow();
   return to === null ? formatAge(Math.max(now - from, 0)) : formatDuration(to - from);
 }

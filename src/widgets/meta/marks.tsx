@@ -1,4 +1,4 @@
-import { answeringIn, peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
+import { peerKey, respondingIn, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { PeerNode } from './peer';
@@ -52,7 +52,7 @@ function ZoneRow({ zone, name, use }: ZoneRowProps) {
           </PeerNode>
         ))}
       </span>
-      <span className="type-small py-1 text-text-3">{t('meta:responding', answeringIn(zone))}</span>
+      <span className="type-small py-1 text-text-3">{t('meta:responding', respondingIn(zone))}</span>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import type { Outsider } from '../../domain/cluster/meta/arrange';
+import type { NonPeerServer } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
@@ -6,7 +6,7 @@ import { Name } from '../name';
 import type { MetaUse } from './use';
 
 interface MetaOutsidersProps {
-  readonly outsiders: readonly Outsider[];
+  readonly outsiders: readonly NonPeerServer[];
   readonly use: MetaUse;
 }
 

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import { peerKey } from '../../domain/cluster/meta/arrange';
-import type { Mark as MarkValue, MetaPeer } from '../../domain/cluster/model/model';
+import type { HealthMark as MarkValue, MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { formatList, withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';

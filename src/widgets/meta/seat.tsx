@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/model';
+import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';

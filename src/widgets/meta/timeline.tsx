@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { localMs } from '../../domain/base/time';
-import type { Leaderships, Span } from '../../domain/cluster/meta/leaderships';
+import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
@@ -11,7 +11,7 @@ import { literal, shorten } from '../literal';
 const labelled = 9;
 
 /** Who led, drawn to scale; the list of leaderships says the same in words. */
-export function MetaTimeline({ spans }: { readonly spans: Leaderships['spans'] }) {
+export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans'] }) {
   const { t } = useTranslation();
   const now = localMs(useNow());
   const from = spans[0]?.from;
@@ -46,7 +46,7 @@ export function MetaTimeline({ spans }: { readonly spans: Leaderships['spans'] }
 }
 
 /** Two steps by turns; a time without a leader is as wide as a line at least. */
-function lookOf({ kind }: Span, index: number): string {
+function lookOf({ kind }: LeaderSpan, index: number): string {
   switch (kind) {
     case 'reign':
       return index % 2 === 0 ? 'bg-ramp-1 text-text' : 'bg-ramp-2 text-text';
@@ -57,7 +57,7 @@ function lookOf({ kind }: Span, index: number): string {
   }
 }
 
-function wordOf(span: Span, vacant: string): string {
+function wordOf(span: LeaderSpan, vacant: string): string {
   if (span.kind !== 'reign') return span.kind === 'gap' ? vacant : '?';
   return shorten(literal(span.leader.server ?? span.leader.peer ?? '?'), 24);
 }

@@ -1,5 +1,5 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { MetaGroup } from '../../domain/cluster/model/model';
+import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
 import type { Roving } from './roving';
 
 /** Servers chosen in a drawing. */

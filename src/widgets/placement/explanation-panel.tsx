@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import type { ConsumerModel } from '../../domain/cluster/model/model';
-import type { Cell } from '../../domain/cluster/placement/cell';
-import type { Explanation } from '../../domain/cluster/placement/explain';
-import type { FitContext } from '../../domain/cluster/placement/fit';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
+import type { PlacementCell } from '../../domain/cluster/placement/cell';
+import type { PlacementContext } from '../../domain/cluster/placement/constraints';
+import type { PlacementExplanation } from '../../domain/cluster/placement/explain';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Message } from '../../ui/message';
 import { Panel } from '../../ui/panel';
@@ -14,10 +14,10 @@ import { Name } from '../name';
 import { explanationWords } from './explanation-words';
 
 export interface ExplanationPanelProps {
-  readonly explanation: Explanation;
+  readonly explanation: PlacementExplanation;
   /** The copy is one of this consumer; else of the stream. */
-  readonly consumer: { readonly model: ConsumerModel; readonly cell: Cell | null } | null;
-  readonly context: FitContext;
+  readonly consumer: { readonly model: ConsumerModel; readonly cell: PlacementCell | null } | null;
+  readonly context: PlacementContext;
   readonly streamHref: string;
   readonly serverHref: string;
   /** What can be done about this cell: actions, what-if. */
@@ -84,7 +84,7 @@ function TitleLink({ href, name }: { readonly href: string; readonly name: strin
   );
 }
 
-function lamps(t: Translate, cell: Cell | null): readonly KeyValue[] {
+function lamps(t: Translate, cell: PlacementCell | null): readonly KeyValue[] {
   const copy = cell?.copy ?? null;
   if (copy === null) return [];
   return [

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { serverName } from '../../domain/base/ids';
+import { placementContext } from '../../domain/cluster/placement/constraints';
 import { explain } from '../../domain/cluster/placement/explain';
-import { fitContext } from '../../domain/cluster/placement/fit';
 import { placementRow } from '../../domain/cluster/placement/row';
 import type { StreamConfig } from '../../domain/replies/jsz';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
@@ -22,7 +22,7 @@ function said(
   config: Partial<StreamConfig> = {},
   changes: Readonly<Record<string, ServerChange>> = {},
 ): string {
-  const context = fitContext(serversWith(model, changes));
+  const context = placementContext(serversWith(model, changes));
   const row = placementRow(theStream(model, config), new Set());
   return explanationWords(t, explain(row, serverName(server), context), context).join('\n');
 }
@@ -46,7 +46,7 @@ describe('the sentence of a copy', () => {
   });
 
   it('counts the eligible servers that do not fit into the sentence', () => {
-    const context = fitContext(serversWith(model, {}));
+    const context = placementContext(serversWith(model, {}));
     const explanation = explain(placementRow(theStream(model, {}), new Set()), serverName('n1'), context);
     const candidates = ['a', 'b', 'c', 'd', 'e', 'f'].map(serverName);
     expect(explanationWords(t, { ...explanation, candidates }, context)).toContain(

@@ -1,7 +1,12 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { ServerModel } from '../../domain/cluster/model/model';
-import type { Explanation } from '../../domain/cluster/placement/explain';
-import { freeBytes, tagOf, type FitContext, type Obstacle } from '../../domain/cluster/placement/fit';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import {
+  freeBytes,
+  tagOf,
+  type PlacementContext,
+  type PlacementObstacle,
+} from '../../domain/cluster/placement/constraints';
+import type { PlacementExplanation } from '../../domain/cluster/placement/explain';
 import { formatList, joinFacts, withLabel } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../format';
@@ -11,7 +16,11 @@ import { literal } from '../literal';
 const named = 4;
 
 /** Why the copy is here, or why none is: one sentence after the other. */
-export function explanationWords(t: Translate, explanation: Explanation, context: FitContext): readonly string[] {
+export function explanationWords(
+  t: Translate,
+  explanation: PlacementExplanation,
+  context: PlacementContext,
+): readonly string[] {
   const { cell, obstacles, wishes } = explanation;
   const known = wishes.known ? [] : [t('placement:why.noConfig')];
   if (obstacles === null) return [t('placement:why.unknownServer', { server: literal(explanation.server) })];
@@ -22,9 +31,9 @@ export function explanationWords(t: Translate, explanation: Explanation, context
 
 function whyHere(
   t: Translate,
-  { wishes, server, cell, candidates }: Explanation,
-  obstacles: readonly Obstacle[],
-  context: FitContext,
+  { wishes, server, cell, candidates }: PlacementExplanation,
+  obstacles: readonly PlacementObstacle[],
+  context: PlacementContext,
 ): readonly string[] {
   const asked = [
     ...(wishes.clusterAsked && wishes.cluster !== null
@@ -56,9 +65,9 @@ function whyHere(
 
 function whyNot(
   t: Translate,
-  { wishes, server, candidates, row }: Explanation,
-  obstacles: readonly Obstacle[],
-  context: FitContext,
+  { wishes, server, candidates, row }: PlacementExplanation,
+  obstacles: readonly PlacementObstacle[],
+  context: PlacementContext,
 ): readonly string[] {
   const name = literal(server);
   if (obstacles.length > 0) {
@@ -69,14 +78,14 @@ function whyNot(
   }
   const model = context.servers.get(server);
   const free = model === undefined ? null : freeBytes(model, wishes.storage);
-  const full = row.stream.replicas !== null && row.cells.length >= row.stream.replicas;
+  const full = row.stream.configuredReplicas !== null && row.cells.length >= row.stream.configuredReplicas;
   const rank = candidates.indexOf(server);
   const [first] = candidates;
   return [
     free === null || free === 'unlimited'
       ? t('placement:why.eligible', { server: name })
       : t('placement:why.eligibleWithRoom', { server: name, free: formatBytes(free) }),
-    ...(full ? [t('placement:why.full', { count: row.stream.replicas })] : []),
+    ...(full ? [t('placement:why.full', { count: row.stream.configuredReplicas })] : []),
     rank <= 0 || first === undefined
       ? t('placement:why.firstChoice')
       : orderReason(t, first, context, model, row.cells.length > 1),
@@ -87,7 +96,7 @@ function whyNot(
 function orderReason(
   t: Translate,
   first: ServerName,
-  context: FitContext,
+  context: PlacementContext,
   later: ServerModel | undefined,
   replicated: boolean,
 ): string {
@@ -98,7 +107,7 @@ function orderReason(
 }
 
 /** Why a server is not eligible for a replica, as a short statement that stands alone. */
-export function obstacleWords(t: Translate, obstacle: Obstacle): string {
+export function obstacleWords(t: Translate, obstacle: PlacementObstacle): string {
   switch (obstacle.kind) {
     case 'otherCluster':
       return t('placement:obstacle.otherCluster', {
@@ -136,7 +145,7 @@ export function obstacleWords(t: Translate, obstacle: Obstacle): string {
   }
 }
 
-function obstacleFacts(t: Translate, obstacles: readonly Obstacle[]): string {
+function obstacleFacts(t: Translate, obstacles: readonly PlacementObstacle[]): string {
   return joinFacts(obstacles.map((obstacle) => obstacleWords(t, obstacle)));
 }
 

@@ -1,5 +1,5 @@
 import type { ServerName } from '../../domain/base/ids';
-import { cellStates, type Cell, type CellState } from '../../domain/cluster/placement/cell';
+import { cellStates, type CellState, type PlacementCell } from '../../domain/cluster/placement/cell';
 import { heatLevel, heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import type { Line } from './matrix-lines';
@@ -22,13 +22,13 @@ export class Codes {
   readonly #lines: readonly Line[];
   readonly #index: ReadonlyMap<ServerName, number>;
   /** `null`: no heat is asked for. */
-  readonly #levelOf: ((row: PlacementRow, cell: Cell) => number) | null;
+  readonly #levelOf: ((row: PlacementRow, cell: PlacementCell) => number) | null;
   readonly #filled: Uint8Array;
 
   constructor(lines: readonly Line[], servers: readonly ServerName[], heat: Heat, most: number, rateOf: RateOf) {
     this.#lines = lines;
     this.#index = new Map(servers.map((name, at) => [name, at]));
-    const levelOf = (row: PlacementRow, cell: Cell) => {
+    const levelOf = (row: PlacementRow, cell: PlacementCell) => {
       const value = heatOf(row, cell, heat, rateOf);
       return value === null ? 0 : heatLevel(value, most) + 1;
     };
@@ -63,7 +63,7 @@ export class Codes {
   }
 }
 
-function shareOf({ copy }: Cell): number {
+function shareOf({ copy }: PlacementCell): number {
   return copy?.store.kind === 'behind' ? Math.round((copy.store.catchUp?.share ?? 0) * 255) : 0;
 }
 

@@ -1,19 +1,19 @@
 import type { StreamKey } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/model';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import type { RowGroup } from '../../domain/cluster/placement/arrange';
-import { consumerCells, type Cell } from '../../domain/cluster/placement/cell';
+import { consumerCells, type PlacementCell } from '../../domain/cluster/placement/cell';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 
 /** One line of the matrix, from top to bottom. */
 export type Line =
   | { readonly kind: 'group'; readonly group: RowGroup }
-  | { readonly kind: 'stream'; readonly row: PlacementRow; readonly cells: readonly Cell[] }
+  | { readonly kind: 'stream'; readonly row: PlacementRow; readonly cells: readonly PlacementCell[] }
   /** A consumer of the stream above. */
   | {
       readonly kind: 'consumer';
       readonly row: PlacementRow;
       readonly consumer: ConsumerModel;
-      readonly cells: readonly Cell[];
+      readonly cells: readonly PlacementCell[];
     };
 
 /** Lines and where each begins (px from the first); `tops` has one more, the end of the last. */

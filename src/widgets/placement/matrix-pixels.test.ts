@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { arrange } from '../../domain/cluster/placement/arrange';
-import { cellStates, type Cell, type CellState } from '../../domain/cluster/placement/cell';
-import { hottest } from '../../domain/cluster/placement/heat';
+import { cellStates, type CellState, type PlacementCell } from '../../domain/cluster/placement/cell';
+import { maxHeat } from '../../domain/cluster/placement/heat';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
@@ -55,7 +55,7 @@ function rowIn(state: CellState): PlacementRow {
   const [cell] = row?.cells ?? [];
   const [column] = columns;
   if (row === undefined || cell === undefined || column === undefined) throw new Error('no row');
-  const only: Cell = { ...cell, server: column.name, state, copy: null };
+  const only: PlacementCell = { ...cell, server: column.name, state, copy: null };
   return { ...row, cells: [only] };
 }
 
@@ -83,7 +83,7 @@ describe('the codes of the cells', () => {
 
   it('know no heat of a silent copy, and the most of the hottest', () => {
     const lines = linesOf(arrange(rows, byName), false, null);
-    const all = new Codes(lines, names, 'bytes', hottest(rows, 'bytes', noRate), noRate);
+    const all = new Codes(lines, names, 'bytes', maxHeat(rows, 'bytes', noRate), noRate);
     all.fill(0, lines.length - 1);
     const { codes } = all;
     const silent = [...codes].filter((code) => stateOf(code) === 'silent');

@@ -1,6 +1,6 @@
 import type { RowGroup } from '../../domain/cluster/placement/arrange';
-import type { Cell } from '../../domain/cluster/placement/cell';
-import type { PlacementRow, Survival } from '../../domain/cluster/placement/row';
+import type { PlacementCell } from '../../domain/cluster/placement/cell';
+import type { FaultTolerance, PlacementRow } from '../../domain/cluster/placement/row';
 import { formatCount, readCount, textOf } from '../format';
 import { literal, shorten } from '../literal';
 import { stateOf } from './matrix-codes';
@@ -10,11 +10,11 @@ import { Pen } from './pen';
 
 /** What is written into the drawing, in the language of the page. */
 export interface MatrixWords {
-  readonly cell: (cell: Cell) => string;
+  readonly cell: (cell: PlacementCell) => string;
   readonly group: (group: RowGroup) => string;
-  readonly survival: (survival: Survival, short: boolean) => string;
+  readonly survival: (survival: FaultTolerance, short: boolean) => string;
   /** The number of a cell while one colours the cells; `null`: not known. */
-  readonly value: ((row: PlacementRow, cell: Cell) => string | null) | null;
+  readonly value: ((row: PlacementRow, cell: PlacementCell) => string | null) | null;
 }
 
 const sans = '"IBM Plex Sans Variable", system-ui, sans-serif';
@@ -72,7 +72,7 @@ function drawNames(
   const indent = (geometry.left < 160 ? 8 : 20) + (isStream ? 0 : 14);
   const messages = geometry.showsMessages ? 104 : 0;
   const { stream } = line.row;
-  const replicas = isStream ? (stream.replicas === null ? '' : `R${stream.replicas}`) : '';
+  const replicas = isStream ? (stream.configuredReplicas === null ? '' : `R${stream.configuredReplicas}`) : '';
   context.textAlign = 'left';
   pen.use(`400 ${size}px ${sans}`);
   const replicasWidth = geometry.left < 160 ? 0 : 26;
@@ -128,7 +128,7 @@ function drawCells(
 }
 
 /** A copy that trails says by how much; others say how they stand, and a follower that is well says nothing. */
-function cellText(cell: Cell, words: MatrixWords): string {
+function cellText(cell: PlacementCell, words: MatrixWords): string {
   const store = cell.copy?.store;
   if ((cell.state === 'catchingUp' || cell.state === 'behind') && store?.kind === 'behind')
     return textOf(readCount(store.messages));
@@ -154,7 +154,7 @@ function drawSurvival(
   context.fillText(pen.cut(words.survival(survival, short), geometry.right - 14), x + 10, middle);
 }
 
-function survivalInk(survival: Survival, copies: number) {
+function survivalInk(survival: FaultTolerance, copies: number) {
   if (survival.kind === 'unreachable' || survival.kind === 'noQuorum') return 'crit-ink';
   if (survival.kind === 'unknown') return 'text-3';
   return survival.more === 0 && (survival.reduced || copies === 1) ? 'warn-ink' : 'text-2';

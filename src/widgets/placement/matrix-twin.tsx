@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { ConsumerModel } from '../../domain/cluster/model/model';
-import type { Cell } from '../../domain/cluster/placement/cell';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
+import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
@@ -65,7 +65,7 @@ export const MatrixTwin = memo(function MatrixTwin(props: MatrixTwinProps) {
 interface TwinRowProps {
   readonly row: PlacementRow;
   readonly consumer: ConsumerModel | null;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly PlacementCell[];
   readonly number: number;
   readonly servers: readonly ServerName[];
   readonly active: string | null;
@@ -121,12 +121,12 @@ const TwinRow = memo(function TwinRow(props: TwinRowProps) {
   );
 });
 
-function messagesBehind(cell: Cell | undefined): string | undefined {
+function messagesBehind(cell: PlacementCell | undefined): string | undefined {
   const store = cell?.copy?.store;
   return store?.kind === 'behind' ? String(store.messages) : undefined;
 }
 
-function CellWords({ server, cell }: { readonly server: string; readonly cell: Cell | undefined }) {
+function CellWords({ server, cell }: { readonly server: string; readonly cell: PlacementCell | undefined }) {
   const { t } = useTranslation();
   return withLabel(literal(server), t(`placement:state.${cell?.state ?? 'empty'}`));
 }

@@ -1,9 +1,9 @@
 import { useMemo, type ReactNode } from 'react';
 import { compare, type Count } from '../../domain/base/count';
+import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
 import { conditionOf } from '../../domain/cluster/model/health';
-import type { Mark as MarkValue } from '../../domain/cluster/model/model';
 import { furthestBehind, survivalRank } from '../../domain/cluster/placement/arrange';
-import type { Cell } from '../../domain/cluster/placement/cell';
+import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -126,7 +126,7 @@ function number(
 }
 
 /** Each server with how its copy stands; those that follow and are well are the rule, and need no word to the eye. */
-function CopyWords({ cells }: { readonly cells: readonly Cell[] }) {
+function CopyWords({ cells }: { readonly cells: readonly PlacementCell[] }) {
   const { t } = useTranslation();
   return (
     <span className="flex min-w-0 gap-3">

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
-import { copiesByZone, spreadKinds, type ZoneSpread } from '../../domain/cluster/placement/zones';
+import { replicasByZone, spreadKinds, type ZoneSpread } from '../../domain/cluster/placement/zones';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList } from '../../ui/locale';
@@ -82,7 +82,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       priority: 2,
       cell: ({ row }) => (
         <span className="flex min-w-0 gap-3">
-          {copiesByZone(row, zones).map(([zone, servers]) => (
+          {replicasByZone(row, zones).map(([zone, servers]) => (
             <span key={zone ?? ''} className="truncate">
               <Name text={zone ?? t('placement:zones.none')} className="type-mono text-text-3" />{' '}
               <Name text={formatList(servers, 'comma')} />

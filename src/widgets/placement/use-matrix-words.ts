@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { conditions, type Condition } from '../../domain/cluster/model/health';
 import { sizeSteps, type Grouping, type RowGroup } from '../../domain/cluster/placement/arrange';
-import type { Cell } from '../../domain/cluster/placement/cell';
+import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import { heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
-import type { Survival } from '../../domain/cluster/placement/row';
+import type { FaultTolerance } from '../../domain/cluster/placement/row';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, readBytes, readCount, readRate, textOf } from '../format';
 import { literal, shorten } from '../literal';
@@ -39,11 +39,11 @@ class Words {
     this.#t = t;
   }
 
-  cell(cell: Cell): string {
+  cell(cell: PlacementCell): string {
     return this.#once(`${cell.state} ${cell.only}`, () => cellWord(this.#t, cell));
   }
 
-  survival(survival: Survival, short: boolean): string {
+  survival(survival: FaultTolerance, short: boolean): string {
     const { kind } = survival;
     const id = kind === 'losses' ? `${survival.more} ${survival.reduced}` : kind;
     return this.#once(`${id} ${short}`, () => survivalWord(this.#t, survival, short));
@@ -57,7 +57,7 @@ class Words {
 }
 
 /** One word; a follower that is well needs none. */
-function cellWord(t: Translate, { state, only }: Cell): string {
+function cellWord(t: Translate, { state, only }: PlacementCell): string {
   if (state === 'follower') return '';
   if (state === 'silent' && only) return t('placement:word.only');
   return t(`placement:word.${state}`);
@@ -107,7 +107,7 @@ function isHealth(value: string | null): value is Condition {
   return conditions.some((condition) => condition === value);
 }
 
-export function survivalWord(t: Translate, survival: Survival, short: boolean): string {
+export function survivalWord(t: Translate, survival: FaultTolerance, short: boolean): string {
   if (survival.kind !== 'losses') return t(`placement:survival.${survival.kind}${short ? 'Short' : ''}`);
   const { more, reduced } = survival;
   if (short) return String(more);

@@ -1,5 +1,5 @@
 import type { Count } from '../../domain/base/count';
-import type { EntriesBehind, MessagesBehind, RaftLogLane } from '../../domain/cluster/raft-log/model';
+import type { EntriesBehind, MessagesBehind, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
 import type { Marks } from '../marks';
 import { gapMark } from './lane-words';
 

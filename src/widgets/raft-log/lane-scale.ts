@@ -1,5 +1,5 @@
 import { approximate, subtract, type Count } from '../../domain/base/count';
-import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/model';
+import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
 
 /** Positions are drawn against the leader's: 0 is where it is, −span the left end. Entries or messages, never both. */
 export interface LaneScale {

@@ -1,4 +1,4 @@
-import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/model';
+import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
 import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';

@@ -1,11 +1,11 @@
-import type { Mark } from '../../domain/cluster/model/model';
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import type {
   EntriesBehind,
   MessagesBehind,
   RaftLog,
   RaftLogLane,
   RaftPosition,
-} from '../../domain/cluster/raft-log/model';
+} from '../../domain/cluster/raft-log/raft-log';
 import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatCount, formatDuration, formatShare, readRate, textOf } from '../format';
@@ -59,7 +59,7 @@ function progressOf({ catchUp, trend }: RaftLogLane) {
 }
 
 /** How a gap is marked: a copy that gains is busy, one that does not is a warning, one that is silent is not known. */
-export function gapMark({ entries, messages, trend, mark }: RaftLogLane): Mark {
+export function gapMark({ entries, messages, trend, mark }: RaftLogLane): HealthMark {
   if (messages.kind === 'leader') return 'ok';
   if (messages.kind !== 'exact') return 'unknown';
   // Less than a second of writes is under way on every busy stream: the model calls that well.
@@ -93,7 +93,7 @@ export function laneName({ server, peer }: RaftLogLane): string {
 }
 
 /** The whole drawing in a sentence: the copy that is worst off, and how many more are not even. */
-export function summaryWords(t: Translate, { lanes }: RaftLog): { readonly mark: Mark; readonly text: string } {
+export function summaryWords(t: Translate, { lanes }: RaftLog): { readonly mark: HealthMark; readonly text: string } {
   if (lanes.some(({ messages }) => messages.kind === 'unknown' && messages.why === 'noLeader'))
     return { mark: 'unknown', text: t('lag:summary.noLeader') };
   const uneven = lanes.filter((lane) => gapMark(lane) !== 'ok').toSorted((a, b) => severity(b) - severity(a));

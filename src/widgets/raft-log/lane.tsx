@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { Count } from '../../domain/base/count';
-import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/model';
+import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
 import { formatClock, formatList, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import type { RaftLog } from '../../domain/cluster/raft-log/model';
+import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
 import { Lane, laneGrid } from './lane';

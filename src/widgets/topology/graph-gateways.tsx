@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { worstMark } from '../../domain/cluster/model/marks';
-import type { TopologyLink } from '../../domain/cluster/topology/model';
-import { isOdd, tallyOf } from '../../domain/cluster/topology/tally';
+import { hasIssue, linkTallyOf } from '../../domain/cluster/topology/tally';
+import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Glyph } from './graph-links';
@@ -24,7 +24,7 @@ export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesPr
   return gatewayPairs(links).map(({ clusters, links: joined }) => {
     const [a, b] = [ringOf(clusters[0]), ringOf(clusters[1])];
     if (a === undefined || b === undefined) return null;
-    const { up, of, rtt } = tallyOf(joined);
+    const { up, of, rtt } = linkTallyOf(joined);
     const line = lineBetween(edgesOf(a), edgesOf(b));
     const middle = { x: (line.x1 + line.x2) / 2, y: (line.y1 + line.y2) / 2 };
     const mark = worstMark(
@@ -32,7 +32,7 @@ export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesPr
       'unknown',
     );
     const isSelected = joined.some(({ key }) => key === selected?.key);
-    const odd = joined.filter(isOdd);
+    const odd = joined.filter(hasIssue);
     const upright = Math.abs(line.x2 - line.x1) < Math.abs(line.y2 - line.y1);
     return (
       <g

@@ -1,5 +1,5 @@
-import type { TopologyLink } from '../../domain/cluster/topology/model';
-import { troubleOf, type Trouble } from '../../domain/cluster/topology/odd';
+import { issueKindOf, type LinkIssueKind } from '../../domain/cluster/topology/topology-issues';
+import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { useTranslation } from '../../ui/translate';
 
 interface Stroke {
@@ -9,7 +9,7 @@ interface Stroke {
 }
 
 /** How lines are drawn: `graph-links.tsx`. */
-const strokes: Readonly<Record<Trouble, Stroke>> = {
+const strokes: Readonly<Record<LinkIssueKind, Stroke>> = {
   both: { seen: 'stroke-line-strong' },
   slow: { seen: 'stroke-warn stroke-2' },
   oneWay: { seen: 'stroke-warn stroke-2', unseen: 'stroke-warn stroke-2 [stroke-dasharray:2_5]' },
@@ -30,7 +30,7 @@ interface GraphLegendProps {
 /** What the lines of the drawing mean, while there is more than one kind. */
 export function GraphLegend({ links, isPartial }: GraphLegendProps) {
   const { t } = useTranslation();
-  const found = new Set(links.map(troubleOf));
+  const found = new Set(links.map(issueKindOf));
   const shown = troubles.filter((trouble) => found.has(trouble));
   if (shown.length < 2 && !isPartial) return null;
   return (

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
-import type { Mark as MarkValue } from '../../domain/cluster/model/model';
-import type { TopologyLink } from '../../domain/cluster/topology/model';
+import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
+import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { widthInCharacters } from '../text-width';
@@ -62,7 +62,7 @@ interface StrokesProps {
   readonly thin: boolean;
 }
 
-function Strokes({ link: { state, words, outlier }, line, thin }: StrokesProps) {
+function Strokes({ link: { state, endStatuses: words, outlier }, line, thin }: StrokesProps) {
   switch (state) {
     case 'both':
       return (

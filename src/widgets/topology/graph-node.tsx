@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import type { KeyboardEvent } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { Mark as MarkValue } from '../../domain/cluster/model/model';
-import type { TopologyServer } from '../../domain/cluster/topology/model';
+import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
+import type { TopologyServer } from '../../domain/cluster/topology/topology-model';
 import { formatList, withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';

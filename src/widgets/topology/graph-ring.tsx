@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyModel } from '../../domain/cluster/topology/model';
-import { tallyOf } from '../../domain/cluster/topology/tally';
+import { linkTallyOf } from '../../domain/cluster/topology/tally';
+import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
 import { literal } from '../literal';
@@ -22,7 +22,7 @@ export function RingBox({ ring, topology, selected, onToggle }: RingBoxProps) {
   const { t } = useTranslation();
   const { x, y, halfWidth, halfHeight, middle, radius, cluster, whole } = ring;
   const isOutside = cluster.kind === 'outside';
-  const { up, of } = tallyOf(
+  const { up, of } = linkTallyOf(
     topology.links.filter(({ kind, toCluster }) => kind === 'route' && toCluster === cluster.name),
   );
   const [left, top] = [x - halfWidth, y - halfHeight];

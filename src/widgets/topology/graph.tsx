@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/cluster/topology/model';
-import { isOdd, isUp } from '../../domain/cluster/topology/tally';
+import { hasIssue, isUp } from '../../domain/cluster/topology/tally';
+import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/cluster/topology/topology-model';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { GatewayLines } from './graph-gateways';
@@ -93,7 +93,7 @@ function isDrawn(
   if (to === null || kind === 'leaf') return servers.has(from);
   if (link.key === asked?.key || touches(link, selected)) return true;
   const ring = servers.get(from)?.ring;
-  return ring?.whole === true || (isOdd(link) && link.state !== 'unknown' && link.state !== 'ended');
+  return ring?.whole === true || (hasIssue(link) && link.state !== 'unknown' && link.state !== 'ended');
 }
 
 function touches({ from, to }: TopologyLink, servers: ReadonlySet<ServerName>): boolean {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { clusterName, serverName } from '../../domain/base/ids';
-import type { TopologyModel } from '../../domain/cluster/topology/model';
+import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { TestTopology } from '../../testing/topology';
 import { gatewayPairs, layOut, lineBetween, type TopologyLayout } from './layout';
 import type { Place } from './place';

@@ -1,5 +1,5 @@
 import type { ClusterName, ServerName } from '../../domain/base/ids';
-import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
+import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { hubOf, partsOf, placeLeafs, rowsOf, type LeafPart } from './leaf-rows';
 import type { Place, Ring } from './place';
 import { angleAt, dotRadius, plateHalf, plateWidth, shapeOf } from './ring-shape';

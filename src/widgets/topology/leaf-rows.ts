@@ -1,6 +1,6 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
-import { isOdd } from '../../domain/cluster/topology/tally';
+import { hasIssue } from '../../domain/cluster/topology/tally';
+import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import type { Place } from './place';
 import { plateHalf, plateWidth } from './ring-shape';
 
@@ -35,7 +35,7 @@ export function partsOf({ clusters, links }: TopologyModel) {
   const named = [...single].map((name): LeafPart => ({ key: name, name, links: byLeaf.get(name) ?? [] }));
   const nameless = leafLinks.filter(({ to }) => to === null);
   const all = [...named, ...nameless.map((link): LeafPart => ({ key: link.key, name: null, links: [link] }))];
-  const odd = all.filter((part) => part.links.some(isOdd));
+  const odd = all.filter((part) => part.links.some(hasIssue));
   const leafs = all.length <= leafMost ? all : odd.slice(0, leafMost);
   return { boxes, leafs, moreLeafs: all.length - leafs.length };
 }

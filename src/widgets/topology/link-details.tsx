@@ -1,5 +1,5 @@
-import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/model';
 import { connectionsOf } from '../../domain/cluster/topology/tally';
+import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { KeyValues } from '../../ui/key-values';
 import { formatList, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
@@ -12,7 +12,18 @@ import { formatRtt, useLinkWords } from './link-words';
 export function LinkDetails({ link }: { readonly link: TopologyLink }) {
   const { t } = useTranslation();
   const { sentence, farEnd, state } = useLinkWords();
-  const { words, from, rtt, slowest, outlier, accounts, connections, pendingBytes, compression, kind } = link;
+  const {
+    endStatuses: words,
+    from,
+    rtt,
+    slowest,
+    outlier,
+    accounts,
+    connections,
+    pendingBytes,
+    compression,
+    kind,
+  } = link;
   return (
     <div className="flex flex-col gap-3" data-testid="link-details">
       <p className="flex items-baseline gap-2">

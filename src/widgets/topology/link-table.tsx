@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { compare } from '../../domain/base/count';
-import { naturally } from '../../domain/cluster/topology/homes';
-import type { TopologyLink } from '../../domain/cluster/topology/model';
+import { compareNaturally } from '../../domain/cluster/topology/cluster-by-server';
+import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList, joinFacts } from '../../ui/locale';
@@ -62,14 +62,14 @@ function useColumns(): readonly Column<TopologyLink>[] {
         id: 'from',
         header: t('topology:from'),
         width: 'minmax(7rem,1.2fr)',
-        compare: (a, b) => naturally(a.from, b.from),
+        compare: (a, b) => compareNaturally(a.from, b.from),
         cell: ({ from }) => <Name text={from} />,
       },
       {
         id: 'to',
         header: t('topology:to'),
         width: 'minmax(7rem,1.2fr)',
-        compare: (a, b) => naturally(a.to ?? '', b.to ?? ''),
+        compare: (a, b) => compareNaturally(a.to ?? '', b.to ?? ''),
         cell: (link) => <FarEnd link={link} />,
       },
       {
@@ -84,7 +84,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         header: t('topology:kindHead'),
         width: 'minmax(5rem,0.6fr)',
         priority: 2,
-        compare: (a, b) => naturally(a.kind, b.kind),
+        compare: (a, b) => compareNaturally(a.kind, b.kind),
         cell: ({ kind }) => t(`topology:kind.${kind}`),
       },
       {

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/model';
+import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { TestTopology } from '../../testing/topology';
 import { englishWords } from '../../testing/words';
 import { formatRtt, linkMarks, linkText, linkWords, type LinkWords } from './link-words';
@@ -97,7 +97,7 @@ describe('a leaf node', () => {
 
 test('a sentence about a link with an unnamed end names neither end', () => {
   const link = linkOf(joined, 'gateway', 'e1');
-  expect(words.sentence({ ...link, to: null, state: 'ended', words: ['absent', 'silent'] })).toBe(
+  expect(words.sentence({ ...link, to: null, state: 'ended', endStatuses: ['absent', 'silent'] })).toBe(
     'One end no longer reports this link, and the other is not responding.',
   );
 });

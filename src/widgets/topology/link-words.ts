@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { TopologyLink } from '../../domain/cluster/topology/model';
 import { connectionsOf } from '../../domain/cluster/topology/tally';
+import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { formatDecimal, withUnit } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { unknownText } from '../format';
@@ -51,7 +51,7 @@ function farCluster({ kind, toCluster }: TopologyLink): string | null {
 }
 
 function linkSentence(t: Translate, link: TopologyLink): string {
-  const { state, words, outlier, rtt } = link;
+  const { state, endStatuses: words, outlier, rtt } = link;
   if (state === 'both' && outlier !== null)
     return t('topology:detail.slow', { rtt: formatRtt(rtt), usual: formatRtt(outlier) });
   if (state === 'both' || state === 'missing' || state === 'unknown') return t(`topology:detail.${state}`);

@@ -1,12 +1,12 @@
 import type { ServerName } from '../../domain/base/ids';
-import type { EndWord, TopologyLink } from '../../domain/cluster/topology/model';
+import type { LinkEndStatus, TopologyLink } from '../../domain/cluster/topology/topology-model';
 
 /** What the server of a row says of that of a column. */
 export interface Cell {
   readonly row: number;
   readonly column: number;
   readonly link: TopologyLink;
-  readonly word: EndWord;
+  readonly word: LinkEndStatus;
 }
 
 /** Smaller ones could not be pointed at, px. */
@@ -30,8 +30,8 @@ export function cellsOf(servers: readonly ServerName[], links: readonly Topology
     const [from, to] = [at.get(link.from), link.to === null ? undefined : at.get(link.to)];
     if (from === undefined || to === undefined) return [];
     return [
-      { row: from, column: to, link, word: link.words[0] },
-      { row: to, column: from, link, word: link.words[1] },
+      { row: from, column: to, link, word: link.endStatuses[0] },
+      { row: to, column: from, link, word: link.endStatuses[1] },
     ];
   });
 }

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type PointerEvent } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/model';
+import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';

@@ -1,4 +1,4 @@
-import type { TopologyCluster } from '../../domain/cluster/topology/model';
+import type { TopologyCluster } from '../../domain/cluster/topology/topology-model';
 import { literal, shorten } from '../literal';
 import { widthInCharacters } from '../text-width';
 

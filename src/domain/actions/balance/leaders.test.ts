@@ -3,7 +3,7 @@ import { aCluster, aConsumer, peerRow, type TestCluster } from '../../../testing
 import { fc, test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { clusterName, serverName, streamPlace, type StreamKey } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import {
   maxLeaderMoves,
   planLeaderBalance,
@@ -167,6 +167,6 @@ describe('leaders that are to be balanced', () => {
       Math.max(...[...loads.values()].map(({ streams: count, rate }) => count + rate));
     expect(heaviest(plan.after)).toBeLessThanOrEqual(heaviest(plan.before));
     expect(new Set(plan.moves.map(({ stream }) => stream.key)).size).toBe(plan.moves.length);
-    for (const { stream, to } of plan.moves) expect(stream.copies.map(({ server }) => server)).toContain(to);
+    for (const { stream, to } of plan.moves) expect(stream.replicas.map(({ server }) => server)).toContain(to);
   });
 });

@@ -1,6 +1,6 @@
 import type { ServerName, StreamKey } from '../../base/ids';
-import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/model';
-import { isStaying } from '../../cluster/model/presence';
+import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
 import { isChanging, leaderOf, successors, type ReplicatedAsset } from '../preconditions/group';
 import type { SequenceStep } from './run-steps';
 
@@ -132,7 +132,7 @@ interface Led extends Pick<MoveCandidate, 'stream' | 'consumer' | 'rate' | 'weig
 /** Only of healthy groups: a step-down in any other one could leave it without a leader. */
 function kindOf({ servers, isReached }: LeaderInput, all: readonly Led[]): CandidateSet {
   const weights: Weights = new Map();
-  for (const { name, presence } of servers) if (isStaying(presence)) weights.set(name, 0);
+  for (const { name, presence } of servers) if (isInService(presence)) weights.set(name, 0);
   const candidates: MoveCandidate[] = [];
   for (const { group, ...one } of all) {
     const from = leaderOf(group);

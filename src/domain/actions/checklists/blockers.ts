@@ -1,6 +1,6 @@
 import type { DomainName, ServerName, StreamKey } from '../../base/ids';
-import type { MetaGroup, MetaPeer, StreamModel } from '../../cluster/model/model';
-import { isLeaving, isStaying } from '../../cluster/model/presence';
+import type { MetaGroup, MetaPeer, StreamModel } from '../../cluster/model/cluster-model';
+import { isInLameDuck, isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { readinessOf } from '../evacuation/plan';
 import { isChanging } from '../preconditions/group';
@@ -22,9 +22,9 @@ export function blockersOf(cluster: EvacuationCluster, domain: DomainName, wante
 function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions): readonly Blocker[] {
   if (meta?.leadership.kind !== 'led') return [{ kind: 'noMetaLeader' }];
   const leaving = meta.peers.flatMap(({ server, presence }) =>
-    server !== null && isLeaving(presence) ? [server] : [],
+    server !== null && isInLameDuck(presence) ? [server] : [],
   );
-  const notResponding = meta.peers.filter((peer) => !isLeaving(peer.presence) && !isPeerReady(peer, complete));
+  const notResponding = meta.peers.filter((peer) => !isInLameDuck(peer.presence) && !isPeerReady(peer, complete));
   const ghosts = meta.peers.filter(({ server, ghost }) => server === null || ghost);
   const { have, need, of } = meta.quorum;
   const names = notResponding.flatMap(({ server, ghost }): readonly ServerName[] =>
@@ -40,7 +40,7 @@ function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions)
 
 /** Its mark is that of the leader's word: heard lately, and its log not behind. */
 function isPeerReady({ presence, mark }: MetaPeer, complete: boolean): boolean {
-  return isStaying(presence) && (!complete || mark === 'ok');
+  return isInService(presence) && (!complete || mark === 'ok');
 }
 
 function streamBlockers(

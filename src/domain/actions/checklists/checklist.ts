@@ -1,6 +1,6 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Presence, StreamModel } from '../../cluster/model/model';
+import type { Presence, StreamModel } from '../../cluster/model/cluster-model';
 import type { Quorum } from '../../cluster/raft/quorum';
 import type { EvacuationVerdict } from '../evacuation/evacuation';
 

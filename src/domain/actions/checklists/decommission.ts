@@ -1,6 +1,6 @@
 import { domainName, type ServerName } from '../../base/ids';
-import type { MetaGroup, ServerModel } from '../../cluster/model/model';
-import { isSilent, isStaying } from '../../cluster/model/presence';
+import type { MetaGroup, ServerModel } from '../../cluster/model/cluster-model';
+import { isConfirmedDown, isInService } from '../../cluster/model/presence';
 import { peerIdOf } from '../../cluster/raft/peer-id';
 import type { EvacuationCluster, EvacuationRow, EvacuationRun, EvacuationVerdict } from '../evacuation/evacuation';
 import { evacuation } from '../evacuation/plan';
@@ -85,7 +85,7 @@ interface DecommissionFacts {
 
 /** Once it has been stopped or removed it lies behind. */
 function readyStep({ cluster, server, meta, rows }: DecommissionFacts): ChecklistStep {
-  if (!isStaying(server.presence) || isRemoved(server.name, meta))
+  if (!isInService(server.presence) || isRemoved(server.name, meta))
     return { id: 'ready', state: 'done', hindrances: [] };
   const moving = new Set(rows.filter(isMoving).map(({ stream }) => stream.key));
   const blockers = blockersOf(cluster, server.domain, { complete: false, moving });
@@ -135,7 +135,7 @@ function metaState({ name, presence }: ServerModel, meta: MetaGroup | undefined)
 /** Not while the server runs: one that is removed alive is taken back after five minutes. */
 function removeState(server: ServerModel, meta: MetaGroup | undefined): ChecklistStepState {
   if (meta?.leadership.kind !== 'led') return 'blocked';
-  return isRemoved(server.name, meta) && isSilent(server.presence) ? 'done' : 'open';
+  return isRemoved(server.name, meta) && isConfirmedDown(server.presence) ? 'done' : 'open';
 }
 
 function healthyStep(cluster: EvacuationCluster, name: ServerName, meta: MetaGroup | undefined): ChecklistStep {

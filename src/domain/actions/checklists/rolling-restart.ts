@@ -1,7 +1,7 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
-import type { ServerModel } from '../../cluster/model/model';
-import { isOnItsWayOut, isSilent, isStaying } from '../../cluster/model/presence';
+import type { ServerModel } from '../../cluster/model/cluster-model';
+import { hasAnnouncedShutdown, isConfirmedDown, isInService } from '../../cluster/model/presence';
 import { naturalKey } from '../../cluster/placement/natural-key';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { blockersOf } from './blockers';
@@ -68,7 +68,7 @@ function currentOf(servers: readonly ServerModel[], since: ServerMs): ServerMode
 
 /** Silent, as is one that a page has never heard, or in lame duck mode: its turn ends with its next run. */
 function isDown({ presence }: ServerModel): boolean {
-  return isSilent(presence) || isOnItsWayOut(presence);
+  return isConfirmedDown(presence) || hasAnnouncedShutdown(presence);
 }
 
 function hasRestarted({ started }: ServerModel, since: ServerMs): boolean {
@@ -76,7 +76,7 @@ function hasRestarted({ started }: ServerModel, since: ServerMs): boolean {
 }
 
 function stateOf(server: ServerModel, current: ServerModel | null, since: ServerMs | null): RestartState {
-  if (isSilent(server.presence)) return 'down';
+  if (isConfirmedDown(server.presence)) return 'down';
   if (server === current) return 'current';
   return since !== null && hasRestarted(server, since) ? 'restarted' : 'waiting';
 }
@@ -106,7 +106,7 @@ function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: Se
   if (current !== null && isDown(current)) return { id: 'whole', state: 'done', hindrances: [] };
   // Of the one that goes it does not matter: its next run may be the cure.
   const staying = cluster.servers.filter(
-    (server) => server.domain === domain && server.name !== current?.name && isStaying(server.presence),
+    (server) => server.domain === domain && server.name !== current?.name && isInService(server.presence),
   );
   const blockers = [...blockersOf(cluster, domain, { complete: true }), ...unhealthyAmong(staying)];
   const isBroken = blockers.some(({ kind }) => persistentBlockers.includes(kind));
@@ -119,5 +119,10 @@ function startStep(current: ServerModel, servers: readonly ServerModel[]): Check
   const others = servers.flatMap((server): readonly ServerName[] =>
     server !== current && isDown(server) ? [server.name] : [],
   );
-  return { id: 'start', state: isSilent(current.presence) ? 'open' : 'locked', presence: current.presence, others };
+  return {
+    id: 'start',
+    state: isConfirmedDown(current.presence) ? 'open' : 'locked',
+    presence: current.presence,
+    others,
+  };
 }

@@ -1,4 +1,4 @@
-import type { ServerModel } from '../../cluster/model/model';
+import type { ServerModel } from '../../cluster/model/cluster-model';
 import type { Blocker, SelfReportedHealth } from './checklist';
 
 /** What servers say of their own health, by the oldest of these words. */

@@ -1,5 +1,5 @@
-import type { ServerModel, StreamModel } from '../../cluster/model/model';
-import { isLeaving, isSilent } from '../../cluster/model/presence';
+import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isConfirmedDown, isInLameDuck } from '../../cluster/model/presence';
 import { planLeadersOff } from '../balance/leaders';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { leaderOf } from '../preconditions/group';
@@ -21,12 +21,14 @@ export function leadersStep(
 ): StepWithId<'leaders'> {
   const plan = planLeadersOff({ servers, streams, consumers: [], rateOf: () => null, isReached }, server.name);
   const leadsMeta = server.metaRole === 'leader';
-  const staying = plan.staying.filter((stream) => leaderOf(stream) === server.name && stream.copies.length > 1).length;
+  const staying = plan.staying.filter(
+    (stream) => leaderOf(stream) === server.name && stream.replicas.length > 1,
+  ).length;
   return { id: 'leaders', state: state(), streams: plan.moves.length, staying, leadsMeta };
 
   function state(): ChecklistStepState {
     if (server.presence.kind !== 'answering') return 'done';
-    if (isLeaving(server.presence)) return leadsMeta ? 'busy' : 'done';
+    if (isInLameDuck(server.presence)) return leadsMeta ? 'busy' : 'done';
     if (server.leads === null || server.metaRole === 'unknown') return 'unknown';
     return plan.moves.length > 0 || leadsMeta ? 'open' : 'done';
   }
@@ -35,19 +37,19 @@ export function leadersStep(
 /** Only a person can stop a process. It counts as stopped when it said so, or missed two rounds; in lame duck mode not before. */
 export function stopStep({ streams }: EvacuationCluster, server: ServerModel): StepWithId<'stop'> {
   const { name, presence } = server;
-  const here = streams.filter(({ copies: replicas }) => replicas.some((replica) => replica.server === name));
-  const unreachable = here.filter(({ copies: replicas }) => replicas.length === 1);
+  const here = streams.filter(({ replicas }) => replicas.some((replica) => replica.server === name));
+  const unreachable = here.filter(({ replicas }) => replicas.length === 1);
   return {
     id: 'stop',
     state: state(),
     presence,
     unreachable,
-    stopping: here.filter((stream) => stream.copies.length > 1 && (stream.spare === null || stream.spare === 0)),
+    stopping: here.filter((stream) => stream.replicas.length > 1 && (stream.spare === null || stream.spare === 0)),
   };
 
   function state(): ChecklistStepState {
-    if (isSilent(server.presence)) return 'done';
+    if (isConfirmedDown(server.presence)) return 'done';
     if (presence.kind === 'unknown') return 'unknown';
-    return presence.kind === 'silent' || isLeaving(presence) ? 'busy' : 'open';
+    return presence.kind === 'silent' || isInLameDuck(presence) ? 'busy' : 'open';
   }
 }

@@ -1,7 +1,7 @@
 import type { AccountId, DomainName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
 import type { Preflight, PreflightResult } from './preflight';
 import type { RefusalReason } from './refusal';

@@ -1,6 +1,12 @@
 import type { DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { AccountModel, ClusterModel, MetaGroup, ServerModel, StreamModel } from '../../cluster/model/model';
+import type {
+  AccountModel,
+  ClusterModel,
+  MetaGroup,
+  ServerModel,
+  StreamModel,
+} from '../../cluster/model/cluster-model';
 import type { DesiredFacts } from '../../replies/raft';
 import type { Outcome } from '../commands/command';
 

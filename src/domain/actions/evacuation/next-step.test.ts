@@ -161,7 +161,7 @@ function without(cluster: TestCluster, name: string, to: string) {
 
 function membersOf(cluster: TestCluster, name: string): readonly string[] {
   const found = modelOf(cluster.poll(0), 100).streams.get(keyOf(name));
-  return found?.copies.map(({ server }) => String(server)) ?? [];
+  return found?.replicas.map(({ server }) => String(server)) ?? [];
 }
 
 describe('an evacuation, from the first step to the last', () => {
@@ -185,7 +185,7 @@ describe('an evacuation, from the first step to the last', () => {
       });
       servers = settle(servers, began);
       const changing = [...modelOf(servers.cluster.poll(0), 100).streams.values()].filter(
-        ({ copies, replicas }) => copies.length > replicas!,
+        ({ replicas: copies, configuredReplicas: replicas }) => copies.length > replicas!,
       );
       expect(changing.length).toBeLessThanOrEqual(maxConcurrentMoves);
     }
@@ -193,6 +193,6 @@ describe('an evacuation, from the first step to the last', () => {
     const kinds = new Set(rows.map(({ phase }) => phase.kind));
     expect([...kinds].every((kind) => kind === 'gone' || kind === 'stays')).toBe(true);
     expect(verdict.kind).toBe(kinds.has('stays') ? 'left' : 'safe');
-    for (const { stream } of rows) expect(stream.copies).toHaveLength(stream.replicas!);
+    for (const { stream } of rows) expect(stream.replicas).toHaveLength(stream.configuredReplicas!);
   });
 });

@@ -1,6 +1,6 @@
 import type { DomainName, StreamKey } from '../../base/ids';
-import type { MetaGroup, ServerModel, StreamModel } from '../../cluster/model/model';
-import { isSilent, isStaying } from '../../cluster/model/presence';
+import type { MetaGroup, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isConfirmedDown, isInService } from '../../cluster/model/presence';
 import { isChanging } from '../preconditions/group';
 import type { Evacuation, EvacuationAlarm, EvacuationCluster, EvacuationRun } from './evacuation';
 
@@ -55,7 +55,7 @@ export function alarmIn(
 ): EvacuationAlarm | null {
   if (cluster.link !== 'live') return { kind: 'linkNotLive' };
   const meta = metaOf(cluster, domain);
-  const notResponding = meta && metaServersOf(cluster, meta).find(({ presence }) => isSilent(presence));
+  const notResponding = meta && metaServersOf(cluster, meta).find(({ presence }) => isConfirmedDown(presence));
   if (notResponding) return { kind: 'serverSilent', server: notResponding.name };
   if (meta?.peers.some(({ server }) => server === null)) return { kind: 'memberUnknown' };
   if (!meta || meta.leadership.kind === 'noQuorum') return { kind: 'noMetaLeader' };
@@ -71,7 +71,7 @@ export function alarmIn(
 function isUnstable(cluster: EvacuationCluster, domain: DomainName): boolean {
   const meta = metaOf(cluster, domain);
   if (meta?.leadership.kind !== 'led') return true;
-  return metaServersOf(cluster, meta).some(({ presence }) => !isStaying(presence));
+  return metaServersOf(cluster, meta).some(({ presence }) => !isInService(presence));
 }
 
 function metaOf({ metas }: EvacuationCluster, domain: DomainName): MetaGroup | undefined {

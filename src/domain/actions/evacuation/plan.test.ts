@@ -4,7 +4,7 @@ import { aRun, changed, evacuationIn, evacuationOf } from '../../../testing/evac
 import { atAssetLimit } from '../../../testing/placement';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { StreamModel } from '../../cluster/model/model';
+import type { StreamModel } from '../../cluster/model/cluster-model';
 import type { EvacuationCluster } from './evacuation';
 import { evacuation } from './plan';
 
@@ -16,7 +16,7 @@ const behind = { current: false, lag: 50 };
 const phases = (cluster: EvacuationCluster) =>
   Object.fromEntries(evacuation(cluster, n1, hub, null).rows.map(({ stream, phase }) => [stream.name, phase]));
 const withConfig = (stream: StreamModel, change: Partial<NonNullable<StreamModel['config']>>) => ({
-  config: { ...streamConfig({ name: stream.name, replicas: stream.replicas ?? 1 }), ...change },
+  config: { ...streamConfig({ name: stream.name, replicas: stream.configuredReplicas ?? 1 }), ...change },
 });
 
 describe('the plan of an evacuation', () => {

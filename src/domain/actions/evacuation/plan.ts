@@ -1,7 +1,7 @@
 import { approximate } from '../../base/count';
 import type { DomainName, ServerName } from '../../base/ids';
 import { allAtLeast } from '../../base/version';
-import type { ReplicaModel, StreamModel } from '../../cluster/model/model';
+import type { ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isChanging, isInSync, isSingleReplicaAtRisk, leaderOf } from '../preconditions/group';
 import { durableMoveSince } from '../preconditions/min-versions';
 import type {
@@ -36,7 +36,7 @@ export function evacuation(
   return { rows, verdict: evacuationVerdict(cluster, server, rows) };
 }
 
-function replicaOn({ copies: replicas }: StreamModel, server: ServerName): ReplicaModel | undefined {
+function replicaOn({ replicas }: StreamModel, server: ServerName): ReplicaModel | undefined {
   return replicas.find((replica) => replica.server === server);
 }
 
@@ -82,13 +82,13 @@ export function isMovingOff(stream: StreamModel, server: ServerName): boolean {
 export function readinessOf(stream: StreamModel): WaitReason {
   if (stream.source !== 'reported' || stream.config === null) return 'unread';
   if (stream.group.leadership.kind !== 'led') return 'noLeader';
-  const all = stream.replicas !== null && stream.copies.length === stream.replicas;
-  return all && stream.copies.every(isCaughtUp) ? 'turn' : 'incomplete';
+  const all = stream.configuredReplicas !== null && stream.replicas.length === stream.configuredReplicas;
+  return all && stream.replicas.every(isCaughtUp) ? 'turn' : 'incomplete';
 }
 
 function phaseGone(stream: StreamModel): EvacuationPhase {
-  const all = stream.replicas === null || stream.copies.length >= stream.replicas;
-  if (all && !isChanging(stream) && stream.copies.every(isCaughtUp)) return { kind: 'gone' };
+  const all = stream.configuredReplicas === null || stream.replicas.length >= stream.configuredReplicas;
+  if (all && !isChanging(stream) && stream.replicas.every(isCaughtUp)) return { kind: 'gone' };
   return { kind: 'fills', filling: catchUpProgressOf(stream, null) };
 }
 
@@ -103,7 +103,7 @@ function isCaughtUp(replica: ReplicaModel): boolean {
 /** The copy that is furthest behind, beside the one that goes. */
 function catchUpProgressOf(stream: StreamModel, without: ServerName | null): CatchUpProgress | null {
   let least: CatchUpProgress | null = null;
-  for (const { server, store, role, state } of stream.copies) {
+  for (const { server, store, role, state } of stream.replicas) {
     if (server === null || server === without || (store.kind !== 'behind' && role !== 'pending')) continue;
     const share = store.kind === 'behind' ? (store.catchUp?.share ?? shareOf(stream, state?.lastSeq ?? 0)) : null;
     const left = store.kind === 'behind' ? (store.catchUp?.left ?? null) : null;

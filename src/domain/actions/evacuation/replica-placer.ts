@@ -1,15 +1,15 @@
 import { add, compare, type Count } from '../../base/count';
 import type { ServerName } from '../../base/ids';
-import type { ServerModel, StreamModel } from '../../cluster/model/model';
-import { candidatesFor } from '../../cluster/placement/explain';
+import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import {
-  fitContext,
+  constraintsOf,
   freeBytes,
   obstacles,
-  wishesOf,
-  type FitContext,
-  type Obstacle,
-} from '../../cluster/placement/fit';
+  placementContext,
+  type PlacementContext,
+  type PlacementObstacle,
+} from '../../cluster/placement/constraints';
+import { candidatesFor } from '../../cluster/placement/explain';
 import { placementRow } from '../../cluster/placement/row';
 import type { StayReason } from './evacuation';
 
@@ -17,11 +17,11 @@ import type { StayReason } from './evacuation';
 export class ReplicaPlacer {
   readonly #from: ServerName;
   readonly #servers: Map<ServerName, ServerModel>;
-  readonly #context: FitContext;
+  readonly #context: PlacementContext;
 
   constructor(servers: readonly ServerModel[], from: ServerName) {
     this.#from = from;
-    const context = fitContext(servers);
+    const context = placementContext(servers);
     this.#servers = new Map(context.servers);
     this.#context = { ...context, servers: this.#servers };
   }
@@ -30,7 +30,7 @@ export class ReplicaPlacer {
   place(stream: StreamModel): readonly ServerName[] {
     const row = placementRow(stream, nothing);
     const others = { ...row, cells: row.cells.filter(({ server }) => server !== this.#from) };
-    const constraints = wishesOf(stream, this.#context);
+    const constraints = constraintsOf(stream, this.#context);
     const bytes = stream.state?.bytes ?? 0;
     const found = candidatesFor(others, constraints, this.#context).filter(
       (name) => name !== this.#from && this.#holds(name, constraints.storage, bytes),
@@ -42,8 +42,8 @@ export class ReplicaPlacer {
 
   /** Why nobody takes it. */
   stay(stream: StreamModel): StayReason {
-    const constraints = wishesOf(stream, this.#context);
-    const holders = stream.copies.flatMap(({ server }) => (server === null ? [] : [server]));
+    const constraints = constraintsOf(stream, this.#context);
+    const holders = stream.replicas.flatMap(({ server }) => (server === null ? [] : [server]));
     const rest = [...this.#servers.values()].filter(
       ({ name, domain, cluster }) =>
         !holders.includes(name) &&
@@ -63,7 +63,7 @@ export class ReplicaPlacer {
   }
 
   /** Servers check the room only where a stream has `max_bytes`: what is there needs it all the same. */
-  #holds(name: ServerName, storage: ReturnType<typeof wishesOf>['storage'], bytes: Count): boolean {
+  #holds(name: ServerName, storage: ReturnType<typeof constraintsOf>['storage'], bytes: Count): boolean {
     const server = this.#servers.get(name);
     const free = server === undefined ? null : freeBytes(server, storage);
     return free === null || free === 'unlimited' || compare(bytes, free) <= 0;
@@ -78,7 +78,7 @@ export class ReplicaPlacer {
     const room = inMemory
       ? { memory: add(totals.memory, bytes), reservedMemory: plus(totals.reservedMemory) }
       : { storage: add(totals.storage, bytes), reservedStorage: plus(totals.reservedStorage) };
-    const haAssets = totals.haAssets + ((stream.replicas ?? 1) > 1 ? 1 : 0);
+    const haAssets = totals.haAssets + ((stream.configuredReplicas ?? 1) > 1 ? 1 : 0);
     this.#servers.set(name, { ...server, totals: { ...totals, ...room, haAssets } });
   }
 }
@@ -87,7 +87,7 @@ const nothing: ReadonlySet<ServerName> = new Set();
 
 type ObstacleSummary = 'tags' | 'uniqueTag' | 'noRoom' | 'noneFits';
 
-function kindOf(found: readonly Obstacle[]): ObstacleSummary {
+function kindOf(found: readonly PlacementObstacle[]): ObstacleSummary {
   const kinds = new Set(found.map(({ kind }) => kind));
   if (kinds.has('missingTag') || kinds.has('forbiddenTag')) return 'tags';
   if (kinds.has('uniqueTaken') || kinds.has('noUniqueTag')) return 'uniqueTag';

@@ -26,7 +26,7 @@ describe('whether a server may be stopped', () => {
 
   it.each([
     ['it does not answer', changed(cluster, { n1: { presence: { kind: 'neverHeard' } } })],
-    ['it has not said what it holds', changed(cluster, { n1: { copies: null } })],
+    ['it has not said what it holds', changed(cluster, { n1: { replicaCount: null } })],
     ['its totals are not known', changed(cluster, { n1: { totals: null } })],
     ['nobody says who leads the meta group', changed(cluster, { n1: { metaRole: 'unknown' } })],
     ['the link is down', { ...cluster, link: 'reconnecting' as const }],

@@ -12,12 +12,12 @@ export function evacuationVerdict(
 ): EvacuationVerdict {
   const server = servers.find((one) => one.name === name);
   if (link !== 'live' || server?.presence.kind !== 'answering') return { kind: 'notKnown' };
-  const { totals, copies: replicaCount, leads, metaRole } = server;
+  const { totals, replicaCount, leads, metaRole } = server;
   if (totals === null || replicaCount === null || leads === null || metaRole === 'unknown') return { kind: 'notKnown' };
   const here = rows.filter(({ phase }) => phase.kind !== 'gone' && phase.kind !== 'fills');
   const left = {
     replicas: Math.max(here.length, totals.streams),
-    singleReplicas: here.filter(({ stream }) => stream.copies.length === 1).length,
+    singleReplicas: here.filter(({ stream }) => stream.replicas.length === 1).length,
     leads: Math.max(leads, here.filter((row) => row.leads).length),
     consumers: totals.consumers,
     leadsMeta: metaRole === 'leader',

@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
-import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/model';
-import { isStaying } from '../../cluster/model/presence';
+import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
 import { isTooOld, type PermitContext, type Verification } from '../commands/action';
 import type { PlanBasis, VerifiedResult } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
@@ -30,7 +30,7 @@ export function sameBasis(a: PlanBasis, b: PlanBasis): boolean {
 /** Followers that answer and stay, that the leader hears, and that hold the data: who of them is elected will serve at once. */
 export function successors({ replicas }: ReplicatedAsset): readonly ServerName[] {
   return replicas.flatMap(({ server, role, presence, contact, store }) => {
-    if (server === null || role !== 'follower' || !isStaying(presence)) return [];
+    if (server === null || role !== 'follower' || !isInService(presence)) return [];
     if (contact.kind !== 'fresh' && contact.kind !== 'late') return [];
     return store.kind === 'behind' && store.catchUp !== null ? [] : [server];
   });
@@ -73,17 +73,17 @@ export function verifyStepDown(
 }
 
 /** A change of the members is under way: announced (2.15), or seen by more copies than configured (older). */
-export function isChanging({ group, copies: replicas, replicas: configuredReplicas }: StreamModel): boolean {
+export function isChanging({ group, replicas, configuredReplicas }: StreamModel): boolean {
   return group.desired !== null || (configuredReplicas !== null && replicas.length > configuredReplicas);
 }
 
 /** Could a crash of the server to which it moves lose the stream? `keepsMoved`: all servers know `movedKeptSince`. */
-export function isSingleReplicaAtRisk({ copies: replicas }: StreamModel, keepsMoved: boolean): boolean {
+export function isSingleReplicaAtRisk({ replicas }: StreamModel, keepsMoved: boolean): boolean {
   return replicas.length < 2 && !keepsMoved;
 }
 
 /** Copies are gone for good, as after a removal that no server could make up for (up to 2.10), and a leader has what is left. */
-export function isUnderReplicated({ group, copies: replicas, replicas: configuredReplicas }: StreamModel): boolean {
+export function isUnderReplicated({ group, replicas, configuredReplicas }: StreamModel): boolean {
   return (
     group.leadership.kind === 'led' &&
     group.desired === null &&
@@ -96,7 +96,10 @@ export function isUnderReplicated({ group, copies: replicas, replicas: configure
 export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName): Verification {
   if (!stream) return { kind: 'open', reason: 'timeout' };
   const members = peersOf(stream);
-  const allInSync = stream.replicas !== null && members.length === stream.replicas && stream.copies.every(isInSync);
+  const allInSync =
+    stream.configuredReplicas !== null &&
+    members.length === stream.configuredReplicas &&
+    stream.replicas.every(isInSync);
   if (!members.includes(gone) && !isChanging(stream) && allInSync) {
     const result: VerifiedResult = { kind: 'copies', members };
     return { kind: 'done', result };
@@ -108,7 +111,7 @@ export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName
 
 /** A copy that answers, stays, and lacks nothing that its leader has. The leader's own "current" says nothing of that. */
 export function isInSync({ presence, store }: ReplicaModel): boolean {
-  return isStaying(presence) && (store.kind === 'leader' || store.kind === 'complete');
+  return isInService(presence) && (store.kind === 'leader' || store.kind === 'complete');
 }
 
 function isRead(model: ClusterModel, context: PermitContext): boolean {

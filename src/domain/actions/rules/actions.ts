@@ -1,6 +1,6 @@
 import { withDomainOption } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { accountAndDomainOf } from '../commands/account-of';
 import type { Action, PermitContext, ReplyKind, Verification } from '../commands/action';
 import type { Command, CommandKind, Effect, Plan } from '../commands/command';

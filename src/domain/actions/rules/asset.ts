@@ -1,5 +1,5 @@
 import { streamPlace, type StreamKey } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { commonRefusal, type PermitContext } from '../commands/action';
 import type { Command, Effect, Plan, PlanBasis } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';

@@ -3,7 +3,7 @@ import { aCluster, at, live, type TestCluster } from '../../../testing/builders'
 import { modelOf, Replay } from '../../../testing/replay';
 import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import { rescueChecks, type Command, type Permit } from '../commands/command';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';

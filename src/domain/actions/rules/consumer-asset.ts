@@ -6,7 +6,7 @@ import {
   type StreamKey,
   type StreamName,
 } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import type { PermitContext } from '../commands/action';
 import type { PlanBasis } from '../commands/command';

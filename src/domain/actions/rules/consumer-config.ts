@@ -1,5 +1,5 @@
 import { consumerKey, consumerName } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { HeldConfig } from '../../config/schema/hold';
 import type { Action, PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';

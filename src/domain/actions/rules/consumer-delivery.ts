@@ -2,7 +2,7 @@ import { add, compare, subtract, type Count } from '../../base/count';
 import { natsCommand } from '../../base/shell';
 import type { ServerMs } from '../../base/time';
 import type { Version } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../../config/consumer/info';
 import { allServersSupport, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command } from '../commands/command';

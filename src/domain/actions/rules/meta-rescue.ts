@@ -1,9 +1,9 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
-import type { ClusterModel, MetaGroup } from '../../cluster/model/model';
-import { isStaying } from '../../cluster/model/presence';
-import { wholeName } from '../../cluster/model/whole-name';
+import type { ClusterModel, MetaGroup } from '../../cluster/model/cluster-model';
+import { deploymentName } from '../../cluster/model/deployment-name';
+import { isInService } from '../../cluster/model/presence';
 import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
 import { rescueChecks, type Command } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
@@ -40,7 +40,7 @@ export const metaRescue: Action<MetaRescueCommand> = {
       basis: { leader: null, members: survivors },
       effect: {
         kind: 'quorumLowers',
-        cluster: wholeName(model.servers.values()) ?? '',
+        cluster: deploymentName(model.servers.values()) ?? '',
         survivors,
         missing,
         before: { of: meta?.quorum.of ?? 0, need: meta?.quorum.need ?? 0 },
@@ -91,7 +91,7 @@ function split(meta: MetaGroup | undefined): readonly [readonly ServerName[], re
   const answering: ServerName[] = [];
   const others: ServerName[] = [];
   for (const { server, presence } of meta?.peers ?? [])
-    if (server !== null) (isStaying(presence) ? answering : others).push(server);
+    if (server !== null) (isInService(presence) ? answering : others).push(server);
   return [answering.sort(), others.sort()];
 }
 

@@ -1,8 +1,8 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import { domainOptions, natsCommand } from '../../base/shell';
 import type { Version } from '../../base/version';
-import type { ClusterModel, MetaGroup } from '../../cluster/model/model';
-import { isStaying } from '../../cluster/model/presence';
+import type { ClusterModel, MetaGroup } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
 import {
   allServersSupport,
   commonRefusal,
@@ -84,7 +84,7 @@ function candidates(model: ClusterModel, { peers, leadership }: MetaGroup): read
   return peers.flatMap(({ server, contact }) => {
     if (server === null || (leadership.kind === 'led' && leadership.by === server)) return [];
     const presence = model.servers.get(server)?.presence;
-    return presence !== undefined && isStaying(presence) && contact.kind !== 'lost' ? [server] : [];
+    return presence !== undefined && isInService(presence) && contact.kind !== 'lost' ? [server] : [];
   });
 }
 

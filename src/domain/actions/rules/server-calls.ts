@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import { natsRequest } from '../../base/shell';
-import type { ClusterModel, ServerModel } from '../../cluster/model/model';
+import type { ClusterModel, ServerModel } from '../../cluster/model/cluster-model';
 import {
   allServersSupport,
   commonRefusal,

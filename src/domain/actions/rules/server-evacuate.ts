@@ -1,5 +1,5 @@
 import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import {
   allServersSupport,
   cliWithFallback,

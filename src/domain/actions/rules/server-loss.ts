@@ -1,6 +1,6 @@
 import { compare } from '../../base/count';
 import type { DomainName } from '../../base/ids';
-import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../../cluster/model/model';
+import type { ClusterModel, MetaPeer, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
 import { peerIdOf } from '../../cluster/raft/peer-id';
 import type { LostStream } from '../commands/command';
 import { replacementCandidates } from './stream-replicas';
@@ -29,7 +29,7 @@ export function serverLoss(model: ClusterModel, domain: DomainName, identity: Pe
   const peers = model.metas.get(domain)?.peers ?? [];
   for (const stream of model.streams.values()) {
     if (stream.domain !== domain) continue;
-    const isHere = stream.copies.some((replica) => isOn(replica, identity));
+    const isHere = stream.replicas.some((replica) => isOn(replica, identity));
     if (survives(stream, identity, peers)) {
       if (isHere) shared.push(stream);
     } else if (isHere || hasUnlocatedReplicas(stream)) {
@@ -45,7 +45,7 @@ export function isOn(replica: ReplicaModel, { server, peer }: PeerIdentity): boo
 }
 
 /** A removal changes only streams that have a copy there, or are to get one. */
-export function involves({ copies: replicas, group }: StreamModel, identity: PeerIdentity): boolean {
+export function involves({ replicas, group }: StreamModel, identity: PeerIdentity): boolean {
   const isWanted = identity.server !== null && group.desired?.replicas.includes(identity.server) === true;
   return isWanted || replicas.some((replica) => isOn(replica, identity));
 }
@@ -56,9 +56,9 @@ export function involves({ copies: replicas, group }: StreamModel, identity: Pee
  * but for those on servers that were removed before, which are emptied if they return.
  */
 function survives(stream: StreamModel, identity: PeerIdentity, peers: readonly PeerIdentity[]): boolean {
-  const withData = stream.copies.filter((replica) => !isOn(replica, identity) && hasData(replica));
+  const withData = stream.replicas.filter((replica) => !isOn(replica, identity) && hasData(replica));
   if (stream.group.leadership.kind === 'led') return withData.length > 0;
-  const others = stream.copies.filter((replica) => isAmong(peers, replica));
+  const others = stream.replicas.filter((replica) => isAmong(peers, replica));
   return withData.some((replica) => others.every((other) => hasAllOf(replica, other)));
 }
 
@@ -80,6 +80,6 @@ function hasAllOf({ state }: ReplicaModel, other: ReplicaModel): boolean {
 }
 
 /** Where some of its copies are nobody knows. */
-export function hasUnlocatedReplicas({ source, copies: replicas, replicas: configuredReplicas }: StreamModel): boolean {
+export function hasUnlocatedReplicas({ source, replicas, configuredReplicas }: StreamModel): boolean {
   return source === 'named' || replicas.length < (configuredReplicas ?? 1);
 }

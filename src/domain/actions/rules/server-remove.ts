@@ -1,8 +1,8 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import { natsCommand } from '../../base/shell';
-import { isHeardElsewhere } from '../../cluster/model/heard-elsewhere';
-import type { ClusterModel, MetaGroup, MetaPeer } from '../../cluster/model/model';
-import { isGone, isSilent } from '../../cluster/model/presence';
+import type { ClusterModel, MetaGroup, MetaPeer } from '../../cluster/model/cluster-model';
+import { isConfirmedDown, isNotResponding } from '../../cluster/model/presence';
+import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
 import { commonRefusal, isTooOld, type Action, type PermitContext } from '../commands/action';
 import {
   unloadedAccountsMarker,
@@ -65,9 +65,9 @@ function refusal(
   const peer = peerOf(meta, target);
   if (!peer) return 'notAMember';
   const presence = peer.server === null ? undefined : model.servers.get(peer.server)?.presence;
-  if (presence !== undefined && !isGone(presence)) return 'serverAnswers';
-  if (presence !== undefined && !isSilent(presence)) return 'dataTooOld';
-  if (isHeardElsewhere(peer, meta.asOf)) return 'heardElsewhere';
+  if (presence !== undefined && !isNotResponding(presence)) return 'serverAnswers';
+  if (presence !== undefined && !isConfirmedDown(presence)) return 'dataTooOld';
+  if (isSeenByLeader(peer, meta.asOf)) return 'heardElsewhere';
   if (meta.quorum.have < Math.max(effect.before.need, effect.after.need)) return 'noQuorum';
   for (const stream of model.streams.values())
     if (stream.domain === domain && isChanging(stream) && involves(stream, peer)) return 'changing';

@@ -1,5 +1,5 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { HeldConfig } from '../../config/schema/hold';
 import {
   allServersSupport,
@@ -66,8 +66,9 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
     if (stream?.group.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
     const { replicas } = preflight.comparison;
     const members = peersOf(stream);
-    const copied = stream.replicas === replicas && members.length === replicas && stream.copies.length === replicas;
-    if (!copied || isChanging(stream) || !stream.copies.every(isInSync)) return { kind: 'open', reason: 'running' };
+    const copied =
+      stream.configuredReplicas === replicas && members.length === replicas && stream.replicas.length === replicas;
+    if (!copied || isChanging(stream) || !stream.replicas.every(isInSync)) return { kind: 'open', reason: 'running' };
     return verdict;
   },
 };

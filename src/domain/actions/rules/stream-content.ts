@@ -1,7 +1,7 @@
 import { add, compare, max, subtract, type Count } from '../../base/count';
 import { streamPlace } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { isSubject } from '../../config/schema/subjects';
 import type { Action, PermitContext, Verification } from '../commands/action';
 import type { Command, Effect } from '../commands/command';

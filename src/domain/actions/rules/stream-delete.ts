@@ -1,6 +1,6 @@
 import { streamPlace } from '../../base/ids';
 import { natsCommand } from '../../base/shell';
-import type { ClusterModel, StreamModel } from '../../cluster/model/model';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { commonRefusal, type Action, type PermitContext } from '../commands/action';
 import type { Command, Effect } from '../commands/command';
 import { noPreflightResult } from '../commands/preflight';

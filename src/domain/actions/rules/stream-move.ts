@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel, StreamModel } from '../../cluster/model/model';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import {
   allServersSupport,
   cliWithFallback,
@@ -106,7 +106,7 @@ function refusal(
   const reason = changeRefusal(model, stream, context);
   if (reason !== null || !stream) return reason ?? 'notReported';
   if (isChanging(stream)) return 'changing';
-  const replica = stream.copies.find(({ server }) => server === command.from);
+  const replica = stream.replicas.find(({ server }) => server === command.from);
   if (!replica) return 'notACopy';
   if (replica.presence.kind !== 'answering') return 'copySilent';
   if (isSingleReplicaAtRisk(stream, allServersSupport(model, durableMoveSince))) return 'onlyCopyAtRisk';

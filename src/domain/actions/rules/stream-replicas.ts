@@ -1,11 +1,11 @@
 import { compare, type Count } from '../../base/count';
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
-import { isHeardElsewhere } from '../../cluster/model/heard-elsewhere';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../../cluster/model/model';
-import { isGone, isSilent, isStaying } from '../../cluster/model/presence';
+import type { ClusterModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isConfirmedDown, isInService, isNotResponding } from '../../cluster/model/presence';
+import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
+import { constraintsOf, placementContext } from '../../cluster/placement/constraints';
 import { candidatesFor } from '../../cluster/placement/explain';
-import { fitContext, wishesOf } from '../../cluster/placement/fit';
 import { placementRow } from '../../cluster/placement/row';
 import { quorumOf } from '../../cluster/raft/quorum';
 import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
@@ -91,16 +91,16 @@ function peerRemoveRefusal(model: ClusterModel, command: PeerRemove, context: Pe
   const reason = changeRefusal(model, stream, context);
   if (reason !== null || !stream) return reason ?? 'notReported';
   if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
-  if (stream.replicas === null) return 'dataTooOld';
-  if (stream.replicas < 2 || stream.copies.length < 2) return 'oneCopy';
+  if (stream.configuredReplicas === null) return 'dataTooOld';
+  if (stream.configuredReplicas < 2 || stream.replicas.length < 2) return 'oneCopy';
   if (isChanging(stream)) return 'changing';
-  const replica = stream.copies.find(({ server }) => server === command.server);
+  const replica = stream.replicas.find(({ server }) => server === command.server);
   if (!replica) return 'notACopy';
-  if (!isGone(replica.presence)) return 'copyAnswers';
+  if (!isNotResponding(replica.presence)) return 'copyAnswers';
   // One slow round is no death.
-  if (!isSilent(replica.presence)) return 'dataTooOld';
-  if (isHeardElsewhere(replica, stream.asOf)) return 'heardElsewhere';
-  if (!stream.copies.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';
+  if (!isConfirmedDown(replica.presence)) return 'dataTooOld';
+  if (isSeenByLeader(replica, stream.asOf)) return 'heardElsewhere';
+  if (!stream.replicas.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';
   return replacementCandidates(model, stream, command.server).length > 0 ? null : 'noRoomElsewhere';
 }
 
@@ -119,17 +119,14 @@ function cancelRefusal(model: ClusterModel, command: CancelMove, context: Permit
  * the same: it gives the stream back to the copies that had it, and drops the new ones. Which those are no server tells: new
  * copies are behind. Whoever may be among those that stay must leave a quorum that answers.
  */
-function revertsToQuorum(
-  model: ClusterModel,
-  { copies: replicas, replicas: configuredReplicas }: StreamModel,
-): boolean {
+function revertsToQuorum(model: ClusterModel, { replicas, configuredReplicas }: StreamModel): boolean {
   if (configuredReplicas === null) return false;
   const positions = replicas.map((replica) => ({ copy: replica, last: lastKnown(model, replica) }));
   const known = positions.flatMap(({ copy: replica, last }) => (last === null ? [] : [{ copy: replica, last }]));
   if (known.length < replicas.length) return false;
   const least = known.toSorted((a, b) => compare(b.last, a.last))[configuredReplicas - 1]?.last ?? 0;
   const mayStay = known.filter(({ last }) => compare(last, least) >= 0);
-  const notResponding = mayStay.filter(({ copy: replica }) => !isStaying(replica.presence)).length;
+  const notResponding = mayStay.filter(({ copy: replica }) => !isInService(replica.presence)).length;
   return configuredReplicas - notResponding >= quorumOf(configuredReplicas);
 }
 
@@ -188,12 +185,12 @@ export function replacementCandidates(
   stream: StreamModel,
   without: ServerName | null,
 ): readonly ServerName[] {
-  const context = fitContext([...model.servers.values()]);
+  const context = placementContext([...model.servers.values()]);
   const row = placementRow(stream, new Set());
   const others = { ...row, cells: row.cells.filter(({ server }) => server !== without) };
-  const constraints = wishesOf(stream, context);
+  const constraints = constraintsOf(stream, context);
   // From 2.15 on a lost copy is replaced whatever the limit of HA assets says (`remapStreamAssignment`).
-  const isLost = stream.copies.some(({ server, presence }) => server === without && isGone(presence));
+  const isLost = stream.replicas.some(({ server, presence }) => server === without && isNotResponding(presence));
   const effective = isLost ? { ...constraints, isHaAsset: false } : constraints;
   return candidatesFor(others, effective, context).filter((name) => name !== without);
 }

@@ -1,7 +1,7 @@
 import { natsCommand } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import { isAtLeast } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { HeldConfig } from '../../config/schema/hold';
 import { cliWithFallback, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command, Plan } from '../commands/command';

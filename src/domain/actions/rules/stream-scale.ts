@@ -1,6 +1,6 @@
 import { natsCommand } from '../../base/shell';
-import type { ClusterModel, StreamModel } from '../../cluster/model/model';
-import { fitContext, tagOf, wishesOf } from '../../cluster/placement/fit';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { constraintsOf, placementContext, tagOf } from '../../cluster/placement/constraints';
 import type { Action, PermitContext, Verification } from '../commands/action';
 import { maxStreamReplicas, type Command, type Effect, type GroupSize } from '../commands/command';
 import { noPreflight, noPreflightResult } from '../commands/preflight';
@@ -52,11 +52,12 @@ export const streamScale: Action<Scale> = {
     const stream = model.streams.get(key);
     if (!stream) return { kind: 'open', reason: 'timeout' };
     const members = peersOf(stream);
-    const copied = members.length === replicas && stream.copies.length === replicas && stream.copies.every(isInSync);
+    const copied =
+      members.length === replicas && stream.replicas.length === replicas && stream.replicas.every(isInSync);
     if (stream.group.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
     if (preflight.kind !== 'streamConfig' || preflight.replicas !== replicas)
       return { kind: 'open', reason: 'timeout' };
-    if (stream.replicas !== replicas || !copied || stream.group.desired !== null)
+    if (stream.configuredReplicas !== replicas || !copied || stream.group.desired !== null)
       return { kind: 'open', reason: 'running' };
     // Compared without the number, which is to differ.
     return basis.asked === undefined || basis.asked.endsWith(restOf(preflight.rest))
@@ -83,11 +84,11 @@ function refusal(
   const reason = changeRefusal(model, stream, context);
   if (reason !== null || !stream) return reason ?? 'notReported';
   if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
-  if (stream.replicas === null) return 'dataTooOld';
+  if (stream.configuredReplicas === null) return 'dataTooOld';
   if (context.preflight?.kind !== 'streamConfig') return 'configUnread';
   if (isChanging(stream)) return 'changing';
-  if (replicas === stream.replicas || replicas < 1 || replicas > maxStreamReplicas) return 'sameReplicas';
-  return replicasRefusal(model, stream, stream.replicas, replicas);
+  if (replicas === stream.configuredReplicas || replicas < 1 || replicas > maxStreamReplicas) return 'sameReplicas';
+  return replicasRefusal(model, stream, stream.configuredReplicas, replicas);
 }
 
 /** What forbids another number of copies, by the copies that there are; `null`: nothing does. */
@@ -98,26 +99,26 @@ export function replicasRefusal(
   to: number,
 ): RefusalReason | null {
   if (to > from) {
-    if (!stream.copies.every(isInSync)) return 'othersIncomplete';
+    if (!stream.replicas.every(isInSync)) return 'othersIncomplete';
     return unplaceableReplicas(model, stream, to) > 0 ? 'tooFewServers' : null;
   }
   // Before 2.15 the servers may keep a copy that lacks messages. One alone is the leader's, which is complete by definition.
-  return to === 1 || stream.copies.every(isInSync) ? null : 'othersIncomplete';
+  return to === 1 || stream.replicas.every(isInSync) ? null : 'othersIncomplete';
 }
 
 /** Copies for which no server is known that could take one. Of servers that are alike in the unique tag, one takes one. */
 function unplaceableReplicas(model: ClusterModel, stream: StreamModel, replicas: number): number {
-  const context = fitContext([...model.servers.values()]);
-  const { uniqueTag } = wishesOf(stream, context);
-  const places = replacementCandidates(model, { ...stream, replicas }, null).map((name) => {
+  const context = placementContext([...model.servers.values()]);
+  const { uniqueTag } = constraintsOf(stream, context);
+  const places = replacementCandidates(model, { ...stream, configuredReplicas: replicas }, null).map((name) => {
     const server = context.servers.get(name);
     return uniqueTag === null || server === undefined ? name : tagOf(server, uniqueTag)?.toLowerCase();
   });
-  return replicas - stream.copies.length - new Set(places).size;
+  return replicas - stream.replicas.length - new Set(places).size;
 }
 
 function effectOf(model: ClusterModel, stream: StreamModel | undefined, { replicas }: Scale): Effect {
-  const from = stream?.replicas ?? 0;
+  const from = stream?.configuredReplicas ?? 0;
   return {
     kind: 'replicasChange',
     from,
@@ -125,7 +126,8 @@ function effectOf(model: ClusterModel, stream: StreamModel | undefined, { replic
     before: sizeOf(from),
     after: sizeOf(replicas),
     present: stream ? peersOf(stream) : [],
-    candidates: stream && replicas > from ? replacementCandidates(model, { ...stream, replicas }, null) : [],
+    candidates:
+      stream && replicas > from ? replacementCandidates(model, { ...stream, configuredReplicas: replicas }, null) : [],
     messages: stream?.state?.messages ?? null,
     bytes: stream?.state?.bytes ?? null,
   };

@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand } from '../../base/shell';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/model';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { allServersSupport, commonRefusal, stepDownBody, type Action, type PermitContext } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';

@@ -1,4 +1,4 @@
-import type { AccountModel, StreamModel } from '../../cluster/model/model';
+import type { AccountModel, StreamModel } from '../../cluster/model/cluster-model';
 import type { JszTotals } from '../../replies/jsz';
 import { isPublicKey } from '../../session/access/route';
 import { isOn, type PeerIdentity } from './server-loss';
@@ -14,7 +14,7 @@ export function mayHoldUnloaded(
   totals: JszTotals | null,
 ): boolean {
   if (![...accounts].some(({ id }) => isPublicKey(id))) return false;
-  const known = [...streams].filter(({ copies: replicas }) =>
+  const known = [...streams].filter(({ replicas }) =>
     replicas.some((replica) => isOn(replica, identity) && replica.state !== null),
   );
   return totals === null || totals.streams > known.length;

@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, live } from '../../../testing/builders';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { emptyFacts, type Facts } from '../facts/facts';
+import { emptyFacts, type ClusterFacts } from '../facts/facts';
 import { observe } from '../facts/observe';
 import { emptyInventory } from '../inventory/inventory';
-import type { ClusterModel } from '../model/model';
+import type { ClusterModel } from '../model/cluster-model';
 import { assemble } from './assemble';
 
-const fold = (observations: readonly Observation[], facts: Facts = emptyFacts()) => observations.reduce(observe, facts);
+const fold = (observations: readonly Observation[], facts: ClusterFacts = emptyFacts()) =>
+  observations.reduce(observe, facts);
 const model = (observations: readonly Observation[], ms: number): ClusterModel =>
   assemble(fold([live(), ...observations]), emptyInventory(), null, at(ms));
 const stream = (of: ClusterModel, name: string, domain = '') =>
@@ -35,12 +36,12 @@ describe('a healthy cluster', () => {
     expect(stream(healthy, 'LOCAL')).toMatchObject({
       health: 'healthy',
       spare: 0,
-      copies: [{ role: 'single', server: 'n2' }],
+      replicas: [{ role: 'single', server: 'n2' }],
     });
   });
 
   it('takes followers lamps from the leader and never from the noise of other followers', () => {
-    const copies = stream(healthy, 'ORDERS')?.copies;
+    const copies = stream(healthy, 'ORDERS')?.replicas;
     expect(copies?.map(({ contact, log, store }) => [contact.kind, log.kind, store.kind])).toEqual([
       ['self', 'leader', 'leader'],
       ['fresh', 'even', 'complete'],

@@ -1,19 +1,19 @@
 import { keepIdentity, keepMapIdentity } from '../../base/equality';
 import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import { lastHeard, type Facts } from '../facts/facts';
+import { lastSeenAt, type ClusterFacts } from '../facts/facts';
 import { holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
-import { isHeardElsewhere } from '../model/heard-elsewhere';
-import type { ClusterModel, MetaGroup } from '../model/model';
+import type { ClusterModel, MetaGroup } from '../model/cluster-model';
+import { isSeenByLeader } from '../model/seen-by-leader';
 import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
 import { assembleConsumers } from './consumers';
-import { heardStations, withMembers, type Context } from './context';
 import type { MembershipView } from './forget';
-import { assembleMeta, hasStranger, memberNames, membership, metaRecords, type MetaRecord } from './meta';
+import { loadProgressOf } from './load-progress';
+import { assembleMeta, hasUnnamedPeer, latestLeaderRecord, metaPeerNames, metaRecords, type MetaRecord } from './meta';
 import { peerNamesOf, type PeerNames } from './peer-names';
-import { readingOf } from './reading';
 import { assembleRounds } from './rounds';
+import { snapshotServers, withMetaPeers, type AssemblyContext } from './server-snapshots';
 import { assembleServers } from './servers';
 import { assembleBlocks, streamsOf, type StreamBlock } from './streams';
 import { summarise } from './summarise';
@@ -26,24 +26,26 @@ const blocksOf = new WeakMap<ClusterModel, ReadonlyMap<BlockKey, StreamBlock>>()
  * moment when a group lost its leader. `findings` are taken over from `previous`: see `advance` in `picture.ts`.
  */
 export function assemble(
-  facts: Facts,
+  facts: ClusterFacts,
   inventory: Inventory,
   previous: ClusterModel | null,
   now: LocalMs,
 ): ClusterModel {
-  const heard = heardStations(facts, now);
-  const records = metaRecords(heard);
+  const seen = snapshotServers(facts, now);
+  const records = metaRecords(seen);
   const metaFacts = [...records.values()].flat().map(({ meta }) => meta);
-  const peerNames = peerNamesOf(metaFacts, () => [...heard.stations.keys(), ...holdersIn(inventory)]);
+  const peerNames = peerNamesOf(metaFacts, () => [...seen.snapshots.keys(), ...holdersIn(inventory)]);
   const members = membershipViews(records, peerNames);
-  const named = withMembers(heard, {
-    named: namedMembers(members),
-    removed: removedServers(heard, members),
-    strangers: new Set([...records].flatMap(([domain, own]) => (hasStranger(own, peerNames) ? [domain] : []))),
+  const named = withMetaPeers(seen, {
+    named: namedPeers(members),
+    removed: removedServers(seen, members),
+    domainsWithUnnamedPeers: new Set(
+      [...records].flatMap(([domain, own]) => (hasUnnamedPeer(own, peerNames) ? [domain] : [])),
+    ),
   });
 
   const metas = keepMapIdentity(previous?.metas, metasOf(named, peerNames, previous));
-  const context = { ...named, unseen: unseenServers(metas) };
+  const context = { ...named, unseen: partitionedServers(metas) };
   const before = previous ? blocksOf.get(previous) : undefined;
   const blocks = assembleBlocks(context, inventory, members, before);
   const streams = streamsOf(blocks, before, previous?.streams);
@@ -53,7 +55,7 @@ export function assemble(
   const accounts = assembleAccounts(context, blocks.values(), previous?.accounts);
   const parts = { link: facts.link.state, servers, metas, accounts };
   const isRead = [...accounts.values()].every((account) => account.streams !== 'reading');
-  const reading = isRead ? null : readingOf(context);
+  const reading = isRead ? null : loadProgressOf(context);
   const model: ClusterModel = {
     now,
     ...parts,
@@ -86,13 +88,13 @@ type Views = ReadonlyMap<DomainName, MembershipView>;
 function membershipViews(records: ReadonlyMap<DomainName, readonly MetaRecord[]>, peerNames: PeerNames): Views {
   return new Map(
     [...records].map(([domain, own]) => {
-      const leader = membership(own);
-      return [domain, { names: memberNames(own, peerNames), at: leader?.at ?? null }];
+      const leader = latestLeaderRecord(own);
+      return [domain, { names: metaPeerNames(own, peerNames), at: leader?.at ?? null }];
     }),
   );
 }
 
-function namedMembers(members: Views): ReadonlyMap<ServerName, DomainName> {
+function namedPeers(members: Views): ReadonlyMap<ServerName, DomainName> {
   return new Map(
     [...members].flatMap(([domain, { names }]) => [...(names ?? [])].map((name) => [name, domain] as const)),
   );
@@ -102,26 +104,26 @@ function namedMembers(members: Views): ReadonlyMap<ServerName, DomainName> {
  * JetStream servers that do not answer and that a leader's list, received after they were last heard, does not name:
  * removed from the cluster. A vote kept for a dead server (a ghost peer) is named, and stays.
  */
-function removedServers({ facts, stations }: Context, members: Views): ReadonlySet<ServerName> {
+function removedServers({ facts, snapshots }: AssemblyContext, members: Views): ReadonlySet<ServerName> {
   const removed = new Set<ServerName>();
-  for (const { name, domain, answering, facts: server } of stations.values()) {
+  for (const { name, domain, answering, facts: server } of snapshots.values()) {
     const view = members.get(domain);
     if (answering || !server?.info?.jetstream || !view?.names || view.at === null) continue;
-    const heard = lastHeard(server);
-    if (!view.names.has(name) && (heard === null || view.at > heard) && facts.servers.has(name)) removed.add(name);
+    const seen = lastSeenAt(server);
+    if (!view.names.has(name) && (seen === null || view.at > seen) && facts.servers.has(name)) removed.add(name);
   }
   return removed;
 }
 
-function unseenServers(metas: ReadonlyMap<DomainName, MetaGroup>): ReadonlySet<ServerName> {
-  const heard = [...metas.values()].flatMap(({ leadership, peers, asOf }) =>
-    leadership.kind === 'led' ? peers.filter((peer) => isHeardElsewhere(peer, asOf)) : [],
+function partitionedServers(metas: ReadonlyMap<DomainName, MetaGroup>): ReadonlySet<ServerName> {
+  const seen = [...metas.values()].flatMap(({ leadership, peers, asOf }) =>
+    leadership.kind === 'led' ? peers.filter((peer) => isSeenByLeader(peer, asOf)) : [],
   );
-  return new Set(heard.flatMap(({ server }) => server ?? []));
+  return new Set(seen.flatMap(({ server }) => server ?? []));
 }
 
 function metasOf(
-  context: Context,
+  context: AssemblyContext,
   peerNames: PeerNames,
   previous: ClusterModel | null,
 ): ReadonlyMap<DomainName, MetaGroup> {

@@ -37,7 +37,7 @@ describe('a consumer', () => {
       mark: 'ok',
       asOf: at(20),
       group: { name: 'C-R3F-x', leadership: { kind: 'led', by: 'n2' }, quorum: { have: 3, need: 2, of: 3 } },
-      copies: [
+      replicas: [
         { server: 'n1', role: 'follower', contact: { kind: 'fresh' } },
         { server: 'n2', role: 'leader' },
         { server: 'n3', role: 'follower' },
@@ -103,7 +103,7 @@ describe('a consumer with copies of its own number', () => {
     expect(only(placed(0, 'n3'), 100)).toMatchObject({
       mark: 'ok',
       group: { leadership: { kind: 'led', by: 'n3' }, quorum: { have: 1, need: 1, of: 1 } },
-      copies: [{ server: 'n3', role: 'single', contact: { kind: 'self' }, mark: 'ok' }],
+      replicas: [{ server: 'n3', role: 'single', contact: { kind: 'self' }, mark: 'ok' }],
     });
   });
 

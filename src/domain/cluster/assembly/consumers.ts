@@ -5,22 +5,30 @@ import type { ConsumerDetail } from '../../replies/jsz';
 import type { PeerFacts } from '../../replies/raft';
 import { isNewer } from '../facts/stamp';
 import type { BlockKey } from '../inventory/inventory';
-import { deliveryOf, type Delivery } from '../model/delivery';
+import type { ConsumerModel, HealthMark, ReplicaModel, StreamModel } from '../model/cluster-model';
+import { deliveryOf, type DeliveryStatus } from '../model/delivery';
 import { contactOf, logFollowerMark } from '../model/marks';
-import type { ConsumerModel, Mark, ReplicaModel, StreamModel } from '../model/model';
-import { withoutLeaving } from '../model/presence';
-import { lastingLogLamp, logLamp, type LogLamp } from '../raft/lamps';
+import { withoutLameDucks } from '../model/presence';
 import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
-import { isLost, isPartlyUnseen, lastWordOf, presenceIn, withUnseen, type Context, type Station } from './context';
-import { membersOf, rowOf, type Members } from './members';
+import { lastingLogStatus, logStatus, type LogStatus } from '../raft/replica-status';
 import { withNames } from './peer-names';
-import { namesItself, type StreamRecord } from './record';
-import { asOfSlack, sameAsOf, sameCopies } from './same-row';
+import { groupPeersOf, rowOf, type GroupPeers } from './peers';
+import { asOfSlack, sameAsOf, sameReplicas } from './same-row';
+import {
+  allowForPartition,
+  hasPartitionedPeer,
+  isLost,
+  lastSeenOf,
+  presenceIn,
+  type AssemblyContext,
+  type ServerSnapshot,
+} from './server-snapshots';
+import { claimsLeadership, type StreamRecord } from './stream-record';
 import { samePresence, type StreamBlock } from './streams';
 
 interface ConsumerRecord {
-  readonly station: Station;
+  readonly snapshot: ServerSnapshot;
   readonly at: LocalMs;
   /** The same by its own clock. */
   readonly time: ServerMs;
@@ -32,7 +40,7 @@ type Consumers = ReadonlyMap<ConsumerKey, ConsumerModel>;
 
 /** Consumers of the streams whose details were asked for; the previous map where no row changed. */
 export function assembleConsumers(
-  context: Context,
+  context: AssemblyContext,
   blocks: Blocks,
   before: Blocks | undefined,
   previous: Consumers | undefined,
@@ -53,17 +61,17 @@ export function assembleConsumers(
 type ByStream = ReadonlyMap<StreamName, readonly ConsumerModel[]>;
 
 /** Consumers of blocks already assembled: what has the same inputs has the same rows. */
-const made = new WeakMap<StreamBlock, ByStream>();
+const cache = new WeakMap<StreamBlock, ByStream>();
 
 function consumersOf(
-  context: Context,
+  context: AssemblyContext,
   block: StreamBlock,
   before: StreamBlock | undefined,
   previous: Consumers | undefined,
 ): ByStream {
-  const ready = made.get(block);
+  const ready = cache.get(block);
   if (ready) return ready;
-  const known = before && samePresence(before, block) ? made.get(before) : undefined;
+  const known = before && samePresence(before, block) ? cache.get(before) : undefined;
   const byStream = new Map<StreamName, readonly ConsumerModel[]>();
   for (const [name, records] of block.records) {
     const stream = block.rows.get(name);
@@ -72,12 +80,12 @@ function consumersOf(
     const rows = (same ? known.get(name) : undefined) ?? consumerRows(context, stream, records, previous);
     if (rows.length > 0) byStream.set(name, rows);
   }
-  made.set(block, byStream);
+  cache.set(block, byStream);
   return byStream;
 }
 
 function consumerRows(
-  context: Context,
+  context: AssemblyContext,
   stream: StreamModel,
   records: readonly StreamRecord[],
   previous: Consumers | undefined,
@@ -96,8 +104,8 @@ function sameConsumers(before: readonly StreamRecord[] | undefined, records: rea
 }
 
 function sameReply(before: StreamRecord | undefined, record: StreamRecord): boolean {
-  const { station, source, detail } = record;
-  if (before?.station.name !== station.name || before.detail.created !== detail.created) return false;
+  const { snapshot, source, detail } = record;
+  if (before?.snapshot.name !== snapshot.name || before.detail.created !== detail.created) return false;
   if (isEmptied(before) !== isEmptied(record)) return false;
   if (before.source.kept === source.kept) return true;
   const [known, kept] = [before.source.kept.get(detail.name), source.kept.get(detail.name)];
@@ -120,7 +128,7 @@ function hasConsumers({ source, detail }: StreamRecord): boolean {
 function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<ConsumerName, ConsumerRecord[]> {
   const byName = new Map<ConsumerName, ConsumerRecord[]>();
   for (const record of records) {
-    const { station, detail, source } = record;
+    const { snapshot, detail, source } = record;
     if (source.kept.size === 0 || isEmptied(record)) continue;
     const kept = source.kept.get(detail.name);
     if (!kept?.consumers || kept.consumers.created !== detail.created) continue;
@@ -128,7 +136,7 @@ function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<Consumer
       const config = consumer.config ?? kept.consumerConfigs?.value.get(consumer.name) ?? null;
       const known = byName.get(consumer.name) ?? [];
       const { at, time } = kept.consumers.stamp;
-      known.push({ station, at, time, detail: { ...consumer, config } });
+      known.push({ snapshot, at, time, detail: { ...consumer, config } });
       byName.set(consumer.name, known);
     }
   }
@@ -136,38 +144,38 @@ function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<Consumer
 }
 
 function consumerRow(
-  context: Context,
+  context: AssemblyContext,
   key: ConsumerKey,
   stream: StreamModel,
   name: ConsumerName,
   records: readonly ConsumerRecord[],
   previous: ConsumerModel | undefined,
 ): ConsumerModel {
-  const told = records.find(({ detail }) => detail.config)?.detail.config ?? null;
+  const reportedConfig = records.find(({ detail }) => detail.config)?.detail.config ?? null;
   // Replicas 0: as many copies as the stream.
-  const configured = told ? told.replicas || stream.replicas : null;
-  const claims = records.filter(({ station, detail }) => namesItself(station.name, detail.group, configured));
-  const claim = strongestClaim(claims.filter(({ station }) => station.answering).map(claimOf));
-  const leader = records.find(({ station }) => station.name === claim?.server) ?? null;
+  const configured = reportedConfig ? reportedConfig.replicas || stream.configuredReplicas : null;
+  const claims = records.filter(({ snapshot, detail }) => claimsLeadership(snapshot.name, detail.group, configured));
+  const claim = strongestClaim(claims.filter(({ snapshot }) => snapshot.answering).map(claimOf));
+  const leader = records.find(({ snapshot }) => snapshot.name === claim?.server) ?? null;
   const source = leader ?? newest(records);
-  const config = source.detail.config ?? told;
+  const config = source.detail.config ?? reportedConfig;
   const groupOf = (record: ConsumerRecord) => groupRecord(context, record);
-  const members = membersOf(records.map(groupOf), leader && groupOf(leader), configured, null);
-  const votes = quorumIn(context, members, stream);
-  const isLedUnseen = claim === null && isPartlyUnseen(context, members.names);
+  const peers = groupPeersOf(records.map(groupOf), leader && groupOf(leader), configured, null);
+  const votes = quorumIn(context, peers, stream);
+  const mayHaveHiddenLeader = claim === null && hasPartitionedPeer(context, peers.names);
   const leadership = leadershipOf({
     claim,
-    known: context.live && !isLedUnseen && records.some(({ station }) => station.answering),
+    known: context.live && !mayHaveHiddenLeader && records.some(({ snapshot }) => snapshot.answering),
     quorum: votes,
-    told: records.find(({ detail }) => detail.group?.leader)?.detail.group?.leader ?? null,
-    lostAt: (last) => lastWordOf(context, last) ?? newest(records).at,
+    reportedLeader: records.find(({ detail }) => detail.group?.leader)?.detail.group?.leader ?? null,
+    lostAt: (last) => lastSeenOf(context, last) ?? newest(records).at,
     previous: previous?.group.leadership,
   });
-  const copies = [
-    ...members.names.map((server) => copy(context, server, rowOf(members, server), members, leader, previous)),
-    ...members.nameless.map((row) => copy(context, null, row, members, leader, previous)),
+  const replicas = [
+    ...peers.names.map((server) => consumerReplica(context, server, rowOf(peers, server), peers, leader, previous)),
+    ...peers.nameless.map((row) => consumerReplica(context, null, row, peers, leader, previous)),
   ];
-  const quorum = withoutLeaving(votes, copies);
+  const quorum = withoutLameDucks(votes, replicas);
   const delivery = leader === null ? 'open' : deliveryOf(leader.detail, config, leader.time);
   const { delivered, ackFloor, ackPending, redelivered, waiting, pending, pushBound, paused, group } = source.detail;
   return {
@@ -177,8 +185,8 @@ function consumerRow(
     created: source.detail.created,
     config,
     group: { name: group?.raftGroup ?? null, leadership, quorum, desired: leader?.detail.group?.desired ?? null },
-    copies,
-    mark: markOf(context, { leadership, quorum, copies, delivery }),
+    replicas,
+    mark: markOf(context, { leadership, quorum, replicas, delivery }),
     delivery,
     delivered,
     ackFloor,
@@ -192,49 +200,49 @@ function consumerRow(
   };
 }
 
-function claimOf({ station, detail, at }: ConsumerRecord) {
-  return { server: station.name, since: detail.group?.leaderSince ?? null, at };
+function claimOf({ snapshot, detail, at }: ConsumerRecord) {
+  return { server: snapshot.name, since: detail.group?.leaderSince ?? null, at };
 }
 
-function groupRecord({ peerNames }: Context, { station, detail }: ConsumerRecord) {
-  return { server: station.name, answering: station.answering, group: withNames(detail.group, peerNames) };
+function groupRecord({ peerNames }: AssemblyContext, { snapshot, detail }: ConsumerRecord) {
+  return { server: snapshot.name, answering: snapshot.answering, group: withNames(detail.group, peerNames) };
 }
 
 function newest(records: readonly ConsumerRecord[]): ConsumerRecord {
   return records.reduce((best, record) => {
-    if (best.station.answering !== record.station.answering) return record.station.answering ? record : best;
+    if (best.snapshot.answering !== record.snapshot.answering) return record.snapshot.answering ? record : best;
     return record.at > best.at ? record : best;
   });
 }
 
-function quorumIn(context: Context, members: Members, stream: StreamModel): Quorum {
+function quorumIn(context: AssemblyContext, peers: GroupPeers, stream: StreamModel): Quorum {
   const known = context.live && stream.group.quorum.have !== null;
-  const { names, of } = members;
-  const have = names.filter((name) => context.stations.get(name)?.answering && !rowOf(members, name)?.pending).length;
-  return withUnseen({ have: known ? Math.min(have, of) : null, need: quorumOf(of), of }, context, names);
+  const { names, of } = peers;
+  const have = names.filter((name) => context.snapshots.get(name)?.answering && !rowOf(peers, name)?.pending).length;
+  return allowForPartition({ have: known ? Math.min(have, of) : null, need: quorumOf(of), of }, context, names);
 }
 
-function copy(
-  context: Context,
+function consumerReplica(
+  context: AssemblyContext,
   server: ServerName | null,
   row: PeerFacts | null,
-  members: Members,
+  peers: GroupPeers,
   leader: ConsumerRecord | null,
   previous: ConsumerModel | undefined,
 ): ReplicaModel {
   const presence = presenceIn(context, server);
-  const isLeader = leader !== null && leader.station.name === server;
+  const isLeader = leader !== null && leader.snapshot.name === server;
   const at = leader?.at ?? null;
   const contact = isLeader ? ({ kind: 'self' } as const) : contactOf(presence, row, at);
-  const log: LogLamp = isLeader
+  const log: LogStatus = isLeader
     ? { kind: 'leader' }
-    : lastingLogLamp(
-        { log: logLamp(row, presence.kind === 'answering'), asOf: at },
-        previous?.copies.find((known) => known.server === server),
+    : lastingLogStatus(
+        { log: logStatus(row, presence.kind === 'answering'), asOf: at },
+        previous?.replicas.find((known) => known.server === server),
       );
   const role = row?.pending
     ? 'pending'
-    : members.of === 1
+    : peers.of === 1
       ? 'single'
       : isLeader
         ? 'leader'
@@ -256,14 +264,17 @@ function copy(
   };
 }
 
-interface Standing {
+interface ConsumerStatus {
   readonly leadership: Leadership;
   readonly quorum: Quorum;
-  readonly copies: readonly ReplicaModel[];
-  readonly delivery: Delivery;
+  readonly replicas: readonly ReplicaModel[];
+  readonly delivery: DeliveryStatus;
 }
 
-function markOf(context: Context, { leadership, quorum: { have, of }, copies, delivery }: Standing): Mark {
+function markOf(
+  context: AssemblyContext,
+  { leadership, quorum: { have, of }, replicas, delivery }: ConsumerStatus,
+): HealthMark {
   switch (leadership.kind) {
     case 'led':
       return delivery !== 'open' || (have !== null && have < of) ? 'warn' : 'ok';
@@ -273,12 +284,12 @@ function markOf(context: Context, { leadership, quorum: { have, of }, copies, de
       return 'crit';
     case 'unknown':
       // Every copy on servers that are known not to answer: nobody can use it.
-      return copies.every(({ server, presence }) => isLost(context, server, presence)) ? 'crit' : 'unknown';
+      return replicas.every(({ server, presence }) => isLost(context, server, presence)) ? 'crit' : 'unknown';
   }
 }
 
 function sameConsumer(a: ConsumerModel, b: ConsumerModel): boolean {
   const slack = asOfSlack.least;
-  if (!sameAsOf(a.asOf, b.asOf, slack) || !sameCopies(a.copies, b.copies, slack)) return false;
+  if (!sameAsOf(a.asOf, b.asOf, slack) || !sameReplicas(a.replicas, b.replicas, slack)) return false;
   return deepEqual({ ...a, copies: null, asOf: 0 }, { ...b, copies: null, asOf: 0 });
 }

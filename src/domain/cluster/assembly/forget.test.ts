@@ -3,13 +3,13 @@ import { aCluster, at, live } from '../../../testing/builders';
 import { fold } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { heardStations } from './context';
-import { isDeleted, isForgotten, startingTime, type Candidate, type MembershipView } from './forget';
+import { isDeleted, isForgotten, startupGracePeriod, type ForgetCandidate, type MembershipView } from './forget';
+import { snapshotServers } from './server-snapshots';
 
 const app = accountId('APP');
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1']);
 const gone = three.withoutStream('S');
-const candidate: Candidate = {
+const candidate: ForgetCandidate = {
   domain: domainName(''),
   account: app,
   name: streamName('S'),
@@ -25,10 +25,10 @@ const view = (ms: number, ...names: readonly string[]): MembershipView => ({
 });
 
 const context = (observations: readonly Observation[], ms: number) =>
-  heardStations(fold([live(), ...observations]), at(ms));
+  snapshotServers(fold([live(), ...observations]), at(ms));
 const forgotten = (
   observations: readonly Observation[],
-  change: Partial<Candidate> = {},
+  change: Partial<ForgetCandidate> = {},
   members = noView,
   ms = 10_000,
 ) => isForgotten({ ...candidate, ...change }, members, context(observations, ms));
@@ -113,8 +113,8 @@ describe('a stream that its holder denies', () => {
   it('is not by a holder that started less than a minute before: it lists its streams late', () => {
     const started = (ms: number) => gone.changeServer('n1', { started: ms });
     const twice = (ms: number) => [...started(ms).poll(6_000), ...started(ms).poll(8_000)];
-    expect(forgotten(twice(6_020 - startingTime))).toBe(false);
-    expect(forgotten(twice(6_019 - startingTime))).toBe(true);
+    expect(forgotten(twice(6_020 - startupGracePeriod))).toBe(false);
+    expect(forgotten(twice(6_019 - startupGracePeriod))).toBe(true);
   });
 
   it('is not by two answers of which one is from before a restart', () => {

@@ -1,11 +1,11 @@
 import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import { uptime } from '../../replies/statsz';
-import { latestAnswers } from '../facts/listing';
-import type { Context } from './context';
+import { latestResponses } from '../facts/listing';
+import type { AssemblyContext } from './server-snapshots';
 
 /** A server that starts lists its streams late (measured: 3.8 s for 3,300): before this its silence on one says nothing. */
-export const startingTime: DurationMs = 60_000;
+export const startupGracePeriod: DurationMs = 60_000;
 /** The leader announces a deletion before its followers have applied it: for this long they may still report the stream (ms). */
 const deletionDelay: DurationMs = 3000;
 
@@ -17,7 +17,7 @@ export interface MembershipView {
   readonly at: LocalMs | null;
 }
 
-export interface Candidate {
+export interface ForgetCandidate {
   readonly domain: DomainName;
   readonly account: AccountId;
   readonly name: StreamName;
@@ -32,43 +32,48 @@ export interface Candidate {
  * May a stream that nobody who answers reports be let go? Only when it was deleted, or its account lists its streams
  * without it, or every last known holder that is still a member answered twice without it.
  */
-export function isForgotten(stream: Candidate, members: MembershipView, context: Context): boolean {
-  return isDeleted(stream, context) || isUnlisted(stream, context) || isDenied(stream, members, context);
+export function isForgotten(stream: ForgetCandidate, members: MembershipView, context: AssemblyContext): boolean {
+  return isDeleted(stream, context) || isUnlisted(stream, context) || isAbsentFromHolders(stream, members, context);
 }
 
 /** A stream that was created after the deletion is another one, and is shown from its first report. */
-export function isDeleted({ domain, account, name, created, lastSeen }: Candidate, { facts }: Context): boolean {
+export function isDeleted(
+  { domain, account, name, created, lastSeen }: ForgetCandidate,
+  { facts }: AssemblyContext,
+): boolean {
   const deletion = facts.deletions.get(streamKey(domain, account, name));
   if (!deletion) return false;
   const isSameStream = created !== null && deletion.time !== null && created < deletion.time;
   return lastSeen < deletion.at + (isSameStream ? deletionDelay : 0);
 }
 
-function isUnlisted({ account, name, lastSeen, namesApply }: Candidate, { facts }: Context): boolean {
+function isUnlisted({ account, name, lastSeen, namesApply }: ForgetCandidate, { facts }: AssemblyContext): boolean {
   const names = facts.accounts.get(account)?.names;
   return namesApply && !!names && names.at > lastSeen && !names.value.has(name);
 }
 
-function isDenied(stream: Candidate, members: MembershipView, context: Context): boolean {
+function isAbsentFromHolders(stream: ForgetCandidate, members: MembershipView, context: AssemblyContext): boolean {
   return (
     context.live &&
     stream.holders.length > 0 &&
-    stream.holders.every((holder) => leftGroup(holder, stream, members) || deniedBy(holder, stream, context))
+    stream.holders.every((holder) => leftGroup(holder, stream, members) || isAbsentFrom(holder, stream, context))
   );
 }
 
-function leftGroup(holder: ServerName, { lastSeen }: Candidate, { names, at }: MembershipView): boolean {
+function leftGroup(holder: ServerName, { lastSeen }: ForgetCandidate, { names, at }: MembershipView): boolean {
   return names !== null && at !== null && at > lastSeen && !names.has(holder);
 }
 
-function deniedBy(holder: ServerName, { account, name }: Candidate, { stations }: Context): boolean {
-  const station = stations.get(holder);
-  const statsz = station?.facts?.statsz[0];
-  if (!station?.answering || !station.facts || !statsz) return false;
+function isAbsentFrom(holder: ServerName, { account, name }: ForgetCandidate, { snapshots }: AssemblyContext): boolean {
+  const snapshot = snapshots.get(holder);
+  const statsz = snapshot?.facts?.statsz[0];
+  if (!snapshot?.answering || !snapshot.facts || !statsz) return false;
   const started = statsz.stamp.time - uptime(statsz.reply.load, statsz.reply.server);
-  const answers = latestAnswers(station.facts, account, name);
+  const answers = latestResponses(snapshot.facts, account, name);
   return (
     answers.length === 2 &&
-    answers.every(({ stamp, named }) => !named && stamp.id === statsz.stamp.id && stamp.time - started > startingTime)
+    answers.every(
+      ({ stamp, named }) => !named && stamp.id === statsz.stamp.id && stamp.time - started > startupGracePeriod,
+    )
   );
 }

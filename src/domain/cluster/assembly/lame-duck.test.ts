@@ -6,7 +6,7 @@ import { evacuationClusterOf } from '../../actions/evacuation/evacuation';
 import { successors } from '../../actions/preconditions/group';
 import { domainName, serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import { fitContext, obstacles, wishesOf } from '../placement/fit';
+import { constraintsOf, obstacles, placementContext } from '../placement/constraints';
 
 const hub = domainName('');
 const three = aCluster()
@@ -64,9 +64,9 @@ describe('a server in lame duck mode that goes on answering', () => {
 
   it('is no place for a copy, and takes over no leadership', () => {
     const { model } = announced();
-    const context = fitContext([...model.servers.values()]);
+    const context = placementContext([...model.servers.values()]);
     const one = announced().stream('ONE')!;
-    const found = obstacles(one, wishesOf(one, context), model.servers.get(serverName('n3'))!, [], context);
+    const found = obstacles(one, constraintsOf(one, context), model.servers.get(serverName('n3'))!, [], context);
     expect(found).toEqual([{ kind: 'leaving' }]);
     expect(successors(announced().stream('ORDERS')!)).toEqual(['n2']);
   });

@@ -4,7 +4,7 @@ import { modelOf, Replay } from '../../../testing/replay';
 import { domainName, peerId } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import type { MetaFacts, PeerFacts } from '../../replies/raft';
-import type { ClusterModel } from '../model/model';
+import type { ClusterModel } from '../model/cluster-model';
 
 const hub = domainName('');
 const three = aCluster().withServers('n1', 'n2', 'n3');
@@ -196,7 +196,7 @@ describe('the members of the meta group', () => {
     const reloaded = new Replay(before.picture.inventory);
     reloaded.then(60_100, left.poll(60_000));
     expect(peer(metaOf(reloaded.model), 'n3')).toMatchObject({ presence: { kind: 'neverHeard' }, byId: true });
-    expect(reloaded.stream('S')).toMatchObject({ health: 'unreachable', copies: [{ server: 'n3' }] });
+    expect(reloaded.stream('S')).toMatchObject({ health: 'unreachable', replicas: [{ server: 'n3' }] });
     const fresh = new Replay();
     fresh.then(60_100, left.poll(60_000));
     expect(metaOf(fresh.model).peers.at(-1)).toMatchObject({ server: null, peer: peerOf('n3'), byId: true });

@@ -6,7 +6,7 @@ import { fold, modelOf, Replay } from '../../../testing/replay';
 import { serverName, type ServerName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { emptyInventory } from '../inventory/inventory';
-import type { ClusterModel, StreamModel } from '../model/model';
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
 import { presenceClass } from '../model/presence';
 import { quorumOf } from '../raft/quorum';
 import { assemble } from './assemble';
@@ -63,12 +63,12 @@ describe('the model', () => {
     for (const stream of model.streams.values()) {
       const { leadership } = stream.group;
       expect(leadership.kind === 'led' && isSilent(leadership.by)).toBe(false);
-      for (const copy of stream.copies.filter(({ server }) => isSilent(server))) {
+      for (const copy of stream.replicas.filter(({ server }) => isSilent(server))) {
         expect(copy.mark).toBe('unknown');
         expect(['unknown', 'atMost']).toContain(copy.store.kind);
         expect(copy.log.kind).toBe('unknown');
       }
-      if (stream.health === 'healthy') expect(stream.copies.some(({ server }) => isSilent(server))).toBe(false);
+      if (stream.health === 'healthy') expect(stream.replicas.some(({ server }) => isSilent(server))).toBe(false);
     }
     for (const meta of model.metas.values())
       expect(meta.leadership.kind === 'led' && isSilent(meta.leadership.by)).toBe(false);
@@ -81,7 +81,9 @@ describe('the model', () => {
       const model = replay.then(index * 2_000 + 500, poll);
       const deleted = poll.some(({ kind }) => kind === 'advisory');
       for (const [key, row] of before.streams) {
-        const silent = row.copies.some(({ server }) => server && model.servers.get(server)?.presence.kind === 'silent');
+        const silent = row.replicas.some(
+          ({ server }) => server && model.servers.get(server)?.presence.kind === 'silent',
+        );
         if (silent && !deleted) expect(model.streams.has(key)).toBe(true);
       }
     });
@@ -93,7 +95,7 @@ describe('quorum and next loss', () => {
     const model = modelOf([...all.poll(0), ...all.kill(...killed).poll(2_000)], 2_100);
     const dead = new Set(killed);
     for (const stream of model.streams.values()) {
-      const members = stream.copies.flatMap(({ server }) => server ?? []);
+      const members = stream.replicas.flatMap(({ server }) => server ?? []);
       const alive = members.filter((name) => !dead.has(name));
       const works = (up: readonly string[]) => up.length >= quorumOf(members.length);
       if (killed.length === 5 || alive.length === 0) continue;
@@ -106,8 +108,8 @@ describe('quorum and next loss', () => {
 
   test.prop([cluster])('of a whole cluster count every stream that survives any one loss', (all) => {
     const model = modelOf(all.poll(0), 100);
-    const replicated = [...model.streams.values()].filter(({ copies }) => copies.length > 1);
-    const survivors = replicated.filter(({ copies }) => copies.length - 1 >= quorumOf(copies.length));
+    const replicated = [...model.streams.values()].filter(({ replicas: copies }) => copies.length > 1);
+    const survivors = replicated.filter(({ replicas: copies }) => copies.length - 1 >= quorumOf(copies.length));
     expect(model.summary).toMatchObject({ replicated: replicated.length, surviveOne: survivors.length, noQuorum: 0 });
   });
 });
@@ -146,7 +148,7 @@ function nextLossByHand(model: ClusterModel, dead: ReadonlySet<string>) {
 }
 
 function stopsWithout(name: string, dead: ReadonlySet<string>) {
-  return ({ copies }: StreamModel) => {
+  return ({ replicas: copies }: StreamModel) => {
     const alive = copies.filter(({ server }) => server !== null && !dead.has(server));
     const need = quorumOf(copies.length);
     const after = alive.filter(({ server }) => server !== name);
@@ -162,7 +164,7 @@ function visible(model: ClusterModel) {
 
 function withoutTimes(row: StreamModel) {
   const { leadership, ...group } = row.group;
-  const copies = row.copies.map((copy) => ({
+  const copies = row.replicas.map((copy) => ({
     ...copy,
     asOf: copy.asOf !== null,
     contact: copy.contact.kind,

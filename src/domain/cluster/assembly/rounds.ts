@@ -1,21 +1,29 @@
 import { keepMapIdentity } from '../../base/equality';
 import type { RequestKind } from '../../replies/observation';
-import type { RoundModel } from '../model/model';
-import type { Context } from './context';
+import type { RoundModel } from '../model/cluster-model';
+import type { AssemblyContext } from './server-snapshots';
 
 /** The latest round of each request, with who stayed silent. An interrupted round says nothing of anybody. */
 export function assembleRounds(
-  context: Context,
+  context: AssemblyContext,
   previous: ReadonlyMap<RequestKind, RoundModel> | undefined,
 ): ReadonlyMap<RequestKind, RoundModel> {
-  const known = [...context.stations.keys()];
+  const known = [...context.snapshots.keys()];
   const fresh = new Map<RequestKind, RoundModel>();
   for (const [request, [latest]] of [...context.facts.rounds].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (!latest) continue;
     const { endedAt, undecodable, interrupted } = latest;
     const answered = [...latest.answered].sort();
-    const silent = interrupted ? [] : known.filter((name) => !answered.includes(name));
-    fresh.set(request, { request, endedAt, expected: known.length, answered, silent, undecodable, interrupted });
+    const notResponding = interrupted ? [] : known.filter((name) => !answered.includes(name));
+    fresh.set(request, {
+      request,
+      endedAt,
+      expected: known.length,
+      answered,
+      silent: notResponding,
+      undecodable,
+      interrupted,
+    });
   }
   return keepMapIdentity(previous, fresh);
 }

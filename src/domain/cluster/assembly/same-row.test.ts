@@ -3,8 +3,8 @@ import { aCluster, at, live, peerRow, streamState, type TestCluster } from '../.
 import { modelOf, Replay, streamIn } from '../../../testing/replay';
 import { peerId, serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import type { StreamModel } from '../model/model';
-import { asOfSlack, sameAsOf, sameCopies, sameState, sameStream, slackFor } from './same-row';
+import type { StreamModel } from '../model/cluster-model';
+import { asOfSlack, sameAsOf, sameReplicas, sameState, sameStream, slackFor } from './same-row';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
 const rowOf = (cluster: TestCluster): StreamModel => {
@@ -14,10 +14,10 @@ const rowOf = (cluster: TestCluster): StreamModel => {
 };
 const row = rowOf(three);
 const same = (change: Partial<StreamModel>, slack = asOfSlack.least) => sameStream(row, { ...row, ...change }, slack);
-const sameCopy = (change: Partial<StreamModel['copies'][number]>) =>
-  sameCopies(
-    row.copies,
-    row.copies.map((copy, index) => (index === 1 ? { ...copy, ...change } : copy)),
+const sameCopy = (change: Partial<StreamModel['replicas'][number]>) =>
+  sameReplicas(
+    row.replicas,
+    row.replicas.map((copy, index) => (index === 1 ? { ...copy, ...change } : copy)),
     asOfSlack.least,
   );
 
@@ -59,11 +59,11 @@ describe('a row stays the same', () => {
 
   it('when a silent server missed one more round beyond two', () => {
     const silent = (missed: number) => ({ kind: 'silent', since: at(0), missed, announced: null }) as const;
-    const copies = row.copies.map((copy) => ({ ...copy, presence: silent(2) }));
+    const copies = row.replicas.map((copy) => ({ ...copy, presence: silent(2) }));
     const later = copies.map((copy) => ({ ...copy, presence: silent(3) }));
     const sooner = copies.map((copy) => ({ ...copy, presence: silent(1) }));
-    expect(sameCopies(copies, later, 0)).toBe(true);
-    expect(sameCopies(sooner, copies, 0)).toBe(false);
+    expect(sameReplicas(copies, later, 0)).toBe(true);
+    expect(sameReplicas(sooner, copies, 0)).toBe(false);
   });
 });
 
@@ -72,7 +72,7 @@ describe('a row is another one', () => {
     ['health', { health: 'reduced' }],
     ['source', { source: 'remembered' }],
     ['spare', { spare: 0 }],
-    ['configured copies', { replicas: 5 }],
+    ['configured copies', { configuredReplicas: 5 }],
     ['cluster', { cluster: null }],
     ['creation', { created: serverMs(9) }],
     ['account name', { accountName: 'Renamed' }],
@@ -89,7 +89,7 @@ describe('a row is another one', () => {
     ['leader', { group: { ...row.group, leadership: { kind: 'led', by: serverName('n2'), since: null } } }],
     ['quorum', { group: { ...row.group, quorum: { ...row.group.quorum, have: 2 } } }],
     ['reconfiguration', { group: { ...row.group, desired: { replicas: [], status: null, description: null } } }],
-    ['number of copies', { copies: row.copies.slice(1) }],
+    ['number of copies', { replicas: row.replicas.slice(1) }],
   ])('when its %s differs', (_, change) => {
     expect(same(change)).toBe(false);
   });
@@ -111,14 +111,14 @@ describe('a row is another one', () => {
 
   it('when a copy that is behind moved on', () => {
     const behind = (messages: number) => ({ kind: 'behind', messages, catchUp: null }) as const;
-    const copies = row.copies.map((copy) => ({
+    const copies = row.replicas.map((copy) => ({
       ...copy,
       store: behind(5),
       log: { kind: 'behind', entries: 1, lasting: false } as const,
     }));
-    expect(sameCopies(copies, copies, 0)).toBe(true);
+    expect(sameReplicas(copies, copies, 0)).toBe(true);
     expect(
-      sameCopies(
+      sameReplicas(
         copies,
         copies.map((copy) => ({ ...copy, store: behind(4) })),
         0,
@@ -187,7 +187,7 @@ describe('quiet streams', () => {
     ['another creation', three.changeStream('S', { created: 1_000 }), { created: serverMs(1_000) }],
     ['one more copy', three.withServers('n4').withStream('S', ['n1', 'n2', 'n3', 'n4']), { health: 'healthy' }],
     ['one copy less', three.changeStream('S', { on: ['n1', 'n2'] }), { health: 'reduced' }],
-    ['another configuration', three.changeStream('S', { replicas: 5 }), { replicas: 5 }],
+    ['another configuration', three.changeStream('S', { replicas: 5 }), { configuredReplicas: 5 }],
   ])('are remade with %s', (_, changed, expected) => {
     const replay = new Replay();
     const before = rows(replay, 0);
@@ -195,7 +195,7 @@ describe('quiet streams', () => {
     expect(after).not.toBe(before);
     expect(after).toMatchObject(expected);
     const fresh = streamIn(modelOf([live(), ...three.poll(0), ...changed.poll(2_000)], 2_100), 'S');
-    expect([after?.copies, after?.state, after?.asOf]).toEqual([fresh?.copies, fresh?.state, fresh?.asOf]);
+    expect([after?.replicas, after?.state, after?.asOf]).toEqual([fresh?.replicas, fresh?.state, fresh?.asOf]);
   });
 
   it('are remade when a server stops answering, and when it answers again', () => {

@@ -1,10 +1,10 @@
 import { deepEqual } from '../../base/equality';
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
-import type { Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/model';
+import type { Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { presenceClass } from '../model/presence';
-import type { ContactLamp, LogLamp } from '../raft/lamps';
-import type { StoreLamp } from '../raft/store-lamp';
+import type { ContactStatus, LogStatus } from '../raft/replica-status';
+import type { StoreStatus } from '../raft/store-status';
 
 /** By so much (ms) `asOf` of a row may lag behind the latest reply while nothing else changes, at least and at most. */
 export const asOfSlack = { least: 10_000, most: 60_000 } as const;
@@ -26,7 +26,7 @@ export function sameStream(a: StreamModel, b: StreamModel, slack: DurationMs): b
     a.intake === b.intake &&
     a.source === b.source &&
     a.spare === b.spare &&
-    a.replicas === b.replicas &&
+    a.configuredReplicas === b.configuredReplicas &&
     a.cluster === b.cluster &&
     a.created === b.created &&
     a.accountName === b.accountName &&
@@ -34,18 +34,18 @@ export function sameStream(a: StreamModel, b: StreamModel, slack: DurationMs): b
     sameState(a.state, b.state) &&
     sameConsumers(a.consumers, b.consumers) &&
     sameGroup(a.group, b.group) &&
-    sameCopies(a.copies, b.copies, slack) &&
+    sameReplicas(a.replicas, b.replicas, slack) &&
     (a.config === b.config || deepEqual(a.config, b.config)) &&
     (a.mirror === b.mirror || deepEqual(a.mirror, b.mirror)) &&
     sameSources(a.sources, b.sources)
   );
 }
 
-export function sameCopies(a: readonly ReplicaModel[], b: readonly ReplicaModel[], slack: DurationMs): boolean {
-  return a.length === b.length && a.every((copy, index) => sameCopy(copy, b[index], slack));
+export function sameReplicas(a: readonly ReplicaModel[], b: readonly ReplicaModel[], slack: DurationMs): boolean {
+  return a.length === b.length && a.every((replica, index) => sameReplica(replica, b[index], slack));
 }
 
-function sameCopy(a: ReplicaModel, b: ReplicaModel | undefined, slack: DurationMs): boolean {
+function sameReplica(a: ReplicaModel, b: ReplicaModel | undefined, slack: DurationMs): boolean {
   return (
     b !== undefined &&
     a.server === b.server &&
@@ -65,7 +65,7 @@ function samePresence(a: Presence, b: Presence): boolean {
   return a === b || (a.kind === b.kind && presenceClass(a) === presenceClass(b));
 }
 
-function sameContact(a: ContactLamp, b: ContactLamp): boolean {
+function sameContact(a: ContactStatus, b: ContactStatus): boolean {
   return a.kind === b.kind;
 }
 
@@ -108,13 +108,13 @@ function sameGroup(a: RaftGroup, b: RaftGroup): boolean {
   );
 }
 
-function sameLog(a: LogLamp, b: LogLamp): boolean {
+function sameLog(a: LogStatus, b: LogStatus): boolean {
   if (a.kind === 'behind') return b.kind === 'behind' && a.entries === b.entries && a.lasting === b.lasting;
   if (a.kind === 'unknown') return b.kind === 'unknown' && a.lastEntries === b.lastEntries;
   return a.kind === b.kind;
 }
 
-function sameStore(a: StoreLamp, b: StoreLamp): boolean {
+function sameStore(a: StoreStatus, b: StoreStatus): boolean {
   return a.kind === b.kind && ((a.kind !== 'behind' && a.kind !== 'atMost') || deepEqual(a, b));
 }
 

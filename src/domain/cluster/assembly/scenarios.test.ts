@@ -47,7 +47,7 @@ describe('a server frozen and thawed', () => {
     replay.then(2_100, three.kill('n3').liveness(2_000));
     expect(presence(replay, 'n3')).toMatchObject({ kind: 'silent', missed: 1, announced: null });
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', group: { leadership: { kind: 'led' } } });
-    const frozen = replay.stream('ORDERS')?.copies.find(({ server }) => server === 'n3');
+    const frozen = replay.stream('ORDERS')?.replicas.find(({ server }) => server === 'n3');
     expect(frozen).toMatchObject({ mark: 'unknown', contact: { kind: 'unknown' }, store: { kind: 'unknown' } });
     replay.then(4_100, three.poll(4_000));
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'healthy', mark: 'ok' });
@@ -56,7 +56,7 @@ describe('a server frozen and thawed', () => {
   it('shows a silent copy as at most so many messages behind, as of its last word', () => {
     const written = three.changeStream('ORDERS', { lastSeq: 160 }).kill('n3');
     const model = modelOf([...three.poll(0), ...written.poll(2_000)], 2_100);
-    const copy = streamIn(model, 'ORDERS')?.copies.find(({ server }) => server === 'n3');
+    const copy = streamIn(model, 'ORDERS')?.replicas.find(({ server }) => server === 'n3');
     expect(copy?.store).toEqual({ kind: 'atMost', messages: 60, asOf: at(20) });
     expect(copy?.log).toEqual({ kind: 'unknown', lastEntries: null });
   });
@@ -137,7 +137,7 @@ describe('a page opened after the kill', () => {
       source: 'named',
       health: 'unreachable',
       mark: 'crit',
-      copies: [],
+      replicas: [],
     });
     expect(model.summary).toMatchObject({ unreachable: 1, streams: 2, unseenAccounts: [] });
   });
@@ -278,7 +278,7 @@ describe('a server that was removed', () => {
 describe('the word of those who do not lead', () => {
   it('is ignored: lag without a leader is noise', () => {
     const cluster = three.changeStream('ORDERS', { leader: null });
-    const copies = streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')?.copies;
+    const copies = streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')?.replicas;
     expect(copies?.map(({ role, log, contact }) => [role, log, contact])).toEqual(
       Array.from({ length: 3 }, () => ['unknown', { kind: 'unknown', lastEntries: null }, { kind: 'unknown' }]),
     );
@@ -327,7 +327,7 @@ describe('a copy behind its leader', () => {
     const model = modelOf([...early.poll(0), ...later.poll(2_000)], 2_100);
     const stream = streamIn(model, 'ORDERS');
     expect(stream).toMatchObject({ health: 'catchingUp', mark: 'busy', spare: 1 });
-    expect(stream?.copies.find(({ server }) => server === 'n3')).toMatchObject({
+    expect(stream?.replicas.find(({ server }) => server === 'n3')).toMatchObject({
       log: { kind: 'behind', entries: 43 },
       store: { kind: 'behind', messages: 500, catchUp: { share: 0.5, rate: 200, left: 2_500 } },
       mark: 'busy',
@@ -343,7 +343,7 @@ describe('a copy behind its leader', () => {
     });
     const stream = streamIn(modelOf(cluster.poll(0), 100), 'ORDERS');
     expect(stream?.state?.lastSeq).toBe(top);
-    expect(stream?.copies.find(({ server }) => server === 'n3')?.store).toMatchObject({ messages: 3 });
+    expect(stream?.replicas.find(({ server }) => server === 'n3')?.store).toMatchObject({ messages: 3 });
   });
 
   it('that the leader does not hear any more reduces the stream although its server answers', () => {
@@ -358,13 +358,13 @@ describe('a copy behind its leader', () => {
       .changeStream('ORDERS', { on: ['n1', 'n2', 'n3', 'n4'], rows: { n4: { pending: true, active: null } } });
     const stream = streamIn(modelOf(scaled.poll(0), 100), 'ORDERS');
     expect(stream).toMatchObject({ health: 'catchingUp', group: { quorum: { have: 3, need: 2, of: 3 } } });
-    expect(stream?.copies.find(({ server }) => server === 'n4')?.role).toBe('pending');
+    expect(stream?.replicas.find(({ server }) => server === 'n4')?.role).toBe('pending');
   });
 });
 
 describe('a round that is under way', () => {
   const at_ = (lastSeq: number) => three.changeStream('ORDERS', { lastSeq });
-  const stores = (replay: Replay) => replay.stream('ORDERS')?.copies.map(({ store }) => store.kind);
+  const stores = (replay: Replay) => replay.stream('ORDERS')?.replicas.map(({ store }) => store.kind);
 
   it.each([
     ['the leader', ['n1', 'n2', 'n3']],
@@ -391,7 +391,7 @@ describe('a round that is under way', () => {
     replay.then(100, behind(1_000, 400).poll(0));
     replay.then(5_100, behind(2_000, 1_400).poll(5_000));
     replay.then(10_100, [behind(3_000, 2_400).placementOf('n3', 10_000)]);
-    expect(replay.stream('ORDERS')?.copies[2]?.store).toMatchObject({ kind: 'behind', messages: 600 });
+    expect(replay.stream('ORDERS')?.replicas[2]?.store).toMatchObject({ kind: 'behind', messages: 600 });
   });
 
   it('trusts the leader that nothing is missing where it has answered twice', () => {
@@ -415,7 +415,8 @@ describe('a server that answers a sign of life, but no longer on streams', () =>
     }
     return replay;
   };
-  const copy = (replay: Replay, name: string) => replay.stream('ORDERS')?.copies.find(({ server }) => server === name);
+  const copy = (replay: Replay, name: string) =>
+    replay.stream('ORDERS')?.replicas.find(({ server }) => server === name);
 
   it('does not go on saying that its copy is complete', () => {
     const replay = hung('n3', 10, (ms) => 100 + ms);
@@ -448,7 +449,7 @@ describe('a stream with fewer members than configured', () => {
     const cluster = three.changeStream('ORDERS', { on: ['n1', 'n2'], replicas: 3, config: true });
     expect(streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')).toMatchObject({
       health: 'reduced',
-      replicas: 3,
+      configuredReplicas: 3,
       spare: 0,
     });
   });
@@ -582,14 +583,14 @@ describe('servers', () => {
     const model = modelOf(three.withStream('LOCAL', ['n2']).poll(0), 100);
     expect(model.servers.get(serverName('n1'))).toMatchObject({
       leads: 1,
-      copies: 1,
-      onlyCopies: 0,
+      replicaCount: 1,
+      singleReplicaCount: 0,
       metaRole: 'leader',
     });
     expect(model.servers.get(serverName('n2'))).toMatchObject({
       leads: 1,
-      copies: 2,
-      onlyCopies: 1,
+      replicaCount: 2,
+      singleReplicaCount: 1,
       metaRole: 'member',
     });
   });
@@ -619,9 +620,9 @@ describe('a server that answers and whose word on its streams cannot be read', (
 
   it('holds and leads nobody knows how many, where the others count from zero', () => {
     const server = (name: string) => replay.model.servers.get(serverName(name));
-    expect(server('n1')).toMatchObject({ leads: null, copies: null, onlyCopies: null });
-    expect(server('n2')).toMatchObject({ leads: 0, copies: 1, onlyCopies: 0 });
-    expect(server('n4')).toMatchObject({ leads: 0, copies: 0, onlyCopies: 0 });
+    expect(server('n1')).toMatchObject({ leads: null, replicaCount: null, singleReplicaCount: null });
+    expect(server('n2')).toMatchObject({ leads: 0, replicaCount: 1, singleReplicaCount: 0 });
+    expect(server('n4')).toMatchObject({ leads: 0, replicaCount: 0, singleReplicaCount: 0 });
   });
 
   it('that has said it leads nothing of a stream leaves the others electing', () => {

@@ -4,41 +4,41 @@ import type { DomainName, ServerName } from '../../base/ids';
 import { localMs } from '../../base/time';
 import { uptime } from '../../replies/statsz';
 import type { Alarms, ServerFacts } from '../facts/facts';
+import type { HealthMark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/cluster-model';
 import { isUnhealthy } from '../model/health';
-import type { Mark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/model';
-import { isLeaving } from '../model/presence';
-import { isUsedUp } from '../model/storage';
-import type { ServerTally, Tally } from '../model/tally';
-import type { Context, Station } from './context';
-import { ownHealth } from './own-health';
+import { isInLameDuck } from '../model/presence';
+import { isNearlyFull } from '../model/storage';
+import type { ServerTally, StreamTally } from '../model/tally';
+import { serverHealthOf } from './server-health';
+import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
 
 export function assembleServers(
-  context: Context,
+  context: AssemblyContext,
   metas: ReadonlyMap<DomainName, MetaGroup>,
-  { servers: tallies }: Tally,
+  { servers: tallies }: StreamTally,
   previous: ReadonlyMap<ServerName, ServerModel> | undefined,
 ): ReadonlyMap<ServerName, ServerModel> {
   const servers = new Map<ServerName, ServerModel>();
-  for (const station of context.stations.values()) {
-    const before = previous?.get(station.name);
-    const fresh = serverModel(context, station, metas.get(station.domain), tallies.get(station.name), before);
-    servers.set(station.name, keepIdentity(before, fresh));
+  for (const snapshot of context.snapshots.values()) {
+    const before = previous?.get(snapshot.name);
+    const fresh = serverModel(context, snapshot, metas.get(snapshot.domain), tallies.get(snapshot.name), before);
+    servers.set(snapshot.name, keepIdentity(before, fresh));
   }
   return servers;
 }
 
 function serverModel(
-  { facts: { alarms }, now }: Context,
-  station: Station,
+  { facts: { alarms }, now }: AssemblyContext,
+  snapshot: ServerSnapshot,
   meta: MetaGroup | undefined,
   own: ServerTally | undefined,
   before: ServerModel | undefined,
 ): ServerModel {
-  const { name, facts, presence, lastHeard, domain } = station;
+  const { name, facts, presence, lastSeen, domain } = snapshot;
   const info = facts?.info ?? null;
   const statsz = facts?.statsz[0] ?? null;
   const metaRole = metaRoleOf(name, meta);
-  const health = ownHealth(station, before?.health ?? null, now);
+  const health = serverHealthOf(snapshot, before?.health ?? null, now);
   return {
     name,
     id: info?.id ?? null,
@@ -47,12 +47,12 @@ function serverModel(
     domain,
     tags: info?.tags ?? [],
     presence,
-    mark: markOf(station, metaRole, health),
-    lastHeard,
+    mark: markOf(snapshot, metaRole, health),
+    lastSeen,
     jetstream: info?.jetstream ?? null,
     load: statsz?.reply.load ?? null,
     loadAt: statsz?.stamp.at ?? null,
-    messageRate: messageRate(station),
+    messageRate: messageRate(snapshot),
     started: statsz?.reply.load.started ?? null,
     upSince: statsz === null ? null : localMs(statsz.stamp.at - uptime(statsz.reply.load, statsz.reply.server)),
     totals: facts?.totals?.value ?? null,
@@ -60,7 +60,7 @@ function serverModel(
     ...alarmsOf(facts, alarms),
     health,
     metaRole,
-    ...sharesOf(station, own),
+    ...replicaCountsOf(snapshot, own),
   };
 }
 
@@ -79,19 +79,23 @@ function alarmsOf(facts: ServerFacts | null, alarms: Alarms): Pick<ServerModel, 
 }
 
 /** What it holds is not known of a server whose word on its streams never came, or cannot be read: of a silent one only what others tell. */
-function sharesOf({ facts, answering }: Station, own: ServerTally | undefined) {
+function replicaCountsOf({ facts, answering }: ServerSnapshot, own: ServerTally | undefined) {
   const isRead =
     facts !== null && (facts.full.length > 0 || facts.accounts.size > 0 || facts.info?.jetstream === false);
   if (!isRead) {
-    const told = answering ? undefined : own;
-    return { leads: null, copies: told?.copies ?? null, onlyCopies: told?.onlyCopies || null };
+    const fromOthers = answering ? undefined : own;
+    return {
+      leads: null,
+      replicaCount: fromOthers?.replicaCount ?? null,
+      singleReplicaCount: fromOthers?.singleReplicaCount || null,
+    };
   }
-  const { leads = 0, copies = 0, onlyCopies = 0 } = own ?? {};
-  return { leads: answering ? leads : null, copies, onlyCopies };
+  const { leads = 0, replicaCount = 0, singleReplicaCount = 0 } = own ?? {};
+  return { leads: answering ? leads : null, replicaCount, singleReplicaCount };
 }
 
 /** Between the last two STATSZ of one run. */
-function messageRate({ facts }: Station): MessageRate | null {
+function messageRate({ facts }: ServerSnapshot): MessageRate | null {
   const [latest, before] = facts?.statsz ?? [];
   if (!latest || !before || latest.stamp.id !== before.stamp.id) return null;
   const span = latest.stamp.time - before.stamp.time;
@@ -111,12 +115,12 @@ function metaRoleOf(name: ServerName, meta: MetaGroup | undefined): MetaRole {
   return meta.peers.some(({ server }) => server === name) ? 'member' : 'notMember';
 }
 
-function markOf({ presence, facts }: Station, metaRole: MetaRole, health: ServerHealth | null): Mark {
+function markOf({ presence, facts }: ServerSnapshot, metaRole: MetaRole, health: ServerHealth | null): HealthMark {
   if (presence.kind !== 'answering') return 'unknown';
   const stores = facts?.info?.jetstream === true;
   if (stores && (metaRole === 'notMember' || facts.totals?.value.disabled === true)) return 'warn';
   const totals = facts?.totals?.value;
-  if (totals && isUsedUp(totals.storage, totals.maxStorage)) return 'warn';
+  if (totals && isNearlyFull(totals.storage, totals.maxStorage)) return 'warn';
   if (isUnhealthy(health)) return 'warn';
-  return isLeaving(presence) ? 'busy' : 'ok';
+  return isInLameDuck(presence) ? 'busy' : 'ok';
 }

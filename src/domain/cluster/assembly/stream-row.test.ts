@@ -14,8 +14,8 @@ import { serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import type { StreamDetail } from '../../replies/jsz';
 import type { Observation } from '../../replies/observation';
+import type { StreamModel } from '../model/cluster-model';
 import { conditionMark } from '../model/health';
-import type { StreamModel } from '../model/model';
 
 const members = ['n1', 'n2', 'n3'];
 const three = aCluster()
@@ -29,7 +29,7 @@ function row(observations: readonly Observation[], ms = 100): StreamModel {
   return found;
 }
 const then = (cluster: TestCluster, changed: TestCluster) => row([...cluster.poll(0), ...changed.poll(2_000)], 2_100);
-const copyOf = (stream: StreamModel, name: string) => stream.copies.find(({ server }) => server === name);
+const copyOf = (stream: StreamModel, name: string) => stream.replicas.find(({ server }) => server === name);
 
 /** A poll in which the servers tell more of their streams. */
 function telling(
@@ -148,7 +148,7 @@ describe('the health of a stream', () => {
     const before = positions(100, 100).poll(0);
     expect(row([...before, ...positions(40_100, 100).poll(1_000)], 1_100).health).toBe('catchingUp');
     const slowly = row([...before, ...positions(40_100, 11_347).poll(1_000)], 1_100);
-    expect(slowly.copies.find(({ server }) => server === 'n3')).toMatchObject({
+    expect(slowly.replicas.find(({ server }) => server === 'n3')).toMatchObject({
       mark: 'busy',
       store: { kind: 'behind', messages: 28_753 },
     });
@@ -208,7 +208,7 @@ describe('the state of a stream', () => {
       source: 'remembered',
       state: { lastSeq: 100 },
       asOf: at(20),
-      copies: [{ server: 'n3', role: 'single', state: { lastSeq: 100 }, asOf: at(20) }],
+      replicas: [{ server: 'n3', role: 'single', state: { lastSeq: 100 }, asOf: at(20) }],
     });
   });
 
@@ -250,12 +250,12 @@ describe('the configuration of a stream', () => {
     const older = configured(5).placementOf('n2', 5);
     expect(row([older, ...configured(3).poll(0)]).config).toEqual(streamConfig({ name: 'S', replicas: 3 }));
     const newer = configured(5).placementOf('n2', 50);
-    expect(row([...configured(3).poll(0), newer]).replicas).toBe(5);
+    expect(row([...configured(3).poll(0), newer]).configuredReplicas).toBe(5);
   });
 
   it('of an earlier stream of this name does not count', () => {
     const reborn = row([...configured(3).poll(0), ...three.changeStream('S', { created: 900 }).poll(1_000)], 1_100);
-    expect(reborn).toMatchObject({ config: null, replicas: null, created: serverMs(900) });
+    expect(reborn).toMatchObject({ config: null, configuredReplicas: null, created: serverMs(900) });
   });
 
   it('was created when it was restored, also while the copy that took the backup leads and tells of the original', () => {
@@ -279,7 +279,7 @@ describe('the configuration of a stream', () => {
     replay.then(100, configured(3).poll(0));
     const later = new Replay(replay.picture.inventory);
     later.then(100, three.kill('n2', 'n3').poll(0));
-    expect(later.stream('S')).toMatchObject({ config: null, replicas: 3, health: 'noQuorum' });
+    expect(later.stream('S')).toMatchObject({ config: null, configuredReplicas: 3, health: 'noQuorum' });
   });
 });
 
@@ -337,13 +337,13 @@ describe('the copies of a stream', () => {
         .poll(0)
         .filter((it) => it.kind !== 'placement' || it.reply.server.name !== 'n3'),
     );
-    expect(stream.copies.at(-1)).toMatchObject({ server: null, presence: { kind: 'neverHeard' }, mark: 'unknown' });
+    expect(stream.replicas.at(-1)).toMatchObject({ server: null, presence: { kind: 'neverHeard' }, mark: 'unknown' });
     expect(stream.group.quorum).toEqual({ have: 2, need: 2, of: 3 });
   });
 
   it('that nobody knows the name of count without a leader, too', () => {
     const stream = row(three.killAndForget('n2', 'n3').changeStream('S', { leader: null }).poll(0));
-    expect(stream.copies.map(({ server, peer }) => server ?? peer)).toEqual(['n1', peerOf('n2'), peerOf('n3')]);
+    expect(stream.replicas.map(({ server, peer }) => server ?? peer)).toEqual(['n1', peerOf('n2'), peerOf('n3')]);
     expect(stream.group.quorum).toEqual({ have: 1, need: 2, of: 3 });
   });
 
@@ -365,7 +365,7 @@ describe('the copies of a stream', () => {
       [...two.poll(0), ...replies(50), ...dead.liveness(2_000), ...dead.statsz(2_010), ...replies(2_020)],
       2_100,
     );
-    expect(stream.copies.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
+    expect(stream.replicas.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
     expect(stream).toMatchObject({ health: 'noQuorum', group: { quorum: { have: 1, need: 2, of: 2 } } });
   });
 

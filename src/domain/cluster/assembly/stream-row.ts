@@ -4,17 +4,17 @@ import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { StreamConfig } from '../../replies/jsz';
 import { currentListing } from '../facts/listing';
 import type { RememberedStream } from '../inventory/inventory';
+import type { ReplicaModel, StreamModel, StreamProvenance } from '../model/cluster-model';
 import { conditionMark, conditionOf, healthOf, intakeOf } from '../model/health';
-import type { ReplicaModel, StreamModel, StreamSource } from '../model/model';
-import { withoutLeaving } from '../model/presence';
+import { withoutLameDucks } from '../model/presence';
 import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
 import { consumerCount } from './consumer-count';
-import { isLost, isPartlyUnseen, lastWordOf, withUnseen, type Context } from './context';
-import { copiesOf, takesPart } from './copies';
-import { membersOf, rowOf, type Members } from './members';
 import { withNames } from './peer-names';
-import { namesItself, type StreamRecord } from './record';
+import { groupPeersOf, rowOf, type GroupPeers } from './peers';
+import { countsTowardQuorum, replicasOf } from './replicas';
+import { allowForPartition, hasPartitionedPeer, isLost, lastSeenOf, type AssemblyContext } from './server-snapshots';
+import { claimsLeadership, type StreamRecord } from './stream-record';
 
 export interface StreamInput {
   readonly domain: DomainName;
@@ -29,37 +29,37 @@ export interface StreamInput {
 }
 
 /** The row of a stream that a server reports, or once reported. */
-export function streamRow(context: Context, input: StreamInput): StreamModel {
+export function streamRow(context: AssemblyContext, input: StreamInput): StreamModel {
   const { domain, account, accountName, name, records, config, remembered, previous } = input;
   const configured = config?.replicas ?? remembered?.replicas ?? null;
-  const claims = records.filter(({ station, detail }) => namesItself(station.name, detail.group, configured));
+  const claims = records.filter(({ snapshot, detail }) => claimsLeadership(snapshot.name, detail.group, configured));
   const leader = leaderOf(claims);
   const groupOf = (record: StreamRecord) => groupRecord(context, record);
-  const members = membersOf(records.map(groupOf), leader && groupOf(leader), configured, remembered);
-  const copies = copiesOf(context, records, members, leader);
-  const reported = records.some(({ station }) => station.answering);
-  const votes = quorumIn(context, account, records, members, copies);
-  const quorum = withoutLeaving(votes, copies);
-  const known = context.live && reported && !(leader === null && mayLeadUnseen(context, account, copies));
+  const peers = groupPeersOf(records.map(groupOf), leader && groupOf(leader), configured, remembered);
+  const replicas = replicasOf(context, records, peers, leader);
+  const reported = records.some(({ snapshot }) => snapshot.answering);
+  const votes = quorumIn(context, account, records, peers, replicas);
+  const quorum = withoutLameDucks(votes, replicas);
+  const known = context.live && reported && !(leader === null && mayHaveHiddenLeader(context, account, replicas));
   const leadership = leadershipIn(context, input, { claims, leader, votes, known });
   const health = context.live
     ? healthOf({
         reported,
         quorum,
         leadership,
-        copies,
+        replicas,
         configured,
         reconfiguring: !!leader?.detail.group?.desired,
-        lost: copies.length > 0 && copies.every(({ server, presence }) => isLost(context, server, presence)),
+        lost: replicas.length > 0 && replicas.every(({ server, presence }) => isLost(context, server, presence)),
         now: context.now,
       })
     : 'unknown';
-  const source = leader ?? mostAdvanced(records);
+  const source = leader ?? furthestAhead(records);
   const state = source?.detail.state ?? remembered?.state ?? null;
   const mirror = source?.detail.mirror ?? null;
   const sources = source?.detail.sources ?? [];
-  const origins = leader === null ? [] : mirror === null ? sources : [mirror, ...sources];
-  const intake = intakeOf({ config, state, origins, ledFor: ledFor(leader) });
+  const upstreams = leader === null ? [] : mirror === null ? sources : [mirror, ...sources];
+  const intake = intakeOf({ config, state, upstreams, ledFor: ledFor(leader) });
   return {
     key: previous?.key ?? streamKey(domain, account, name),
     domain,
@@ -71,8 +71,8 @@ export function streamRow(context: Context, input: StreamInput): StreamModel {
     offline: null,
     intake,
     mark: conditionMark[conditionOf({ health, intake })],
-    cluster: source?.detail.group?.cluster ?? source?.station.facts?.info?.cluster ?? null,
-    replicas: configured,
+    cluster: source?.detail.group?.cluster ?? source?.snapshot.facts?.info?.cluster ?? null,
+    configuredReplicas: configured,
     config,
     group: {
       name: source?.detail.group?.raftGroup ?? null,
@@ -80,11 +80,11 @@ export function streamRow(context: Context, input: StreamInput): StreamModel {
       quorum,
       desired: leader?.detail.group?.desired ?? null,
     },
-    copies,
+    replicas,
     spare:
       reported && quorum.have !== null && leadership.kind !== 'unknown' ? Math.max(0, quorum.have - quorum.need) : null,
     state,
-    consumers: consumerCount(records, copies),
+    consumers: consumerCount(records, replicas),
     asOf: source?.stamp.at ?? remembered?.lastSeen ?? null,
     created: createdBy(context, records) ?? source?.detail.created ?? remembered?.created ?? null,
     mirror,
@@ -95,7 +95,7 @@ export function streamRow(context: Context, input: StreamInput): StreamModel {
 /** By the leader's own clock; an only copy is led from the start of its server on. */
 function ledFor(leader: StreamRecord | null): DurationMs | null {
   if (leader === null) return null;
-  const since = leader.detail.group?.leaderSince ?? leader.station.facts?.statsz[0]?.reply.load.started ?? null;
+  const since = leader.detail.group?.leaderSince ?? leader.snapshot.facts?.statsz[0]?.reply.load.started ?? null;
   return since === null ? null : leader.stamp.time - since;
 }
 
@@ -103,30 +103,30 @@ function ledFor(leader: StreamRecord | null): DurationMs | null {
  * Copies of a restored stream disagree: the one that took the backup keeps the original's time for a while, the others have that
  * of the restore. The latest stays the same whoever leads. What came over an earlier connection may be of another cluster.
  */
-function createdBy({ facts }: Context, records: readonly StreamRecord[]): ServerMs | null {
+function createdBy({ facts }: AssemblyContext, records: readonly StreamRecord[]): ServerMs | null {
   return records.reduce<ServerMs | null>((latest, { stamp, detail: { created } }) => {
     if (created === null || stamp.at <= facts.link.downAt) return latest;
     return latest === null || created > latest ? created : latest;
   }, null);
 }
 
-function sourceOf(reported: boolean): StreamSource {
+function sourceOf(reported: boolean): StreamProvenance {
   return reported ? 'reported' : 'remembered';
 }
 
 function leaderOf(claims: readonly StreamRecord[]): StreamRecord | null {
-  const own = claims.filter(({ station }) => station.answering);
+  const own = claims.filter(({ snapshot }) => snapshot.answering);
   if (own.length < 2) return own[0] ?? null;
   const strongest = strongestClaim(own.map(claimOf));
-  return own.find(({ station }) => station.name === strongest?.server) ?? null;
+  return own.find(({ snapshot }) => snapshot.name === strongest?.server) ?? null;
 }
 
-function claimOf({ station, detail, stamp }: StreamRecord) {
-  return { server: station.name, since: detail.group?.leaderSince ?? null, at: stamp.at };
+function claimOf({ snapshot, detail, stamp }: StreamRecord) {
+  return { server: snapshot.name, since: detail.group?.leaderSince ?? null, at: stamp.at };
 }
 
-function groupRecord({ peerNames }: Context, { station, detail }: StreamRecord) {
-  return { server: station.name, answering: station.answering, group: withNames(detail.group, peerNames) };
+function groupRecord({ peerNames }: AssemblyContext, { snapshot, detail }: StreamRecord) {
+  return { server: snapshot.name, answering: snapshot.answering, group: withNames(detail.group, peerNames) };
 }
 
 /** The newest configuration that belongs to this incarnation of the stream, from whichever copy. */
@@ -141,40 +141,40 @@ export function configOf(records: readonly StreamRecord[]): StreamConfig | null 
 }
 
 /** An answering copy before a silent one; then the one with the most; then the newer word. */
-function mostAdvanced(records: readonly StreamRecord[]): StreamRecord | null {
+function furthestAhead(records: readonly StreamRecord[]): StreamRecord | null {
   return records.reduce<StreamRecord | null>((best, record) => {
     if (!best) return record;
-    if (best.station.answering !== record.station.answering) return record.station.answering ? record : best;
+    if (best.snapshot.answering !== record.snapshot.answering) return record.snapshot.answering ? record : best;
     const order = compare(record.detail.state.lastSeq, best.detail.state.lastSeq) || record.stamp.at - best.stamp.at;
     return order > 0 ? record : best;
   }, null);
 }
 
 function quorumIn(
-  context: Context,
+  context: AssemblyContext,
   account: AccountId,
   records: readonly StreamRecord[],
-  members: Members,
-  copies: readonly ReplicaModel[],
+  peers: GroupPeers,
+  replicas: readonly ReplicaModel[],
 ): Quorum {
-  const need = quorumOf(members.of);
-  if (!context.live || copies.some(({ presence }) => presence.kind === 'unknown'))
-    return { have: null, need, of: members.of };
-  const isLed = copies.some(({ contact }) => contact.kind === 'self');
-  const hasRows = isLed && members.rows.length + members.nameless.length > 0;
-  const have = copies.filter(({ server, role, contact }) => {
+  const need = quorumOf(peers.of);
+  if (!context.live || replicas.some(({ presence }) => presence.kind === 'unknown'))
+    return { have: null, need, of: peers.of };
+  const isLed = replicas.some(({ contact }) => contact.kind === 'self');
+  const hasRows = isLed && peers.rows.length + peers.nameless.length > 0;
+  const have = replicas.filter(({ server, role, contact }) => {
     if (server === null || role === 'pending') return false;
-    if (context.unseen.has(server)) return contact.kind === 'fresh';
-    const row = rowOf(members, server);
+    if (context.partitioned.has(server)) return contact.kind === 'fresh';
+    const row = rowOf(peers, server);
     if (hasRows && !row && contact.kind !== 'self') return false;
-    const record = records.find(({ station }) => station.name === server) ?? null;
-    return takesPart(context.stations.get(server), account, record, row);
+    const record = records.find(({ snapshot }) => snapshot.name === server) ?? null;
+    return countsTowardQuorum(context.snapshots.get(server), account, record, row);
   }).length;
-  return withUnseen({ have: Math.min(have, members.of), need, of: members.of }, context, members.names);
+  return allowForPartition({ have: Math.min(have, peers.of), need, of: peers.of }, context, peers.names);
 }
 
 /** Who claims to lead, and with how many votes. */
-interface Standing {
+interface LeaderClaims {
   readonly claims: readonly StreamRecord[];
   readonly leader: StreamRecord | null;
   readonly votes: Quorum;
@@ -182,9 +182,9 @@ interface Standing {
 }
 
 function leadershipIn(
-  context: Context,
+  context: AssemblyContext,
   { records, previous }: StreamInput,
-  { claims, leader, votes, known }: Standing,
+  { claims, leader, votes, known }: LeaderClaims,
 ): Leadership {
   const newest = records.reduce<LocalMs | null>(
     (at, { stamp }) => (at === null || stamp.at > at ? stamp.at : at),
@@ -194,19 +194,19 @@ function leadershipIn(
     claim: leader ? claimOf(leader) : null,
     known,
     quorum: votes,
-    told: lastLeader(records, claims),
-    lostAt: (last) => lastWordOf(context, last) ?? newest ?? context.now,
+    reportedLeader: lastLeader(records, claims),
+    lostAt: (last) => lastSeenOf(context, last) ?? newest ?? context.now,
     previous: previous?.group.leadership,
   });
 }
 
 /** Does a member run whose word on its streams never came, or cannot be read? It may be the leader. */
-function mayLeadUnseen(context: Context, account: AccountId, copies: readonly ReplicaModel[]): boolean {
-  const servers = copies.map(({ server }) => server);
-  if (isPartlyUnseen(context, servers)) return true;
-  return copies.some(({ server, role }) => {
-    const station = server === null || role === 'pending' ? undefined : context.stations.get(server);
-    return !!station?.answering && (station.facts === null || currentListing(station.facts, account) === null);
+function mayHaveHiddenLeader(context: AssemblyContext, account: AccountId, replicas: readonly ReplicaModel[]): boolean {
+  const servers = replicas.map(({ server }) => server);
+  if (hasPartitionedPeer(context, servers)) return true;
+  return replicas.some(({ server, role }) => {
+    const snapshot = server === null || role === 'pending' ? undefined : context.snapshots.get(server);
+    return !!snapshot?.answering && (snapshot.facts === null || currentListing(snapshot.facts, account) === null);
   });
 }
 

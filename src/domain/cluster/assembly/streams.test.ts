@@ -97,16 +97,16 @@ describe('a stream of the same name', () => {
   it('in another account is another stream', () => {
     const twice = three.withStream('S', ['n2'], { account: 'OTHER', lastSeq: 7 });
     const model = modelOf(twice.poll(0), 100);
-    expect(streamIn(model, 'S')).toMatchObject({ copies: { length: 3 } });
-    expect(streamIn(model, 'S', '', 'OTHER')).toMatchObject({ copies: { length: 1 }, state: { lastSeq: 7 } });
+    expect(streamIn(model, 'S')).toMatchObject({ replicas: { length: 3 } });
+    expect(streamIn(model, 'S', '', 'OTHER')).toMatchObject({ replicas: { length: 1 }, state: { lastSeq: 7 } });
   });
 
   it('on another domain is another stream', () => {
     const edge = three.withServer('leaf', { domain: 'EDGE', cluster: 'EDGE' });
     const replies = [three.placementOf('n1', 20), edge.withStream('S', ['leaf']).placementOf('leaf', 20)];
     const model = modelOf([...edge.liveness(0), ...edge.statsz(10), ...replies], 100);
-    expect(streamIn(model, 'S', 'EDGE')).toMatchObject({ copies: [{ server: 'leaf', role: 'single' }] });
-    expect(streamIn(model, 'S')?.copies).toHaveLength(3);
+    expect(streamIn(model, 'S', 'EDGE')).toMatchObject({ replicas: [{ server: 'leaf', role: 'single' }] });
+    expect(streamIn(model, 'S')?.replicas).toHaveLength(3);
   });
 });
 
@@ -260,7 +260,7 @@ describe('a stream that only its account names', () => {
       intake: 'open',
       mark: 'crit',
       cluster: null,
-      replicas: null,
+      configuredReplicas: null,
       config: null,
       group: {
         name: null,
@@ -268,7 +268,7 @@ describe('a stream that only its account names', () => {
         quorum: { have: null, need: 1, of: 1 },
         desired: null,
       },
-      copies: [],
+      replicas: [],
       spare: null,
       state: null,
       consumers: null,
@@ -324,7 +324,7 @@ describe('a stream that only its account names', () => {
     replay.then(2_100, back.poll(2_000));
     expect(replay.stream('HIDDEN')).toMatchObject({ source: 'reported', health: 'healthy' });
     replay.then(4_100, back.kill('n3').poll(4_000));
-    expect(replay.stream('HIDDEN')).toMatchObject({ source: 'remembered', copies: [{ server: 'n3' }] });
+    expect(replay.stream('HIDDEN')).toMatchObject({ source: 'remembered', replicas: [{ server: 'n3' }] });
   });
 });
 
@@ -374,7 +374,7 @@ describe('the servers of a model', () => {
       totals: null,
       started: null,
       messageRate: null,
-      lastHeard: null,
+      lastSeen: null,
       leads: null,
       mark: 'unknown',
       metaRole: 'member',
@@ -421,7 +421,13 @@ describe('the servers of a model', () => {
   it('that left lead nothing and keep what they held', () => {
     const cluster = three.withStream('T', ['n3']);
     const left = server([...cluster.poll(0), ...cluster.kill('n3').poll(2_000)], 'n3', 2_100);
-    expect(left).toMatchObject({ leads: null, copies: 2, onlyCopies: 1, load: { connections: 3 }, loadAt: at(10) });
+    expect(left).toMatchObject({
+      leads: null,
+      replicaCount: 2,
+      singleReplicaCount: 1,
+      load: { connections: 3 },
+      loadAt: at(10),
+    });
   });
 });
 

@@ -7,20 +7,20 @@ import {
   type StreamName,
 } from '../../base/ids';
 import { localMs, type DurationMs } from '../../base/time';
-import { currentListing, type AccountListing, type Listing } from '../facts/listing';
+import { currentListing, type AccountListing, type StreamListing } from '../facts/listing';
 import { alignedTimes } from '../facts/stamp';
 import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '../inventory/inventory';
 import { isWrittenFrom } from '../inventory/remember';
-import type { StreamModel } from '../model/model';
-import { isAnyLate } from '../raft/same-round';
-import type { Context, Station } from './context';
+import type { StreamModel } from '../model/cluster-model';
+import { isAnyLate } from '../raft/same-poll';
 import { isDeleted, isForgotten, type MembershipView } from './forget';
-import { isMereName } from './mere-name';
-import { namedRow } from './named-row';
-import { isQuiet } from './quiet';
-import type { StreamRecord } from './record';
+import { isNameOnly } from './name-only';
+import { nameOnlyRow } from './name-only-row';
 import { sameStream, slackFor } from './same-row';
+import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
+import type { StreamRecord } from './stream-record';
 import { configOf, streamRow } from './stream-row';
+import { isStreamUnchanged } from './unchanged-stream';
 
 /** The streams of one account in one domain, with all that their rows were made of. */
 export interface StreamBlock {
@@ -35,9 +35,9 @@ export interface StreamBlock {
   readonly records: ReadonlyMap<StreamName, readonly StreamRecord[]>;
 }
 
-interface Source {
-  readonly station: Station;
-  readonly listing: Listing;
+interface ServerListing {
+  readonly snapshot: ServerSnapshot;
+  readonly listing: StreamListing;
   readonly own: AccountListing;
 }
 
@@ -45,7 +45,7 @@ interface BlockInput {
   readonly domain: DomainName;
   readonly account: AccountId;
   readonly accountName: string;
-  readonly sources: Source[];
+  readonly sources: ServerListing[];
   remembered: ReadonlyMap<StreamName, RememberedStream>;
   /** `STREAM.NAMES` of the account speaks of this domain. */
   namesApply: boolean;
@@ -55,13 +55,13 @@ const nothing: ReadonlyMap<StreamName, RememberedStream> = new Map();
 
 /** Stream rows, block by block; a block whose inputs are the same objects as before is taken over whole. */
 export function assembleBlocks(
-  context: Context,
+  context: AssemblyContext,
   inventory: Inventory,
   members: ReadonlyMap<DomainName, MembershipView>,
   previous: ReadonlyMap<BlockKey, StreamBlock> | undefined,
 ): ReadonlyMap<BlockKey, StreamBlock> {
-  const stations = [...context.stations.values()].map(({ name, signature }) => `${name} ${signature}`);
-  const signature = [...stations, '', ...context.strangers, '', ...context.unseen].join('\n');
+  const snapshots = [...context.snapshots.values()].map(({ name, signature }) => `${name} ${signature}`);
+  const signature = [...snapshots, '', ...context.domainsWithUnnamedPeers, '', ...context.partitioned].join('\n');
   const blocks = new Map<BlockKey, StreamBlock>();
   for (const [key, input] of blockInputs(context, inventory)) {
     const before = previous?.get(key);
@@ -97,7 +97,7 @@ export function streamsOf(
   return streams;
 }
 
-function blockInputs(context: Context, inventory: Inventory): Map<BlockKey, BlockInput> {
+function blockInputs(context: AssemblyContext, inventory: Inventory): Map<BlockKey, BlockInput> {
   const inputs = new Map<BlockKey, BlockInput>();
   const open = (domain: DomainName, account: AccountId, accountName: string) => {
     const key = blockKey(domain, account);
@@ -107,10 +107,10 @@ function blockInputs(context: Context, inventory: Inventory): Map<BlockKey, Bloc
     inputs.set(key, fresh);
     return fresh;
   };
-  for (const station of context.stations.values())
-    for (const own of station.facts?.accounts.values() ?? []) {
-      const listing = station.facts && currentListing(station.facts, own.account);
-      if (listing) open(station.domain, own.account, own.accountName).sources.push({ station, listing, own });
+  for (const snapshot of context.snapshots.values())
+    for (const own of snapshot.facts?.accounts.values() ?? []) {
+      const listing = snapshot.facts && currentListing(snapshot.facts, own.account);
+      if (listing) open(snapshot.domain, own.account, own.accountName).sources.push({ snapshot, listing, own });
     }
   for (const block of inventory.blocks.values())
     for (const first of block.values()) {
@@ -131,18 +131,18 @@ function likelyDomain(account: AccountId, inputs: ReadonlyMap<BlockKey, BlockInp
   return domains.sort()[0] ?? domainName('');
 }
 
-function inputsOf(context: Context, input: BlockInput, signature: string): readonly unknown[] {
-  const told = input.namesApply ? context.facts.accounts.get(input.account) : null;
-  const parts: unknown[] = [context.live, signature, told?.names, told?.offline];
+function inputsOf(context: AssemblyContext, input: BlockInput, signature: string): readonly unknown[] {
+  const reported = input.namesApply ? context.facts.accounts.get(input.account) : null;
+  const parts: unknown[] = [context.live, signature, reported?.names, reported?.offline];
   parts.push(context.facts.deletions, input.sources.length);
-  for (const { facts } of context.stations.values())
+  for (const { facts } of context.snapshots.values())
     parts.push((facts && currentListing(facts, input.account)?.stamp) ?? null);
   for (const { own } of input.sources) parts.push(own);
   return parts;
 }
 
 function block(
-  context: Context,
+  context: AssemblyContext,
   input: BlockInput,
   membership: MembershipView,
   inputs: readonly unknown[],
@@ -154,7 +154,7 @@ function block(
   const slack = slackFor(gapOf(input.sources));
   let settled = true;
   let unchanged = 0;
-  const steady = before !== undefined && samePresence(before, { inputs }) && !isSomeoneLate(input.sources);
+  const steady = before !== undefined && samePresence(before, { inputs }) && !isAnyServerLate(input.sources);
   const add = (row: StreamModel) => {
     const known = before?.rows.get(row.name);
     const kept = known && sameStream(known, row, slack) ? known : row;
@@ -166,17 +166,18 @@ function block(
     const config = configOf(own);
     const previous = before?.rows.get(name);
     const configured = config?.replicas ?? remembered?.replicas ?? null;
-    const quiet = steady && previous && isQuiet(previous, before.records.get(name), own, config, configured, slack);
-    const row = quiet
+    const isUnchanged =
+      steady && previous && isStreamUnchanged(previous, before.records.get(name), own, config, configured, slack);
+    const row = isUnchanged
       ? previous
       : streamRow(context, { domain, account, accountName, name, records: own, config, remembered, previous });
     settled &&= row.source === 'reported';
-    if (!mayGo(row, own, remembered, membership, namesApply, context)) add(row);
+    if (!canBeDropped(row, own, remembered, membership, namesApply, context)) add(row);
   };
   const offline = offlineIn(context, input, records);
   for (const [name, own] of records) if (!offline.has(name)) include(name, own);
   for (const name of input.remembered.keys()) if (!records.has(name) && !offline.has(name)) include(name, []);
-  for (const row of namesApply ? namedRows(context, input, records, offline, before) : []) {
+  for (const row of namesApply ? nameOnlyRows(context, input, records, offline, before) : []) {
     settled = false;
     add(row);
   }
@@ -186,8 +187,8 @@ function block(
 }
 
 /** Has a server that answers missed a whole round on the account? Then a row changes by what did not come in. */
-function isSomeoneLate(sources: readonly Source[]): boolean {
-  const answering = sources.filter(({ station }) => station.answering);
+function isAnyServerLate(sources: readonly ServerListing[]): boolean {
+  const answering = sources.filter(({ snapshot }) => snapshot.answering);
   return isAnyLate(
     answering.map(({ listing, own }) => {
       const { time, before } = alignedTimes(listing.stamp, own.previous?.stamp ?? null);
@@ -197,17 +198,17 @@ function isSomeoneLate(sources: readonly Source[]): boolean {
 }
 
 /** Time between the two latest replies on the account (ms). */
-function gapOf(sources: readonly Source[]): DurationMs {
+function gapOf(sources: readonly ServerListing[]): DurationMs {
   const gaps = sources.map(({ listing, own }) => (own.previous ? listing.stamp.at - own.previous.stamp.at : 0));
   return Math.max(0, ...gaps);
 }
 
 /** Records of each stream, by server name (stations are sorted). */
-function recordsOf(sources: readonly Source[]): Map<StreamName, StreamRecord[]> {
+function recordsOf(sources: readonly ServerListing[]): Map<StreamName, StreamRecord[]> {
   const records = new Map<StreamName, StreamRecord[]>();
-  for (const { station, listing, own } of sources)
+  for (const { snapshot, listing, own } of sources)
     for (const detail of listing.streams.values()) {
-      const record: StreamRecord = { station, stamp: listing.stamp, detail, source: own };
+      const record: StreamRecord = { snapshot, stamp: listing.stamp, detail, source: own };
       const known = records.get(detail.name);
       if (known) known.push(record);
       else records.set(detail.name, [record]);
@@ -215,13 +216,13 @@ function recordsOf(sources: readonly Source[]): Map<StreamName, StreamRecord[]> 
   return records;
 }
 
-function mayGo(
+function canBeDropped(
   row: StreamModel,
   records: readonly StreamRecord[],
   remembered: RememberedStream | null,
   membership: MembershipView,
   namesApply: boolean,
-  context: Context,
+  context: AssemblyContext,
 ): boolean {
   if (row.source === 'reported' && context.facts.deletions.size === 0) return false;
   const seen = Math.max(remembered?.lastSeen ?? Number.NEGATIVE_INFINITY, ...records.map(({ stamp }) => stamp.at));
@@ -229,7 +230,7 @@ function mayGo(
     domain: row.domain,
     account: row.account,
     name: row.name,
-    holders: row.copies.flatMap(({ server }) => (server === null ? [] : [server])),
+    holders: row.replicas.flatMap(({ server }) => (server === null ? [] : [server])),
     created: row.created,
     lastSeen: localMs(seen),
     namesApply,
@@ -239,19 +240,19 @@ function mayGo(
 
 /** Streams that their servers do not run, with the reason, unless one of them has told since what is in it. */
 function offlineIn(
-  { facts }: Context,
+  { facts }: AssemblyContext,
   { account, namesApply }: BlockInput,
   records: ReadonlyMap<StreamName, readonly StreamRecord[]>,
 ): ReadonlyMap<StreamName, string> {
-  const told = facts.accounts.get(account)?.offline;
-  if (!namesApply || !told || told.value.size === 0) return new Map();
+  const reported = facts.accounts.get(account)?.offline;
+  if (!namesApply || !reported || reported.value.size === 0) return new Map();
   const runs = (name: StreamName) =>
-    records.get(name)?.some(({ detail, stamp }) => !isMereName(detail) && stamp.at > told.at) === true;
-  return new Map([...told.value].filter(([name]) => !runs(name)));
+    records.get(name)?.some(({ detail, stamp }) => !isNameOnly(detail) && stamp.at > reported.at) === true;
+  return new Map([...reported.value].filter(([name]) => !runs(name)));
 }
 
-function namedRows(
-  context: Context,
+function nameOnlyRows(
+  context: AssemblyContext,
   input: BlockInput,
   known: ReadonlyMap<StreamName, unknown>,
   offline: ReadonlyMap<StreamName, string>,
@@ -263,8 +264,8 @@ function namedRows(
     .filter((name) => offline.has(name) || (!known.has(name) && !input.remembered.has(name)))
     .flatMap((name) => {
       const key = streamKey(input.domain, input.account, name);
-      const told = { key, name, namedAt: names.at, offline: offline.get(name) ?? null };
-      const row = namedRow(context, { ...input, ...told, previous: before?.rows.get(name) });
+      const reported = { key, name, namedAt: names.at, offline: offline.get(name) ?? null };
+      const row = nameOnlyRow(context, { ...input, ...reported, previous: before?.rows.get(name) });
       return row ? [row] : [];
     });
 }

@@ -5,11 +5,12 @@ import { fc, test } from '../../../testing/property';
 import { fold, modelOf, Replay } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamName, type ServerName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import type { ClusterModel, StreamModel } from '../model/model';
-import { advance } from './picture';
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import { advanceModel } from './model-state';
 
 const works = ({ group: { quorum } }: Pick<StreamModel, 'group'>) => quorum.have !== null && quorum.have >= quorum.need;
-const isReplicated = ({ group, replicas }: StreamModel) => group.quorum.of > 1 || (replicas ?? 1) > 1;
+const isReplicated = ({ group, configuredReplicas: replicas }: StreamModel) =>
+  group.quorum.of > 1 || (replicas ?? 1) > 1;
 
 /** The model after a history, and a way to see it once one more server is dead. */
 function endOf({ polls, cluster }: Watched) {
@@ -18,7 +19,7 @@ function endOf({ polls, cluster }: Watched) {
   const ms = polls.length * 2_000;
   const without = (name: ServerName): ClusterModel => {
     const dead = cluster.kill(name).poll(ms);
-    return advance(replay.picture, fold([live(), ...polls.flat(), ...dead]), at(ms + 500)).model;
+    return advanceModel(replay.picture, fold([live(), ...polls.flat(), ...dead]), at(ms + 500)).model;
   };
   return { model: replay.model, up: cluster.up, without };
 }
@@ -121,7 +122,7 @@ describe('the counts of the headline', () => {
     const named = [
       ...answering.map(({ name }) => name),
       ...summary.silent.map(({ server }) => server),
-      ...summary.unheard,
+      ...summary.unknownServers,
     ];
     expect([...named].sort()).toEqual([...servers.keys()].sort());
   });
@@ -199,7 +200,7 @@ describe('the summary', () => {
     const access: Observation = { kind: 'access', at: at(5), account: accountId('APP'), access: 'prefix' };
     const five = three.withServers('n4', 'n5').killAndForget('n5');
     const told = summaryOf([...five.poll(0), access, names]);
-    expect(told).toMatchObject({ mark: 'crit', silent: [], strangers: [peerOf('n5')], unreachable: 1, stranded: 0 });
+    expect(told).toMatchObject({ mark: 'crit', silent: [], unnamedPeers: [peerOf('n5')], unreachable: 1, stranded: 0 });
   });
 
   it('names the accounts of which streams may be missing, and none while everybody answers', () => {

@@ -1,49 +1,49 @@
 import { keepIdentity } from '../../base/equality';
 import type { LocalMs } from '../../base/time';
+import type { ClusterModel } from '../model/cluster-model';
 import type { Finding } from '../model/finding';
-import type { ClusterModel } from '../model/model';
-import { findingOf, step, type Tracks } from './hysteresis';
-import type { Rule } from './rule';
+import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
+import type { DiagnosisRule } from './rule';
 import { apiLimitReached } from './rules/api-limit';
 import { consumerDelivery } from './rules/consumer-delivery';
 import { metaLeaderless } from './rules/meta-leaderless';
 import { metaNoQuorum } from './rules/meta-no-quorum';
 import { metaOneShort } from './rules/meta-one-short';
 import { metaRescue } from './rules/meta-rescue';
-import { serverSilent } from './rules/server-silent';
+import { serverNotResponding } from './rules/server-not-responding';
 import { serverUnhealthy } from './rules/server-unhealthy';
 import { storageFull } from './rules/storage-full';
 import { streamOffline } from './rules/stream-offline';
 import {
+  streamDegraded,
   streamFull,
   streamLeaderless,
   streamNoQuorum,
-  streamReduced,
   streamStalled,
-  streamUnreachable,
+  streamUnavailable,
 } from './rules/streams';
 
-const rules: readonly Rule[] = [
-  serverSilent,
+const rules: readonly DiagnosisRule[] = [
+  serverNotResponding,
   metaLeaderless,
   metaNoQuorum,
   metaOneShort,
   metaRescue,
   apiLimitReached,
-  streamUnreachable,
+  streamUnavailable,
   streamOffline,
   streamNoQuorum,
   storageFull,
   serverUnhealthy,
   streamLeaderless,
-  streamReduced,
+  streamDegraded,
   streamFull,
   streamStalled,
   consumerDelivery,
 ];
 
 export interface Diagnosis {
-  readonly tracks: Tracks;
+  readonly tracks: FindingTracks;
   /** End of the liveness round that was judged last: each round counts once, however often the model is made. */
   readonly judged: LocalMs | null;
   /** P1 first, then the older. */
@@ -58,7 +58,7 @@ export function diagnose(before: Diagnosis, model: ClusterModel): Diagnosis {
   if (model.link !== 'live' || !round || round.interrupted || round.answered.length === 0) return before;
   if (before.judged !== null && round.endedAt <= before.judged) return before;
   const verdicts = rules.flatMap((rule) => rule(model));
-  const tracks = step(before.tracks, verdicts, model.now);
+  const tracks = advanceTracks(before.tracks, verdicts, model.now);
   const findings = [...tracks.values()].filter(({ raised }) => raised).map(findingOf);
   return { tracks, judged: round.endedAt, findings: keepIdentity(before.findings, findings.sort(bySeverity)) };
 }

@@ -2,9 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../testing/builders';
 import { fc, test } from '../../../testing/property';
 import { domainName } from '../../base/ids';
-import { bad, clearAfter, findingOf, raiseAfter, step, unknown, type Candidate, type Tracks } from './hysteresis';
+import {
+  advanceTracks,
+  bad,
+  clearAfter,
+  findingOf,
+  raiseAfter,
+  unknown,
+  type FindingCandidate,
+  type FindingTracks,
+} from './hysteresis';
 
-const candidate: Candidate = {
+const candidate: FindingCandidate = {
   id: 'x',
   code: 'metaNoQuorum',
   severity: 'P1',
@@ -19,9 +28,9 @@ const verdicts = { bad: bad(candidate), good: [], unknown: unknown('x') };
 
 /** `open`, `quiet` or nothing after each round. */
 function phases(rounds: readonly Round[]): readonly string[] {
-  let tracks: Tracks = new Map();
+  let tracks: FindingTracks = new Map();
   return rounds.map((round, index) => {
-    tracks = step(tracks, verdicts[round], at(index));
+    tracks = advanceTracks(tracks, verdicts[round], at(index));
     const track = tracks.get('x');
     return track?.raised ? findingOf(track).phase : '-';
   });
@@ -63,7 +72,8 @@ describe('a finding', () => {
   });
 
   it('dates from its first bad round, or from where the data tell', () => {
-    const twice = (first: Candidate) => step(step(new Map(), bad(first), at(1)), bad(first), at(2)).get('x');
+    const twice = (first: FindingCandidate) =>
+      advanceTracks(advanceTracks(new Map(), bad(first), at(1)), bad(first), at(2)).get('x');
     expect(twice(candidate)).toMatchObject({ firstSeen: at(1), lastSeen: at(2) });
     expect(twice({ ...candidate, since: at(-9) })).toMatchObject({ firstSeen: at(-9), lastSeen: at(2) });
   });

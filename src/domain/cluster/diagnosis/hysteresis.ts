@@ -2,29 +2,29 @@ import type { LocalMs } from '../../base/time';
 import type { Finding } from '../model/finding';
 
 /** What a rule found at one moment. `raiseAfter`: consecutive bad rounds until it is shown. */
-export interface Candidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subject' | 'values'> {
+export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subject' | 'values'> {
   readonly raiseAfter: number;
   /** When it went bad, where the data tell. */
   readonly since: LocalMs | null;
 }
 
 /** What a rule says of a subject. Subjects it does not mention are good. */
-export type Verdict =
-  | { readonly kind: 'bad'; readonly candidate: Candidate }
+export type RuleResult =
+  | { readonly kind: 'bad'; readonly candidate: FindingCandidate }
   /** The data that would tell come from silent servers: neither good nor bad. */
   | { readonly kind: 'unknown'; readonly id: string };
 
-export function bad(candidate: Candidate): readonly Verdict[] {
+export function bad(candidate: FindingCandidate): readonly RuleResult[] {
   return [{ kind: 'bad', candidate }];
 }
 
-export function unknown(id: string): readonly Verdict[] {
+export function unknown(id: string): readonly RuleResult[] {
   return [{ kind: 'unknown', id }];
 }
 
 /** The memory of one finding. */
-export interface Track {
-  readonly candidate: Candidate;
+export interface FindingTrack {
+  readonly candidate: FindingCandidate;
   readonly raised: boolean;
   /** Consecutive rounds. */
   readonly bad: number;
@@ -33,15 +33,15 @@ export interface Track {
   readonly lastSeen: LocalMs;
 }
 
-export type Tracks = ReadonlyMap<string, Track>;
+export type FindingTracks = ReadonlyMap<string, FindingTrack>;
 
 /** Default: two bad rounds raise, three good ones clear. */
 export const raiseAfter = 2;
 export const clearAfter = 3;
 
 /** One round later. Unknown subjects stay as they are. */
-export function step(tracks: Tracks, verdicts: readonly Verdict[], now: LocalMs): Tracks {
-  const next = new Map<string, Track>();
+export function advanceTracks(tracks: FindingTracks, verdicts: readonly RuleResult[], now: LocalMs): FindingTracks {
+  const next = new Map<string, FindingTrack>();
   const unknown = new Set<string>();
   for (const verdict of verdicts) {
     if (verdict.kind === 'bad')
@@ -56,7 +56,7 @@ export function step(tracks: Tracks, verdicts: readonly Verdict[], now: LocalMs)
   return next;
 }
 
-function worse(known: Track | undefined, candidate: Candidate, now: LocalMs): Track {
+function worse(known: FindingTrack | undefined, candidate: FindingCandidate, now: LocalMs): FindingTrack {
   const bad = (known?.bad ?? 0) + 1;
   return {
     candidate,
@@ -68,12 +68,12 @@ function worse(known: Track | undefined, candidate: Candidate, now: LocalMs): Tr
   };
 }
 
-function better(track: Track): Track | null {
+function better(track: FindingTrack): FindingTrack | null {
   const good = track.good + 1;
   return track.raised && good < clearAfter ? { ...track, bad: 0, good } : null;
 }
 
-export function findingOf({ candidate, firstSeen, lastSeen, good }: Track): Finding {
+export function findingOf({ candidate, firstSeen, lastSeen, good }: FindingTrack): Finding {
   const { id, code, severity, subject, values } = candidate;
   return { id, code, severity, subject, values, firstSeen, lastSeen, phase: good > 0 ? 'quiet' : 'open' };
 }

@@ -1,5 +1,5 @@
-import type { ClusterModel } from '../model/model';
-import type { Verdict } from './hysteresis';
+import type { ClusterModel } from '../model/cluster-model';
+import type { RuleResult } from './hysteresis';
 
 /** Looks at one model; remembers nothing. Asked only while our own connection is live. */
-export type Rule = (model: ClusterModel) => readonly Verdict[];
+export type DiagnosisRule = (model: ClusterModel) => readonly RuleResult[];

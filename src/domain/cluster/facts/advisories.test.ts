@@ -4,7 +4,7 @@ import { fc, test } from '../../../testing/property';
 import { fold } from '../../../testing/replay';
 import { accountId, consumerName, peerId, serverName, streamName } from '../../base/ids';
 import type { Advisory, Observation } from '../../replies/observation';
-import { advisoriesKept, deletionsKept } from './advisories';
+import { maxAdvisories, maxDeletions } from './advisories';
 
 const app = accountId('APP');
 const observed = (ms: number, advisory: Advisory): Observation => ({ kind: 'advisory', at: at(ms), advisory });
@@ -42,9 +42,9 @@ describe('advisories', () => {
   });
 
   it('beyond what is kept drop the oldest, also when that one comes last', () => {
-    const many = Array.from({ length: advisoriesKept }, (_, index) => elected(index + 1));
+    const many = Array.from({ length: maxAdvisories }, (_, index) => elected(index + 1));
     const facts = fold([...many, elected(0)]);
-    expect(facts.advisories).toHaveLength(advisoriesKept);
+    expect(facts.advisories).toHaveLength(maxAdvisories);
     expect(facts.advisories.at(-1)?.at).toBe(at(1));
   });
 
@@ -98,11 +98,11 @@ describe('deletions', () => {
   });
 
   it('beyond what is kept drop the oldest', () => {
-    const first = Array.from({ length: deletionsKept + 1 }, (_, index) =>
+    const first = Array.from({ length: maxDeletions + 1 }, (_, index) =>
       changed(index, 'deleted', { stream: `S${index}`, id: `d${index}` }),
     );
     const kept = fold(first).deletions;
-    expect(kept.size).toBe(deletionsKept);
+    expect(kept.size).toBe(maxDeletions);
     expect(Math.min(...[...kept.values()].map((deletion) => deletion.at))).toBe(at(1));
   });
 });

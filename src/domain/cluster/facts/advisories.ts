@@ -1,15 +1,15 @@
 import { domainName, streamKey, type ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Advisory } from '../../replies/observation';
-import type { AdvisoryFact, Alarms, Facts } from './facts';
+import type { AdvisoryFact, Alarms, ClusterFacts } from './facts';
 
 /** Advisories kept for the time line. */
-export const advisoriesKept = 512;
+export const maxAdvisories = 512;
 /** Deletions kept; an older one is found out by two placement rounds instead. */
-export const deletionsKept = 4096;
+export const maxDeletions = 4096;
 
 /** Advisories are repeated by several servers and may come late: each id once, the newest of them. */
-export function foldAdvisory(facts: Facts, advisory: Advisory, at: LocalMs): Facts {
+export function foldAdvisory(facts: ClusterFacts, advisory: Advisory, at: LocalMs): ClusterFacts {
   return {
     ...facts,
     advisories: withAdvisory(facts.advisories, { at, advisory }),
@@ -24,7 +24,7 @@ function withAdvisory(known: readonly AdvisoryFact[], incoming: AdvisoryFact): r
   const others = same ? known.filter((entry) => entry !== same) : known;
   const index = others.findIndex((entry) => newestFirst(incoming, entry) < 0);
   const place = index < 0 ? others.length : index;
-  return [...others.slice(0, place), incoming, ...others.slice(place)].slice(0, advisoriesKept);
+  return [...others.slice(0, place), incoming, ...others.slice(place)].slice(0, maxAdvisories);
 }
 
 function newestFirst(a: AdvisoryFact, b: AdvisoryFact): number {
@@ -48,7 +48,7 @@ function withNewest<Alarm extends AdvisoryFact & { readonly advisory: { readonly
   return before && newestFirst(before, alarm) <= 0 ? known : new Map(known).set(server, alarm);
 }
 
-function withDeletion(known: Facts['deletions'], advisory: Advisory, at: LocalMs): Facts['deletions'] {
+function withDeletion(known: ClusterFacts['deletions'], advisory: Advisory, at: LocalMs): ClusterFacts['deletions'] {
   if (advisory.kind !== 'assetChanged' || advisory.action !== 'deleted') return known;
   if (advisory.consumer !== null || advisory.account === null) return known;
   const key = streamKey(advisory.domain ?? domainName(''), advisory.account, advisory.stream);
@@ -56,6 +56,6 @@ function withDeletion(known: Facts['deletions'], advisory: Advisory, at: LocalMs
   const before = known.get(key);
   if (before && (before.at - at || (before.time ?? 0) - (time ?? 0)) >= 0) return known;
   const next = new Map(known).set(key, { at, time });
-  if (next.size <= deletionsKept) return next;
-  return new Map([...next].sort(([, a], [, b]) => b.at - a.at).slice(0, deletionsKept));
+  if (next.size <= maxDeletions) return next;
+  return new Map([...next].sort(([, a], [, b]) => b.at - a.at).slice(0, maxDeletions));
 }

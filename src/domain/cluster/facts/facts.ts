@@ -13,16 +13,16 @@ import type { MetaFacts } from '../../replies/raft';
 import type { ServerInfo } from '../../replies/server';
 import type { HealthzReply } from '../../replies/servers';
 import type { StatszReply } from '../../replies/statsz';
-import { noLinks, type LinkWords } from './links';
+import { noLinks, type LinkReports } from './link-reports';
 import type { AccountListing } from './listing';
-import { noRaftWords, type RaftWords } from './raft';
+import { noRaftReports, type RaftReports } from './raft-reports';
 import type { Stamp } from './stamp';
 
 /**
  * What all observations say, folded so that neither order nor repetition matters: every field is a maximum or the
  * newest few of what came in. Immutable; parts that did not change keep their identity.
  */
-export interface Facts {
+export interface ClusterFacts {
   readonly link: {
     readonly state: LinkState;
     readonly at: LocalMs;
@@ -34,9 +34,9 @@ export interface Facts {
   readonly rounds: ReadonlyMap<RequestKind, readonly Round[]>;
   readonly accounts: ReadonlyMap<AccountId, AccountFacts>;
   /** What servers say of their connections with each other. */
-  readonly links: LinkWords;
+  readonly links: LinkReports;
   /** What servers say of the Raft groups that were asked about. */
-  readonly raft: RaftWords;
+  readonly raft: RaftReports;
   /** The newest advisories, newest first, each once. */
   readonly advisories: readonly AdvisoryFact[];
   /** The newest alarm of each kind that a server has sent, or others of it. */
@@ -58,7 +58,7 @@ export interface ServerFacts {
   readonly info: ServerInfo | null;
   readonly infoStamp: Stamp | null;
   /** Latest reply or broadcast received. A departure does not count. */
-  readonly heardAt: LocalMs | null;
+  readonly receivedAt: LocalMs | null;
   /** Start of the latest round that it answered. */
   readonly answeredAt: LocalMs | null;
   readonly departure: { readonly at: LocalMs; readonly how: Departure; readonly stamp: Stamp } | null;
@@ -105,14 +105,14 @@ export type Alarms = {
 
 const never = localMs(Number.NEGATIVE_INFINITY);
 
-export function emptyFacts(): Facts {
+export function emptyFacts(): ClusterFacts {
   return {
     link: { state: 'connecting', at: never, downAt: never },
     servers: new Map(),
     rounds: new Map(),
     accounts: new Map(),
     links: noLinks,
-    raft: noRaftWords,
+    raft: noRaftReports,
     advisories: [],
     alarms: { outOfStorage: new Map(), apiLimitReached: new Map() },
     deletions: new Map(),
@@ -124,7 +124,7 @@ export function emptyServer(name: ServerName): ServerFacts {
     name,
     info: null,
     infoStamp: null,
-    heardAt: null,
+    receivedAt: null,
     answeredAt: null,
     departure: null,
     statsz: [],
@@ -139,10 +139,10 @@ export function emptyServer(name: ServerName): ServerFacts {
 }
 
 /** Latest sign of life of a server, by the clock of this browser. */
-export function lastHeard(server: ServerFacts): LocalMs | null {
-  const { heardAt, answeredAt } = server;
-  if (heardAt === null || answeredAt === null) return heardAt ?? answeredAt;
-  return heardAt > answeredAt ? heardAt : answeredAt;
+export function lastSeenAt(server: ServerFacts): LocalMs | null {
+  const { receivedAt, answeredAt } = server;
+  if (receivedAt === null || answeredAt === null) return receivedAt ?? answeredAt;
+  return receivedAt > answeredAt ? receivedAt : answeredAt;
 }
 
 export function domainOf(server: ServerFacts): DomainName {

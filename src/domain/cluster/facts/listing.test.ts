@@ -4,7 +4,7 @@ import { accountId, consumerName, serverId, serverName, streamName } from '../..
 import { serverMs } from '../../base/time';
 import type { AccountDetail, ConsumerConfig, StreamDetail } from '../../replies/jsz';
 import { emptyServer, type ServerFacts } from './facts';
-import { currentListing, insertListing, latestAnswers, type AccountListing } from './listing';
+import { currentListing, insertListing, latestResponses, type AccountListing } from './listing';
 import type { Stamp } from './stamp';
 
 const app = accountId('APP');
@@ -172,7 +172,7 @@ describe('what a server says of an account now', () => {
 
   it('in two answers is each of the latest two, with whether it named the stream', () => {
     const named = (it: ServerFacts) =>
-      latestAnswers(it, app, orders).map(({ stamp: { time }, named: told }) => [time, told]);
+      latestResponses(it, app, orders).map(({ stamp: { time }, named: told }) => [time, told]);
     const both = accounts([1, account(stream('ORDERS'))], [2, account(stream('OTHER'))]);
     expect(named(server({}))).toEqual([]);
     expect(named(server({ accounts: both }))).toEqual([
@@ -191,7 +191,7 @@ describe('what a server says of an account now', () => {
 
   it('counts one reply as one answer, though it is both full and of the account', () => {
     const told = accounts([2, account(stream('ORDERS'))]);
-    const answers = latestAnswers(server({ accounts: told, full: full(2) }), app, orders);
+    const answers = latestResponses(server({ accounts: told, full: full(2) }), app, orders);
     expect(answers.map(({ named }) => named)).toEqual([true]);
   });
 });

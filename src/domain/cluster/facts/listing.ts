@@ -7,26 +7,26 @@ import type { ServerFacts } from './facts';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 
 /** What one server said about the streams of one account. A stream that it does not name has no copy there. */
-export interface Listing {
+export interface StreamListing {
   readonly stamp: Stamp;
-  /** Without configuration and consumers, which come in some replies only: see {@link Kept}. */
+  /** Without configuration and consumers, which come in some replies only: see {@link RetainedDetails}. */
   readonly streams: ReadonlyMap<StreamName, StreamDetail>;
 }
 
 /** Positions of the listing before the latest one: `last_seq` of each stream, enough for a rate. */
-export interface Positions {
+export interface StreamPositions {
   readonly stamp: Stamp;
   readonly lastSeq: ReadonlyMap<StreamName, Count>;
 }
 
 /** The newest configuration and consumers of a stream, from whichever reply had them. */
-interface Kept {
-  readonly config: KeptValue<StreamConfig> | null;
-  readonly consumers: KeptValue<readonly ConsumerDetail[]> | null;
-  readonly consumerConfigs: KeptValue<ReadonlyMap<ConsumerName, ConsumerConfig>> | null;
+interface RetainedDetails {
+  readonly config: RetainedValue<StreamConfig> | null;
+  readonly consumers: RetainedValue<readonly ConsumerDetail[]> | null;
+  readonly consumerConfigs: RetainedValue<ReadonlyMap<ConsumerName, ConsumerConfig>> | null;
 }
 
-interface KeptValue<T> {
+interface RetainedValue<T> {
   readonly stamp: Stamp;
   /** Of the stream: a stream deleted and created again must not inherit. */
   readonly created: ServerMs | null;
@@ -36,9 +36,9 @@ interface KeptValue<T> {
 export interface AccountListing {
   readonly account: AccountId;
   readonly accountName: string;
-  readonly latest: Listing;
-  readonly previous: Positions | null;
-  readonly kept: ReadonlyMap<StreamName, Kept>;
+  readonly latest: StreamListing;
+  readonly previous: StreamPositions | null;
+  readonly kept: ReadonlyMap<StreamName, RetainedDetails>;
 }
 
 /** An equal configuration that another server already reported, so that copies share one object. */
@@ -76,7 +76,7 @@ export function insertListing(
 const none: ReadonlyMap<StreamName, StreamDetail> = new Map();
 
 /** What the server says of the account now. `null`: it has not been asked. */
-export function currentListing(server: ServerFacts, account: AccountId): Listing | null {
+export function currentListing(server: ServerFacts, account: AccountId): StreamListing | null {
   const own = server.accounts.get(account);
   const full = server.full[0];
   if (full && isNewer(full.stamp, own?.latest.stamp)) return { stamp: full.stamp, streams: none };
@@ -84,7 +84,7 @@ export function currentListing(server: ServerFacts, account: AccountId): Listing
 }
 
 /** The two latest answers that cover the account, newest first, each with whether it named the stream. */
-export function latestAnswers(
+export function latestResponses(
   server: ServerFacts,
   account: AccountId,
   stream: StreamName,
@@ -99,7 +99,7 @@ export function latestAnswers(
   return distinct.sort((a, b) => compareStamps(b.stamp, a.stamp)).slice(0, 2);
 }
 
-function listing(stamp: Stamp, detail: AccountDetail): Listing {
+function listing(stamp: Stamp, detail: AccountDetail): StreamListing {
   return { stamp, streams: new Map(detail.streams.map((stream) => [stream.name, bare(stream)])) };
 }
 
@@ -114,12 +114,12 @@ function positions(streams: Iterable<StreamDetail>): ReadonlyMap<StreamName, Cou
 }
 
 function keep(
-  known: ReadonlyMap<StreamName, Kept>,
+  known: ReadonlyMap<StreamName, RetainedDetails>,
   stamp: Stamp,
   detail: AccountDetail,
   pool: ConfigPool,
-): ReadonlyMap<StreamName, Kept> {
-  let next: Map<StreamName, Kept> | null = null;
+): ReadonlyMap<StreamName, RetainedDetails> {
+  let next: Map<StreamName, RetainedDetails> | null = null;
   for (const stream of detail.streams) {
     if (stream.config === null && stream.consumers === null) continue;
     next ??= new Map(known);
@@ -128,9 +128,14 @@ function keep(
   return next ?? known;
 }
 
-function merged(known: Kept | undefined, stamp: Stamp, stream: StreamDetail, pooled: StreamConfig | null): Kept {
+function merged(
+  known: RetainedDetails | undefined,
+  stamp: Stamp,
+  stream: StreamDetail,
+  pooled: StreamConfig | null,
+): RetainedDetails {
   const { created } = stream;
-  const newer = <T>(old: KeptValue<T> | null | undefined, value: T | null) =>
+  const newer = <T>(old: RetainedValue<T> | null | undefined, value: T | null) =>
     value !== null && isNewer(stamp, old?.stamp) ? { stamp, created, value } : (old ?? null);
   const configured = stream.consumers?.flatMap(({ name, config }) => (config ? [[name, config] as const] : [])) ?? [];
   return {
@@ -141,7 +146,10 @@ function merged(known: Kept | undefined, stamp: Stamp, stream: StreamDetail, poo
 }
 
 /** Bounds what is kept; entries of streams that are gone are never read, so when they go does not matter. */
-function pruned(kept: ReadonlyMap<StreamName, Kept>, latest: Listing): ReadonlyMap<StreamName, Kept> {
+function pruned(
+  kept: ReadonlyMap<StreamName, RetainedDetails>,
+  latest: StreamListing,
+): ReadonlyMap<StreamName, RetainedDetails> {
   if (kept.size <= 2 * latest.streams.size + 16) return kept;
   return new Map([...kept].filter(([name]) => latest.streams.has(name)));
 }

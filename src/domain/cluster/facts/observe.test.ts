@@ -5,10 +5,10 @@ import { fc, test } from '../../../testing/property';
 import { fold } from '../../../testing/replay';
 import { accountId, peerId, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { advisoriesKept } from './advisories';
-import { emptyFacts, lastHeard } from './facts';
-import { currentListing, latestAnswers } from './listing';
-import { observe, roundsKept } from './observe';
+import { maxAdvisories } from './advisories';
+import { emptyFacts, lastSeenAt } from './facts';
+import { currentListing, latestResponses } from './listing';
+import { maxRounds, observe } from './observe';
 
 const app = accountId('APP');
 const orders = streamName('ORDERS');
@@ -53,10 +53,10 @@ describe('facts', () => {
   });
 
   it('keep the newest rounds only, each once', () => {
-    const rounds = cluster.rounds(0, roundsKept + 5);
+    const rounds = cluster.rounds(0, maxRounds + 5);
     const kept = fold([...rounds, ...rounds]).rounds.get('liveness');
     expect(kept?.map(({ startedAt }) => startedAt)).toEqual(
-      Array.from({ length: roundsKept }, (_, index) => at((roundsKept + 4 - index) * 2_000)),
+      Array.from({ length: maxRounds }, (_, index) => at((maxRounds + 4 - index) * 2_000)),
     );
   });
 
@@ -77,9 +77,9 @@ describe('facts', () => {
   });
 
   it('take a server for heard by its replies and by the rounds it answered, not by its own farewell', () => {
-    expect(lastHeard(n1(cluster.liveness(7)))).toBe(at(7));
-    expect(lastHeard(n1([cluster.statszOf('n1', 9), ...cluster.liveness(7)]))).toBe(at(9));
-    expect(lastHeard(n1([cluster.departureOf('n1', 9)]))).toBeNull();
+    expect(lastSeenAt(n1(cluster.liveness(7)))).toBe(at(7));
+    expect(lastSeenAt(n1([cluster.statszOf('n1', 9), ...cluster.liveness(7)]))).toBe(at(9));
+    expect(lastSeenAt(n1([cluster.departureOf('n1', 9)]))).toBeNull();
   });
 });
 
@@ -96,7 +96,7 @@ describe('a full placement', () => {
       cluster.withoutStream('ORDERS').placementOf('n1', 0),
     ]);
     expect(currentListing(server, app)?.streams.has(orders)).toBe(true);
-    expect(latestAnswers(server, app, orders).map(({ named }) => named)).toEqual([true, false]);
+    expect(latestResponses(server, app, orders).map(({ named }) => named)).toEqual([true, false]);
   });
 
   it('is not assumed of a server that was never asked', () => {
@@ -133,9 +133,9 @@ describe('advisories', () => {
       at(2),
       at(1),
     ]);
-    const many = Array.from({ length: advisoriesKept + 10 }, (_, index) => advisory(`id-${index}`, index));
+    const many = Array.from({ length: maxAdvisories + 10 }, (_, index) => advisory(`id-${index}`, index));
     const facts = fold(many);
-    expect(facts.advisories).toHaveLength(advisoriesKept);
-    expect(facts.advisories[0]?.advisory.id).toBe(`id-${advisoriesKept + 9}`);
+    expect(facts.advisories).toHaveLength(maxAdvisories);
+    expect(facts.advisories[0]?.advisory.id).toBe(`id-${maxAdvisories + 9}`);
   });
 });

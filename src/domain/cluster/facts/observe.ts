@@ -3,16 +3,24 @@ import type { AccountId, ServerName, StreamName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { LinkState, Observation, Round } from '../../replies/observation';
 import { foldAdvisory } from './advisories';
-import { emptyServer, type AccountFacts, type Facts, type ServerFacts } from './facts';
-import { foldGateways, foldLeafs, foldRoutes, type LinkWords } from './links';
-import { foldRaft } from './raft';
-import { foldAccountPlacement, foldAnswered, foldDeparture, foldHealth, foldJsz, foldStatsz, foldWord } from './server';
+import { emptyServer, type AccountFacts, type ClusterFacts, type ServerFacts } from './facts';
+import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-reports';
+import { foldRaft } from './raft-reports';
+import {
+  foldAccountPlacement,
+  foldAnswered,
+  foldDeparture,
+  foldHealth,
+  foldJsz,
+  foldReply,
+  foldStatsz,
+} from './server';
 
 /** Rounds kept of each request: enough to tell one miss from several. */
-export const roundsKept = 8;
+export const maxRounds = 8;
 
 /** Folds one observation into the facts. Any order and any repetition gives the same facts. */
-export function observe(facts: Facts, observation: Observation): Facts {
+export function observe(facts: ClusterFacts, observation: Observation): ClusterFacts {
   switch (observation.kind) {
     case 'link':
       return { ...facts, link: foldLink(facts.link, observation.link, observation.at) };
@@ -74,48 +82,51 @@ function namesOf({ at, names, domain }: Extract<Observation, { kind: 'names' }>)
   return { at, value: new Set(names), domain: domain ?? null };
 }
 
-function foldLink(link: Facts['link'], state: LinkState, at: LocalMs): Facts['link'] {
+function foldLink(link: ClusterFacts['link'], state: LinkState, at: LocalMs): ClusterFacts['link'] {
   const connected = state === 'live' || state === 'stale';
   const downAt = connected || at < link.downAt ? link.downAt : at;
   return at < link.at ? { ...link, downAt } : { state, at, downAt };
 }
 
-function withServer(facts: Facts, name: ServerName, fold: (server: ServerFacts) => ServerFacts): Facts {
+function withServer(facts: ClusterFacts, name: ServerName, fold: (server: ServerFacts) => ServerFacts): ClusterFacts {
   const known = facts.servers.get(name);
   const next = fold(known ?? emptyServer(name));
   return next === known ? facts : { ...facts, servers: new Map(facts.servers).set(name, next) };
 }
 
 function withLinks(
-  facts: Facts,
+  facts: ClusterFacts,
   { at, reply }: Extract<Observation, { kind: 'routes' | 'gateways' | 'leafs' }>,
-  links: LinkWords,
-): Facts {
-  const next = withServer(facts, reply.server.name, (server) => foldWord(server, reply.server, at));
+  links: LinkReports,
+): ClusterFacts {
+  const next = withServer(facts, reply.server.name, (server) => foldReply(server, reply.server, at));
   return links === next.links ? next : { ...next, links };
 }
 
-function withRaft(facts: Facts, { at, reply }: Extract<Observation, { kind: 'raft' }>): Facts {
-  const next = withServer(facts, reply.server.name, (server) => foldWord(server, reply.server, at));
+function withRaft(facts: ClusterFacts, { at, reply }: Extract<Observation, { kind: 'raft' }>): ClusterFacts {
+  const next = withServer(facts, reply.server.name, (server) => foldReply(server, reply.server, at));
   const raft = foldRaft(facts.raft, reply, at);
   return raft === next.raft ? next : { ...next, raft };
 }
 
-function withAccount(facts: Facts, id: AccountId, fold: (account: AccountFacts) => AccountFacts): Facts {
+function withAccount(facts: ClusterFacts, id: AccountId, fold: (account: AccountFacts) => AccountFacts): ClusterFacts {
   const known = facts.accounts.get(id);
   const next = fold(known ?? { access: null, names: null, offline: null });
   return next === known ? facts : { ...facts, accounts: new Map(facts.accounts).set(id, next) };
 }
 
-function withRound(facts: Facts, round: Round): Facts {
+function withRound(facts: ClusterFacts, round: Round): ClusterFacts {
   const known = facts.rounds.get(round.request) ?? [];
   if (known.some(({ id }) => id === round.id)) return facts;
-  const newest = [...known, round].sort((a, b) => b.startedAt - a.startedAt || b.id - a.id).slice(0, roundsKept);
+  const newest = [...known, round].sort((a, b) => b.startedAt - a.startedAt || b.id - a.id).slice(0, maxRounds);
   const rounds = newest.includes(round) ? new Map(facts.rounds).set(round.request, newest) : facts.rounds;
-  return round.answered.reduce<Facts>((next, name) => withServer(next, name, (server) => foldAnswered(server, round)), {
-    ...facts,
-    rounds,
-  });
+  return round.answered.reduce<ClusterFacts>(
+    (next, name) => withServer(next, name, (server) => foldAnswered(server, round)),
+    {
+      ...facts,
+      rounds,
+    },
+  );
 }
 
 function isLater(at: LocalMs, known: { readonly at: LocalMs } | null): boolean {
@@ -123,7 +134,7 @@ function isLater(at: LocalMs, known: { readonly at: LocalMs } | null): boolean {
 }
 
 /** Configurations that other servers reported, so that the three copies of an R3 stream share one object. */
-function poolOf(facts: Facts) {
+function poolOf(facts: ClusterFacts) {
   return (account: AccountId, stream: StreamName) => {
     for (const server of facts.servers.values()) {
       const config = server.accounts.get(account)?.kept.get(stream)?.config;

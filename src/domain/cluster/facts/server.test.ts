@@ -3,7 +3,7 @@ import { aCluster, at } from '../../../testing/builders';
 import { fold } from '../../../testing/replay';
 import { accountId, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { domainOf, lastHeard } from './facts';
+import { domainOf, lastSeenAt } from './facts';
 
 const n1 = serverName('n1');
 const app = accountId('APP');
@@ -38,15 +38,15 @@ describe('what a server said of itself', () => {
 
   it('is not known from a round, which only tells that it answered', () => {
     const answered = server(...one.liveness(3));
-    expect(answered).toMatchObject({ info: null, heardAt: null, answeredAt: at(3), statsz: [] });
-    expect(lastHeard(answered)).toBe(at(3));
+    expect(answered).toMatchObject({ info: null, receivedAt: null, answeredAt: at(3), statsz: [] });
+    expect(lastSeenAt(answered)).toBe(at(3));
     expect(domainOf(answered)).toBe('');
   });
 
   it('is heard last by the latest of replies and rounds', () => {
-    expect(lastHeard(server(one.statszOf('n1', 9), ...one.liveness(3)))).toBe(at(9));
-    expect(lastHeard(server(one.statszOf('n1', 1), ...one.liveness(3)))).toBe(at(3));
-    expect(lastHeard(server(one.statszOf('n1', 9), one.statszOf('n1', 4)))).toBe(at(9));
+    expect(lastSeenAt(server(one.statszOf('n1', 9), ...one.liveness(3)))).toBe(at(9));
+    expect(lastSeenAt(server(one.statszOf('n1', 1), ...one.liveness(3)))).toBe(at(3));
+    expect(lastSeenAt(server(one.statszOf('n1', 9), one.statszOf('n1', 4)))).toBe(at(9));
   });
 
   it('keeps two STATSZ, which a rate is made of', () => {
@@ -58,7 +58,11 @@ describe('what a server said of itself', () => {
 describe('a farewell', () => {
   it('is no sign of life, but tells who it was', () => {
     const gone = server(one.departureOf('n1', 5));
-    expect(gone).toMatchObject({ heardAt: null, departure: { at: at(5), how: 'shutdown' }, info: { id: 'n1-run1' } });
+    expect(gone).toMatchObject({
+      receivedAt: null,
+      departure: { at: at(5), how: 'shutdown' },
+      info: { id: 'n1-run1' },
+    });
   });
 
   it('is the newest of several: a lame duck shuts down at last', () => {

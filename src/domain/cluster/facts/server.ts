@@ -13,7 +13,7 @@ import { isNewer, newestTwo, stampOf } from './stamp';
 export function foldStatsz(server: ServerFacts, reply: StatszReply, at: LocalMs): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const meta = reply.meta !== null && isNewer(stamp, server.meta?.stamp) ? { stamp, value: reply.meta } : server.meta;
-  return { ...heard(server, reply.server, at), statsz: newestTwo(server.statsz, { stamp, reply }), meta };
+  return { ...markSeen(server, reply.server, at), statsz: newestTwo(server.statsz, { stamp, reply }), meta };
 }
 
 /** A JSZ reply; `full`: asked for every account with its streams. */
@@ -27,7 +27,7 @@ export function foldJsz(
   const stamp = stampOf(reply.server, at);
   const meta = { stamp, value: reply.meta };
   const next: ServerFacts = {
-    ...heard(server, reply.server, at),
+    ...markSeen(server, reply.server, at),
     totals: isNewer(stamp, server.totals?.stamp) ? { stamp, value: reply.totals } : server.totals,
     meta: isNewer(stamp, server.meta?.stamp) ? meta : server.meta,
     jszMeta: isNewer(stamp, server.jszMeta?.stamp) ? meta : server.jszMeta,
@@ -55,19 +55,19 @@ export function foldAccountPlacement(
 ): ServerFacts {
   const listing = insertListing(server.accounts.get(detail.id), stampOf(info, at), detail, pool);
   const accounts = new Map(server.accounts).set(detail.id, listing);
-  return { ...heard(server, info, at), accounts: withoutVanished(accounts, server.full) };
+  return { ...markSeen(server, info, at), accounts: withoutVanished(accounts, server.full) };
 }
 
 /** A HEALTHZ reply: the newest counts. */
 export function foldHealth(server: ServerFacts, reply: HealthzReply, at: LocalMs): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const health = isNewer(stamp, server.health?.stamp) ? { stamp, value: reply } : server.health;
-  return { ...heard(server, reply.server, at), health };
+  return { ...markSeen(server, reply.server, at), health };
 }
 
 /** Any other reply: it speaks, and says who it is. */
-export function foldWord(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
-  return heard(server, info, at);
+export function foldReply(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
+  return markSeen(server, info, at);
 }
 
 /** SHUTDOWN and LAMEDUCK events. Not a sign of life: what comes after them is. */
@@ -82,9 +82,9 @@ export function foldAnswered(server: ServerFacts, round: Round): ServerFacts {
   return { ...server, answeredAt: round.startedAt };
 }
 
-function heard(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
+function markSeen(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
   const known = withInfo(server, info, at);
-  return known.heardAt !== null && known.heardAt >= at ? known : { ...known, heardAt: at };
+  return known.receivedAt !== null && known.receivedAt >= at ? known : { ...known, receivedAt: at };
 }
 
 /** The newest word of the server on itself; a new id by a later time is a restart. */

@@ -24,8 +24,8 @@ export function compareStamps(a: Stamp, b: Stamp): number {
  * The time of a stamp by this browser's clock, so that words of two servers can be compared though their clocks differ:
  * moved by the least that any word of that server seems to have travelled. Right up to the way of the fastest reply.
  */
-function alignedTime(stamp: Stamp, words: readonly Stamp[]): ServerMs {
-  const shift = Math.min(...words.map(({ at, time }) => at - time));
+function alignedTime(stamp: Stamp, stamps: readonly Stamp[]): ServerMs {
+  const shift = Math.min(...stamps.map(({ at, time }) => at - time));
   return serverMs(stamp.time + shift);
 }
 
@@ -34,8 +34,8 @@ export function alignedTimes(
   newest: Stamp,
   before: Stamp | null,
 ): { readonly time: ServerMs; readonly before: ServerMs | null } {
-  const words = before ? [newest, before] : [newest];
-  return { time: alignedTime(newest, words), before: before && alignedTime(before, words) };
+  const stamps = before ? [newest, before] : [newest];
+  return { time: alignedTime(newest, stamps), before: before && alignedTime(before, stamps) };
 }
 
 export function isNewer(a: Stamp, b: Stamp | null | undefined): boolean {

@@ -1,15 +1,15 @@
 import type { ServerName, StreamName } from '../../base/ids';
-import type { StreamModel } from '../model/model';
+import type { StreamModel } from '../model/cluster-model';
 import type { BlockKey, Inventory, RememberedStream } from './inventory';
 
-type Block = ReadonlyMap<StreamName, RememberedStream>;
-type Rows = ReadonlyMap<StreamName, StreamModel>;
+type RememberedBlock = ReadonlyMap<StreamName, RememberedStream>;
+type StreamsByName = ReadonlyMap<StreamName, StreamModel>;
 
 /** What was written down from some rows: to write it down again changes nothing. */
-const written = new WeakMap<Rows, Block>();
+const written = new WeakMap<StreamsByName, RememberedBlock>();
 
 /** Was this block written down from these rows, so that it says nothing that they do not? */
-export function isWrittenFrom(rows: Rows, block: Block): boolean {
+export function isWrittenFrom(rows: StreamsByName, block: RememberedBlock): boolean {
   return written.get(rows) === block;
 }
 
@@ -17,8 +17,11 @@ export function isWrittenFrom(rows: Rows, block: Block): boolean {
  * The inventory after a model: what is reported is written down, what the model still shows stays as it was, and what
  * the model let go (it alone decides that, see `isForgotten`) is dropped. Unchanged parts keep their identity.
  */
-export function remember(inventory: Inventory, shown: ReadonlyMap<BlockKey, { readonly rows: Rows }>): Inventory {
-  const blocks = new Map<BlockKey, Block>();
+export function remember(
+  inventory: Inventory,
+  shown: ReadonlyMap<BlockKey, { readonly rows: StreamsByName }>,
+): Inventory {
+  const blocks = new Map<BlockKey, RememberedBlock>();
   for (const [key, { rows }] of shown) {
     const known = inventory.blocks.get(key);
     const block = known && isWrittenFrom(rows, known) ? known : blockOf(rows, known);
@@ -30,7 +33,7 @@ export function remember(inventory: Inventory, shown: ReadonlyMap<BlockKey, { re
   return same ? inventory : { blocks };
 }
 
-function blockOf(rows: Rows, known: Block | undefined): Block {
+function blockOf(rows: StreamsByName, known: RememberedBlock | undefined): RememberedBlock {
   const block = new Map<StreamName, RememberedStream>();
   let changed = false;
   for (const stream of rows.values()) {
@@ -46,7 +49,12 @@ function blockOf(rows: Rows, known: Block | undefined): Block {
 function entryOf(stream: StreamModel, known: RememberedStream | undefined): RememberedStream | null {
   if (stream.source !== 'reported' || stream.asOf === null)
     return known ?? (stream.asOf === null ? null : fresh(stream));
-  if (known && known.state === stream.state && known.lastSeen === stream.asOf && known.replicas === stream.replicas)
+  if (
+    known &&
+    known.state === stream.state &&
+    known.lastSeen === stream.asOf &&
+    known.replicas === stream.configuredReplicas
+  )
     return known;
   return fresh(stream);
 }
@@ -58,7 +66,7 @@ function fresh(stream: StreamModel): RememberedStream | null {
     account: stream.account,
     accountName: stream.accountName,
     name: stream.name,
-    replicas: stream.replicas,
+    replicas: stream.configuredReplicas,
     created: stream.created,
     holders: holdersOf(stream),
     lastSeen: stream.asOf,
@@ -66,8 +74,8 @@ function fresh(stream: StreamModel): RememberedStream | null {
   };
 }
 
-function holdersOf({ copies }: StreamModel): readonly ServerName[] {
+function holdersOf({ replicas }: StreamModel): readonly ServerName[] {
   const holders: ServerName[] = [];
-  for (const { server, role } of copies) if (server !== null && role !== 'pending') holders.push(server);
+  for (const { server, role } of replicas) if (server !== null && role !== 'pending') holders.push(server);
   return holders;
 }

@@ -59,7 +59,7 @@ describe('an inventory from before a reload', () => {
     expect(replay.stream('LOCAL')).toMatchObject({
       source: 'remembered',
       health: 'unreachable',
-      copies: [{ server: 'n2', role: 'single', presence: { kind: 'neverHeard' } }],
+      replicas: [{ server: 'n2', role: 'single', presence: { kind: 'neverHeard' } }],
     });
     expect(replay.stream('WIDE')).toMatchObject({ source: 'reported', health: 'reduced' });
   });

@@ -8,7 +8,7 @@ import { blockKey, emptyInventory, type BlockKey, type Inventory, type Remembere
 export const storedVersion = 1;
 
 /** Streams kept, at most: the most recently seen. */
-export const storedAtMost = 100_000;
+export const maxStoredStreams = 100_000;
 
 /** Plain JSON. Counters beyond 2^53 are decimal texts. */
 export interface StoredInventory {
@@ -18,7 +18,8 @@ export interface StoredInventory {
 
 export function storeInventory(inventory: Inventory): StoredInventory {
   const all = [...inventory.blocks.values()].flatMap((block) => [...block.values()]);
-  const newest = all.length <= storedAtMost ? all : all.sort((a, b) => b.lastSeen - a.lastSeen).slice(0, storedAtMost);
+  const newest =
+    all.length <= maxStoredStreams ? all : all.sort((a, b) => b.lastSeen - a.lastSeen).slice(0, maxStoredStreams);
   return { version: storedVersion, streams: newest.map(toStored) };
 }
 
@@ -27,7 +28,7 @@ export function restoreInventory(stored: unknown): Inventory {
   const outer = v.safeParse(v.object({ version: v.literal(storedVersion), streams: v.array(v.unknown()) }), stored);
   if (!outer.success) return emptyInventory();
   const blocks = new Map<BlockKey, Map<StreamName, RememberedStream>>();
-  for (const row of outer.output.streams.slice(0, storedAtMost)) {
+  for (const row of outer.output.streams.slice(0, maxStoredStreams)) {
     const parsed = v.safeParse(storedStream, row);
     if (!parsed.success) continue;
     const stream = fromStored(parsed.output);
@@ -75,10 +76,10 @@ function toStored({ state, ...stream }: RememberedStream): StoredStream {
     holders: [...stream.holders],
     state: state && {
       ...state,
-      messages: outward(state.messages),
-      bytes: outward(state.bytes),
-      firstSeq: outward(state.firstSeq),
-      lastSeq: outward(state.lastSeq),
+      messages: toStoredCount(state.messages),
+      bytes: toStoredCount(state.bytes),
+      firstSeq: toStoredCount(state.firstSeq),
+      lastSeq: toStoredCount(state.lastSeq),
     },
   };
 }
@@ -95,20 +96,20 @@ function fromStored({ state, ...stream }: StoredStream): RememberedStream {
     lastSeen: localMs(stream.lastSeen),
     state: state && {
       ...state,
-      messages: inward(state.messages),
-      bytes: inward(state.bytes),
-      firstSeq: inward(state.firstSeq),
+      messages: fromStoredCount(state.messages),
+      bytes: fromStoredCount(state.bytes),
+      firstSeq: fromStoredCount(state.firstSeq),
       firstTime: state.firstTime === null ? null : serverMs(state.firstTime),
-      lastSeq: inward(state.lastSeq),
+      lastSeq: fromStoredCount(state.lastSeq),
       lastTime: state.lastTime === null ? null : serverMs(state.lastTime),
     },
   };
 }
 
-function outward(value: Count): number | string {
+function toStoredCount(value: Count): number | string {
   return typeof value === 'bigint' ? value.toString() : value;
 }
 
-function inward(value: number | string): Count {
+function fromStoredCount(value: number | string): Count {
   return typeof value === 'string' ? count(BigInt(value)) : value;
 }

@@ -1,6 +1,6 @@
 import type { ClusterName, ServerId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Sight } from './sight';
+import type { ClusterFingerprint } from './fingerprint';
 
 /** What is written down of a cluster to know it again. Names, addresses and peer ids tell nothing: two may share them. */
 export interface KnownCluster {
@@ -17,29 +17,29 @@ export interface KnownCluster {
 }
 
 /** Ids kept of one cluster: of a hundred servers after ten restarts each. */
-const runsKept = 1000;
+const maxServerIds = 1000;
 
 /** Clusters of which something is kept. Those of tests are new ones after each reset. */
-const clustersKept = 50;
+const maxKnownClusters = 50;
 
 /** Those that have to go when `latest` is written down: what was not seen for the longest time. */
-export function clusterSurplus(known: readonly KnownCluster[], latest: KnownCluster): readonly KnownCluster[] {
+export function clustersToEvict(known: readonly KnownCluster[], latest: KnownCluster): readonly KnownCluster[] {
   const others = known.filter(({ store }) => store !== latest.store);
-  return others.sort((a, b) => b.seenAt - a.seenAt).slice(clustersKept - 1);
+  return others.sort((a, b) => b.seenAt - a.seenAt).slice(maxKnownClusters - 1);
 }
 
 /** The same cluster as it is written down after another look at it. */
-export function seenAgain(known: KnownCluster, { clusters, runs, at }: Sight): KnownCluster {
+export function updateKnownCluster(known: KnownCluster, { clusters, runs, at }: ClusterFingerprint): KnownCluster {
   return {
     ...known,
     clusters: [...new Set([...clusters, ...known.clusters])].sort(),
-    runs: [...new Set([...runs.keys(), ...known.runs])].slice(0, runsKept),
+    runs: [...new Set([...runs.keys(), ...known.runs])].slice(0, maxServerIds),
     seenAt: at,
   };
 }
 
 /** A cluster that was never seen. Whoever sees the same servers at the same moment gives it the same key. */
-export function seenFirst({ clusters, runs, at }: Sight): KnownCluster {
+export function newKnownCluster({ clusters, runs, at }: ClusterFingerprint): KnownCluster {
   const ids = [...runs.keys()];
   return { store: `~${[...ids].sort()[0] ?? ''}`, clusters, runs: ids, seenAt: at, inherited: false };
 }

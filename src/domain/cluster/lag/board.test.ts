@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
-import { lagBoard, mostRows, worstFirst } from './board';
+import { lagBoard, maxLagRows, worstFirst } from './board';
 import { LagHistory } from './history';
-import { unheardLagBoard } from './unheard';
+import { toStaleLagBoard } from './stale-lag-board';
 
 const lag = { lag: 5, current: false };
 
@@ -32,7 +32,7 @@ describe('the lag board', () => {
     const cluster = withStream(withStream(withStream(three(), 'A', { n2: 10 }), 'B', { n3: 700, n2: 20 }), 'C', {});
     const board = boardAfter(cluster);
     expect(named(board.rows)).toEqual(['B n3', 'B n2', 'A n2']);
-    expect(board).toMatchObject({ behind: 3, unknown: 0, more: 0, copies: 9, startedAt: at(100) });
+    expect(board).toMatchObject({ behind: 3, unknown: 0, more: 0, replicaCount: 9, startedAt: at(100) });
     expect(board.rows[0]).toMatchObject({
       store: { kind: 'behind', messages: 700 },
       log: { kind: 'behind', entries: 5 },
@@ -43,12 +43,17 @@ describe('the lag board', () => {
   });
 
   it('is empty while every copy is complete, and says of how many it speaks', () => {
-    expect(boardAfter(withStream(three(), 'A', {}))).toMatchObject({ rows: [], behind: 0, unknown: 0, copies: 3 });
+    expect(boardAfter(withStream(three(), 'A', {}))).toMatchObject({
+      rows: [],
+      behind: 0,
+      unknown: 0,
+      replicaCount: 3,
+    });
   });
 
   it('leaves out single copies', () => {
     const single = three().withStream('S', ['n1']).kill('n1');
-    expect(boardAfter(single)).toMatchObject({ rows: [], copies: 0, unknown: 0 });
+    expect(boardAfter(single)).toMatchObject({ rows: [], replicaCount: 0, unknown: 0 });
   });
 
   it('counts a silent copy by its bound, and one of which nothing is known after all numbers', () => {
@@ -83,11 +88,11 @@ describe('the lag board', () => {
 
   it('lists so many and counts the rest', () => {
     let cluster = three();
-    for (let index = 0; index < mostRows; index += 1)
+    for (let index = 0; index < maxLagRows; index += 1)
       cluster = withStream(cluster, `S${index}`, { n2: index + 1, n3: 1 });
     const board = boardAfter(cluster);
-    expect([board.rows.length, board.more, board.behind]).toEqual([mostRows, mostRows, 2 * mostRows]);
-    expect(board.rows[0]).toMatchObject({ name: `S${mostRows - 1}`, server: 'n2' });
+    expect([board.rows.length, board.more, board.behind]).toEqual([maxLagRows, maxLagRows, 2 * maxLagRows]);
+    expect(board.rows[0]).toMatchObject({ name: `S${maxLagRows - 1}`, server: 'n2' });
   });
 
   it('orders the same copies the same way, whatever the order they come in', () => {
@@ -101,7 +106,7 @@ describe('the lag board', () => {
 it('a board that nobody keeps up to date says nothing of how things are, only what it was about', () => {
   const start = withStream(withStream(three(), 'A', { n2: 10 }), 'B', { n3: 30 });
   const board = boardAfter(start, start.kill('n3'), start.kill('n3'));
-  const unheard = unheardLagBoard({ ...board, more: 5 });
+  const unheard = toStaleLagBoard({ ...board, more: 5 });
   expect(named(unheard.rows)).toEqual(named(board.rows));
   expect(unheard).toMatchObject({ behind: 0, unknown: board.rows.length + 5, use: board.use });
   for (const row of unheard.rows)

@@ -1,40 +1,40 @@
 import { approximate } from '../../base/count';
 import type { ServerName } from '../../base/ids';
 import { localMs } from '../../base/time';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../model/model';
+import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
+import { lagSpans } from './downsample';
 import type { LagHistory } from './history';
-import type { LagBoard, LagRow } from './model';
-import { lagSpans } from './reduce';
+import type { LagBoard, LagRow } from './lag-model';
 
 /** Rows of the board. */
-export const mostRows = 200;
+export const maxLagRows = 200;
 
 /** The board as of a model. Pure but for what the history holds. */
 export function lagBoard(model: ClusterModel, history: LagHistory): LagBoard {
   const rows: LagRow[] = [];
-  let copies = 0;
+  let replicaCount = 0;
   let behind = 0;
   let unknown = 0;
   for (const stream of model.streams.values()) {
-    if (stream.copies.length < 2) continue;
-    copies += stream.copies.length;
-    for (const copy of stream.copies) {
-      const { server } = copy;
+    if (stream.replicas.length < 2) continue;
+    replicaCount += stream.replicas.length;
+    for (const replica of stream.replicas) {
+      const { server } = replica;
       if (server === null) continue;
-      const size = sizeOf(copy);
+      const size = messageLagOf(replica);
       if (size === null) unknown += 1;
       else if (size > 0) behind += 1;
-      if (size !== 0 || wasBehind(history, stream, server, model)) rows.push(rowOf(history, stream, copy, server));
+      if (size !== 0 || wasBehind(history, stream, server, model)) rows.push(rowOf(history, stream, replica, server));
     }
   }
   const worst = rows.sort(worstFirst);
   const { use, startedAt } = history;
-  const more = Math.max(0, worst.length - mostRows);
-  return { rows: worst.slice(0, mostRows), behind, unknown, more, copies, use, startedAt };
+  const more = Math.max(0, worst.length - maxLagRows);
+  return { rows: worst.slice(0, maxLagRows), behind, unknown, more, replicaCount, use, startedAt };
 }
 
 /** Messages behind, exactly or at most; `null`: not known. */
-export function sizeOf({ store }: Pick<ReplicaModel, 'store'>): number | null {
+export function messageLagOf({ store }: Pick<ReplicaModel, 'store'>): number | null {
   switch (store.kind) {
     case 'leader':
     case 'complete':
@@ -51,7 +51,7 @@ export function sizeOf({ store }: Pick<ReplicaModel, 'store'>): number | null {
 export function worstFirst(a: LagRow, b: LagRow): number {
   return (
     rankOf(b) - rankOf(a) ||
-    (sizeOf(b) ?? 0) - (sizeOf(a) ?? 0) ||
+    (messageLagOf(b) ?? 0) - (messageLagOf(a) ?? 0) ||
     (b.peak?.messages ?? 0) - (a.peak?.messages ?? 0) ||
     order(a.accountName, b.accountName) ||
     order(a.name, b.name) ||
@@ -60,7 +60,7 @@ export function worstFirst(a: LagRow, b: LagRow): number {
 }
 
 function rankOf(row: LagRow): number {
-  const size = sizeOf(row);
+  const size = messageLagOf(row);
   if (size === null) return 1;
   return size > 0 ? 2 : 0;
 }
@@ -74,9 +74,9 @@ function wasBehind(history: LagHistory, { key }: StreamModel, server: ServerName
   return !!series && series.peak.value > 0 && series.lastAt >= now - lagSpans.full;
 }
 
-function rowOf(history: LagHistory, stream: StreamModel, copy: ReplicaModel, server: ServerName): LagRow {
+function rowOf(history: LagHistory, stream: StreamModel, replica: ReplicaModel, server: ServerName): LagRow {
   const { key, domain, account, accountName, name } = stream;
-  const { role, presence, mark, store, log, asOf } = copy;
+  const { role, presence, mark, store, log, asOf } = replica;
   const series = history.of(key, server);
   const peak = series && series.peak.value > 0 ? series.peak : null;
   return {

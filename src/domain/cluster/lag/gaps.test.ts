@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { valueAt } from '../../../testing/lag';
 import { fc, test } from '../../../testing/property';
+import { gap } from './downsample';
 import { gapsOf } from './gaps';
-import { gap } from './reduce';
 
 const series = (...points: readonly (readonly [number, number])[]) => ({
   times: Float64Array.from(points, ([at]) => at),

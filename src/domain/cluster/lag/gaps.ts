@@ -1,9 +1,9 @@
-import type { LagSeries } from './model';
-import { gap } from './reduce';
-import type { Window } from './sample';
+import { gap } from './downsample';
+import type { LagSeries } from './lag-model';
+import type { SampleWindow } from './sample';
 
 /** A time in which it was not known how far behind a copy is (ms since 1970). */
-export interface Gap {
+export interface LagGap {
   readonly from: number;
   readonly to: number;
 }
@@ -15,10 +15,10 @@ export interface Gap {
  */
 export function gapsOf(
   series: Pick<LagSeries, 'times' | 'values'>,
-  window: Window,
+  window: SampleWindow,
   since: number,
   until: number,
-): readonly Gap[] {
+): readonly LagGap[] {
   const step = (window.to - window.from) / window.steps;
   const [from, to] = [Math.max(window.from, since), Math.min(window.to, until)];
   const gaps: { from: number; to: number }[] = [];
@@ -34,7 +34,7 @@ export function gapsOf(
 }
 
 /** From the beginning of time until its end: nothing is known before the first point, and the last one holds. */
-function* unknownTimes({ times, values }: Pick<LagSeries, 'times' | 'values'>): Generator<Gap> {
+function* unknownTimes({ times, values }: Pick<LagSeries, 'times' | 'values'>): Generator<LagGap> {
   let from: number | null = Number.NEGATIVE_INFINITY;
   for (const [index, time] of times.entries()) {
     const isUnknown = (values[index] ?? gap) === gap;

@@ -6,10 +6,10 @@ import { fc, test, tries } from '../../../testing/property';
 import { Replay } from '../../../testing/replay';
 import { serverName } from '../../base/ids';
 import type { LinkState, Observation } from '../../replies/observation';
-import type { ClusterModel, StreamModel } from '../model/model';
-import { LagHistory, valueOf } from './history';
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import { gap } from './downsample';
+import { LagHistory, lagValueOf } from './history';
 import { readSeries } from './read';
-import { gap } from './reduce';
 
 const late = { n3: peerRow('n3', { lag: 5, current: false }) };
 
@@ -84,7 +84,7 @@ describe('the history of lag', () => {
     watcher.polls(0, 4_000, cluster());
     const frozen = cluster().kill('n3');
     for (const ms of [6_000, 8_000, 10_000]) watcher.polls(ms, ms, frozen.changeStream('S', { lastSeq: written + ms }));
-    expect(watcher.stream?.copies[2]?.store).toMatchObject({ kind: 'atMost', messages: 10_000 });
+    expect(watcher.stream?.replicas[2]?.store).toMatchObject({ kind: 'atMost', messages: 10_000 });
     expect(watcher.read()).toEqual([
       [100, 0],
       [4_021, gap],
@@ -104,7 +104,7 @@ describe('the history of lag', () => {
     watcher.polls(6_000, 10_000, cluster().kill('n3'));
     // It answers a sign of life again, nothing else yet.
     watcher.then(12_100, cluster().liveness(12_000));
-    expect(watcher.stream?.copies[2]?.presence.kind).toBe('answering');
+    expect(watcher.stream?.replicas[2]?.presence.kind).toBe('answering');
     expect(watcher.read().at(-1)).toEqual([4_021, gap]);
   });
 
@@ -127,7 +127,7 @@ describe('the history of lag', () => {
       const heard_ = ['n1', 'n2'].map((name) => now.placementOf(name, ms + 20));
       watcher.then(ms + 100, now.liveness(ms), now.statsz(ms), heard_, now.placement(ms).slice(-1));
     }
-    expect(watcher.stream?.copies[2]?.presence.kind).toBe('answering');
+    expect(watcher.stream?.replicas[2]?.presence.kind).toBe('answering');
     expect(watcher.read()).toEqual([
       [100, 0],
       [4_021, gap],
@@ -205,7 +205,7 @@ describe('the history of lag', () => {
     watcher.polls(4_000, 6_000, behind(40, four));
     expect(watcher.history.use.kept).toBe(1);
     watcher.polls(8_000, 12_000, four.withStream('S', ['n1', 'n2', 'n4'], { lastSeq: 100_000 }));
-    expect(watcher.stream?.copies.map(({ server }) => server)).toEqual(['n1', 'n2', 'n4']);
+    expect(watcher.stream?.replicas.map(({ server }) => server)).toEqual(['n1', 'n2', 'n4']);
     expect(watcher.history.of(watcher.stream!.key, serverName('n3'))).toBeUndefined();
   });
 
@@ -273,11 +273,11 @@ describe('times in which this console could not see', () => {
 /** Every copy of every stream that had more than one all the time: a single copy has no history. */
 function copiesIn(models: readonly ClusterModel[]) {
   const hadSeveral = ({ key }: StreamModel) =>
-    models.every(({ streams }) => (streams.get(key)?.copies.length ?? 2) > 1);
+    models.every(({ streams }) => (streams.get(key)?.replicas.length ?? 2) > 1);
   return [...(models.at(-1)?.streams.values() ?? [])]
     .filter(hadSeveral)
     .flatMap((stream) =>
-      stream.copies.flatMap(({ server, store }) => (server === null ? [] : [{ stream, server, store }])),
+      stream.replicas.flatMap(({ server, store }) => (server === null ? [] : [{ stream, server, store }])),
     );
 }
 
@@ -290,13 +290,13 @@ describe('whatever happens to a cluster', () => {
     for (const { stream, server, store } of copiesIn(models)) {
       const read = readSeries(watcher.history, stream, server);
       const values = models.map((model) => {
-        const copy = model.streams.get(stream.key)?.copies.find((other) => other.server === server);
-        return copy ? valueOf(copy.store) : gap;
+        const copy = model.streams.get(stream.key)?.replicas.find((other) => other.server === server);
+        return copy ? lagValueOf(copy.store) : gap;
       });
       // A gap may last longer than the silence, until the server says something newer; nothing else may differ.
       const said = valueAt(read, last.now) ?? gap;
-      if (said !== gap) expect(said).toBe(valueOf(store));
-      if (valueOf(store) === gap) expect(said).toBe(gap);
+      if (said !== gap) expect(said).toBe(lagValueOf(store));
+      if (lagValueOf(store) === gap) expect(said).toBe(gap);
       for (const [index, model] of models.entries()) {
         const known = values[index] ?? gap;
         const next = values[index + 1] ?? known;
@@ -320,8 +320,8 @@ describe('whatever happens to a cluster', () => {
         const read = readSeries(watcher.history, stream, server);
         for (const [index, model] of models.entries()) {
           const pair = [model, models[index + 1]].map((one) => {
-            const copy = one?.streams.get(stream.key)?.copies.find((other) => other.server === server);
-            return copy && valueOf(copy.store) === gap;
+            const copy = one?.streams.get(stream.key)?.replicas.find((other) => other.server === server);
+            return copy && lagValueOf(copy.store) === gap;
           });
           if (pair.every(Boolean)) expect(valueAt(read, model.now + 1_000) ?? gap).toBe(gap);
         }

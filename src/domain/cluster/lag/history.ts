@@ -3,24 +3,24 @@ import type { ServerName, StreamKey } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { blocksIn } from '../assembly/assemble';
 import { blockKey, type BlockKey } from '../inventory/inventory';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../model/model';
-import { oneReply } from '../raft/lamps';
-import type { StoreLamp } from '../raft/store-lamp';
-import { BlindTimes } from './blind';
-import { gap } from './reduce';
-import type { Series } from './series';
-import { lagBudget, SeriesStore, type LagUse } from './store';
+import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
+import { maxReplySpread } from '../raft/replica-status';
+import type { StoreStatus } from '../raft/store-status';
+import { BlindPeriods } from './blind-periods';
+import { gap } from './downsample';
+import type { LagSeriesBuffer } from './series';
+import { lagBudget, SeriesStore, type LagMemoryUsage } from './store';
 
 /** A model comes at least once a second: a longer pause means that this program did not run. */
 const pause: DurationMs = 10_000;
 /** Copies are asked for every 5 to 30 s, but not for a hidden page: after that long nothing is known (ms). */
-const unasked: DurationMs = 60_000;
+const maxPollGap: DurationMs = 60_000;
 /** How often what is over is cleared away (ms). */
 const sweepEvery: DurationMs = 60_000;
 /** So long the first round on an account may take (ms): what it tells counts from its first word on. */
 const settling: DurationMs = 10_000;
 
-type Rows = ReadonlyMap<unknown, StreamModel>;
+type LagStreamRows = ReadonlyMap<unknown, StreamModel>;
 
 /**
  * How far copies were behind, of a whole cluster, within a fixed memory. Sparse: a copy that was complete for as long as
@@ -28,10 +28,10 @@ type Rows = ReadonlyMap<unknown, StreamModel>;
  */
 export class LagHistory {
   readonly #series: SeriesStore;
-  readonly #blind = new BlindTimes();
-  #blocks: ReadonlyMap<BlockKey, { readonly rows: Rows }> = new Map();
+  readonly #blind = new BlindPeriods();
+  #blocks: ReadonlyMap<BlockKey, { readonly rows: LagStreamRows }> = new Map();
   /** When each account was first heard of. */
-  readonly #heardAt = new Map<BlockKey, LocalMs>();
+  readonly #firstSeenAt = new Map<BlockKey, LocalMs>();
   #startedAt: LocalMs | null = null;
   #now: LocalMs | null = null;
   #sweptAt = Number.NEGATIVE_INFINITY;
@@ -45,22 +45,22 @@ export class LagHistory {
     return this.#startedAt;
   }
 
-  get blind(): BlindTimes {
+  get blind(): BlindPeriods {
     return this.#blind;
   }
 
-  get use(): LagUse {
+  get use(): LagMemoryUsage {
     return this.#series.use;
   }
 
-  /** The history of a copy; `null`: dropped; `undefined`: it was complete since {@link heardAt}, or never known. */
-  of(stream: StreamKey, server: ServerName): Series | null | undefined {
+  /** The history of a copy; `null`: dropped; `undefined`: it was complete since {@link firstSeenAt}, or never known. */
+  of(stream: StreamKey, server: ServerName): LagSeriesBuffer | null | undefined {
     return this.#series.get(stream, server);
   }
 
   /** Since when the account of a stream is known; `null` before. */
-  heardAt({ domain, account }: StreamModel): LocalMs | null {
-    return this.#heardAt.get(blockKey(domain, account)) ?? null;
+  firstSeenAt({ domain, account }: StreamModel): LocalMs | null {
+    return this.#firstSeenAt.get(blockKey(domain, account)) ?? null;
   }
 
   /** Takes note of what changed since the last model. */
@@ -73,9 +73,9 @@ export class LagHistory {
     }
     this.#startedAt ??= model.now;
     if (before !== null && model.now - before > pause) this.#blind.begin(before);
-    const asked = lastAsked(model);
-    if (asked !== null && model.now - asked > unasked) {
-      this.#blind.begin(asked);
+    const polledAt = lastPolledAt(model);
+    if (polledAt !== null && model.now - polledAt > maxPollGap) {
+      this.#blind.begin(polledAt);
       return;
     }
     this.#blind.end(model.now);
@@ -89,34 +89,41 @@ export class LagHistory {
   #compareAll(model: ClusterModel): void {
     const blocks = blocksIn(model);
     for (const [key, { rows }] of blocks) {
-      const known: Rows | undefined = this.#blocks.get(key)?.rows;
+      const known: LagStreamRows | undefined = this.#blocks.get(key)?.rows;
       if (rows === known) continue;
-      const heardAt = this.#heardAt.get(key) ?? model.now;
-      this.#heardAt.set(key, heardAt);
-      this.#compare(rows, known, heardAt, model.now);
+      const firstSeenAt = this.#firstSeenAt.get(key) ?? model.now;
+      this.#firstSeenAt.set(key, firstSeenAt);
+      this.#compare(rows, known, firstSeenAt, model.now);
     }
     this.#blocks = blocks;
   }
 
-  #compare(rows: Rows, known: Rows | undefined, heardAt: LocalMs, now: LocalMs): void {
+  #compare(rows: LagStreamRows, known: LagStreamRows | undefined, firstSeenAt: LocalMs, now: LocalMs): void {
     for (const [name, row] of rows) {
       const before = known?.get(name);
       if (row === before) continue;
-      this.#series.keepOnly(row.key, (server) => row.copies.some((copy) => copy.server === server));
-      if (row.copies.length < 2) continue;
-      const leaderAsOf = row.copies.find(({ store }) => store.kind === 'leader')?.asOf ?? null;
-      for (const copy of row.copies) {
-        const wasKnown = isKnownIn(before, copy);
+      this.#series.keepOnly(row.key, (server) => row.replicas.some((replica) => replica.server === server));
+      if (row.replicas.length < 2) continue;
+      const leaderAsOf = row.replicas.find(({ store }) => store.kind === 'leader')?.asOf ?? null;
+      for (const replica of row.replicas) {
+        const wasKnown = isKnownIn(before, replica);
         // One that nobody has told of yet goes on being not known.
-        const word = wordOf(copy, leaderAsOf, now) ?? (wasKnown ? null : { at: now, value: gap, bound: 0 });
-        if (copy.server !== null && word) this.#note(row.key, copy.server, word, wasKnown, heardAt, now);
+        const point = lagPointOf(replica, leaderAsOf, now) ?? (wasKnown ? null : { at: now, value: gap, bound: 0 });
+        if (replica.server !== null && point) this.#note(row.key, replica.server, point, wasKnown, firstSeenAt, now);
       }
     }
     for (const [name, { key }] of known ?? []) if (!rows.has(name)) this.#series.keepOnly(key, () => false);
   }
 
-  #note(stream: StreamKey, server: ServerName, word: Word, wasKnown: boolean, heardAt: LocalMs, now: LocalMs): void {
-    const { at, value, bound } = word;
+  #note(
+    stream: StreamKey,
+    server: ServerName,
+    point: LagPoint,
+    wasKnown: boolean,
+    firstSeenAt: LocalMs,
+    now: LocalMs,
+  ): void {
+    const { at, value, bound } = point;
     const known = this.#series.get(stream, server);
     if (known) {
       this.#series.append(known, at, value, bound, now);
@@ -124,16 +131,16 @@ export class LagHistory {
     }
     // Not known, and never was: nothing begins here. Complete all the time: nothing to keep.
     if (value === (wasKnown ? 0 : gap)) return;
-    if (value === 0 && (known === null || now - heardAt <= settling)) return;
+    if (value === 0 && (known === null || now - firstSeenAt <= settling)) return;
     const series = this.#series.begin(stream, server, Math.max(value, bound), now);
     if (!series) return;
-    if (wasKnown && known === undefined) this.#series.append(series, Math.min(heardAt, at - 1), 0, 0, now);
+    if (wasKnown && known === undefined) this.#series.append(series, Math.min(firstSeenAt, at - 1), 0, 0, now);
     this.#series.append(series, at, value, bound, now);
   }
 }
 
 /** When the latest round ended that asks where copies are; `null`: there was none. */
-function lastAsked({ rounds }: ClusterModel): LocalMs | null {
+function lastPolledAt({ rounds }: ClusterModel): LocalMs | null {
   let latest: LocalMs | null = null;
   for (const request of ['placement', 'account', 'configuration'] as const) {
     const endedAt = rounds.get(request)?.endedAt;
@@ -143,7 +150,7 @@ function lastAsked({ rounds }: ClusterModel): LocalMs | null {
 }
 
 /** Messages behind; {@link gap} where that is not known. A bound is no value. */
-export function valueOf(store: StoreLamp): number {
+export function lagValueOf(store: StoreStatus): number {
   switch (store.kind) {
     case 'leader':
     case 'complete':
@@ -157,27 +164,31 @@ export function valueOf(store: StoreLamp): number {
 }
 
 /** How far a copy is behind from a moment on; {@link gap}: not known, of a silent copy with the bound that is known now. */
-interface Word {
+interface LagPoint {
   readonly at: LocalMs;
   readonly value: number;
   readonly bound: number;
 }
 
 /** `null`: its reply, or that of its leader, is still on its way. */
-function wordOf({ presence, store, asOf }: ReplicaModel, leaderAsOf: LocalMs | null, now: LocalMs): Word | null {
-  const value = valueOf(store);
+function lagPointOf(
+  { presence, store, asOf }: ReplicaModel,
+  leaderAsOf: LocalMs | null,
+  now: LocalMs,
+): LagPoint | null {
+  const value = lagValueOf(store);
   const bound = store.kind === 'atMost' ? approximate(store.messages) : 0;
   // Silence begins right after the last word.
   if (presence.kind === 'silent') return { at: localMs(presence.since + 1), value, bound };
   if (asOf === null) return { at: now, value, bound };
   const apart = leaderAsOf === null ? 0 : leaderAsOf - asOf;
   // As silent as to its streams.
-  if (value === gap) return { at: apart > oneReply ? localMs(asOf + 1) : now, value, bound };
-  return Math.abs(apart) > oneReply ? null : { at: asOf < now ? asOf : now, value, bound };
+  if (value === gap) return { at: apart > maxReplySpread ? localMs(asOf + 1) : now, value, bound };
+  return Math.abs(apart) > maxReplySpread ? null : { at: asOf < now ? asOf : now, value, bound };
 }
 
 /** Of a copy without a history: then it was complete ever since. */
 function isKnownIn(before: StreamModel | undefined, { server }: ReplicaModel): boolean {
-  const last = before?.copies.find((other) => other.server === server);
-  return last !== undefined && valueOf(last.store) !== gap;
+  const last = before?.replicas.find((other) => other.server === server);
+  return last !== undefined && lagValueOf(last.store) !== gap;
 }

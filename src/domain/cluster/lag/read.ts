@@ -1,8 +1,8 @@
 import type { ServerName } from '../../base/ids';
-import type { StreamModel } from '../model/model';
-import { withBlind } from './blind';
-import { valueOf, type LagHistory } from './history';
-import type { LagSeries } from './model';
+import type { StreamModel } from '../model/cluster-model';
+import { withBlindPeriods } from './blind-periods';
+import { lagValueOf, type LagHistory } from './history';
+import type { LagSeries } from './lag-model';
 
 const nothing = new Float64Array(0);
 
@@ -14,7 +14,7 @@ export function readSeries(history: LagHistory, stream: StreamModel, server: Ser
   const { key, account, accountName, name } = stream;
   const series = history.of(key, server);
   const points = series
-    ? withBlind(series.times(), series.values(), history.blind.times)
+    ? withBlindPeriods(series.times(), series.values(), history.blind.times)
     : series === undefined
       ? neverBehind(history, stream, server)
       : { times: nothing, values: nothing };
@@ -22,16 +22,22 @@ export function readSeries(history: LagHistory, stream: StreamModel, server: Ser
 }
 
 function neverBehind(history: LagHistory, stream: StreamModel, server: ServerName) {
-  const copy = stream.copies.find((other) => other.server === server);
-  const since = history.heardAt(stream);
-  if (since === null || !copy || valueOf(copy.store) !== 0) return { times: nothing, values: nothing };
-  return withBlind([since], [0], history.blind.times);
+  const replica = stream.replicas.find((other) => other.server === server);
+  const since = history.firstSeenAt(stream);
+  if (since === null || !replica || lagValueOf(replica.store) !== 0) return { times: nothing, values: nothing };
+  return withBlindPeriods([since], [0], history.blind.times);
 }
 
 /** Changes whenever {@link readSeries} would say something else. */
 export function seriesVersion(history: LagHistory, stream: StreamModel, server: ServerName): string {
   const series = history.of(stream.key, server);
-  const copy = stream.copies.find((other) => other.server === server);
-  const own = series ? series.version : series === null ? 'dropped' : copy && valueOf(copy.store) === 0 ? 'even' : '';
+  const replica = stream.replicas.find((other) => other.server === server);
+  const own = series
+    ? series.version
+    : series === null
+      ? 'dropped'
+      : replica && lagValueOf(replica.store) === 0
+        ? 'even'
+        : '';
   return `${history.blind.version} ${own}`;
 }

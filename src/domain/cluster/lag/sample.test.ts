@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { valueAt } from '../../../testing/lag';
 import { fc, test } from '../../../testing/property';
-import { gap } from './reduce';
-import { readingOf, sampleSeries, type Sample } from './sample';
+import { gap } from './downsample';
+import { peakAndLatest, sampleSeries, type Sample } from './sample';
 
 const series = (...points: readonly (readonly [number, number])[]) => ({
   times: Float64Array.from(points, ([at]) => at),
@@ -51,7 +51,7 @@ describe('series in steps', () => {
 
   it('tell the most and the latest of a series', () => {
     const samples = sampleSeries([series([0, 4], [33, 90], [60, 2]), series([0, 4], [95, gap]), series()], window);
-    expect([0, 1, 2].map((index) => readingOf(samples, index))).toEqual([
+    expect([0, 1, 2].map((index) => peakAndLatest(samples, index))).toEqual([
       { most: 90, now: 2 },
       { most: 4, now: null },
       { most: null, now: null },

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { pairsOf, valueAt, type Points } from '../../../testing/lag';
 import { fc, test } from '../../../testing/property';
-import { gap, lagSpans } from './reduce';
-import { Series } from './series';
+import { gap, lagSpans } from './downsample';
+import { LagSeriesBuffer } from './series';
 
-function seriesOf(...points: readonly (readonly [number, number])[]): Series {
-  const series = new Series();
+function seriesOf(...points: readonly (readonly [number, number])[]): LagSeriesBuffer {
+  const series = new LagSeriesBuffer();
   for (const [at, value] of points) series.append(at, value);
   return series;
 }
 
-const pointsOf = (series: Series) => pairsOf({ times: series.times(), values: series.values() });
+const pointsOf = (series: LagSeriesBuffer) => pairsOf({ times: series.times(), values: series.values() });
 
 describe('the history of one copy', () => {
   it('keeps changes only', () => {
@@ -110,8 +110,8 @@ describe('the history of one copy', () => {
 });
 
 /** A copy that changes every 2 s for a day and two hours. */
-function busyDay(): { readonly series: Series; readonly end: number } {
-  const series = new Series();
+function busyDay(): { readonly series: LagSeriesBuffer; readonly end: number } {
+  const series = new LagSeriesBuffer();
   const end = 26 * 3_600_000;
   for (let at = 0; at <= end; at += 2_000) {
     series.append(at, (at / 2_000) % 60);
@@ -154,13 +154,13 @@ const steps = fc.array(
 interface Kept {
   readonly oracle: Points;
   readonly kept: Points;
-  readonly series: Series;
+  readonly series: LagSeriesBuffer;
   readonly now: number;
 }
 
 /** The same steps once as they are, once through a series that tidies up as it goes. */
 function walk(of: readonly (readonly [number, number])[]): Kept {
-  const series = new Series();
+  const series = new LagSeriesBuffer();
   const times: number[] = [];
   const values: number[] = [];
   let now = 1_000_000;

@@ -1,4 +1,4 @@
-import { gap, lagSpans, reduced } from './reduce';
+import { gap, lagSpans, downsample } from './downsample';
 
 /** What a series costs beyond its points, measured in V8 (bytes). */
 const overhead = 380;
@@ -8,7 +8,7 @@ const firstCapacity = 4;
  * How far one copy was behind over time (messages): the moments at which that changed, so that a value holds until the
  * next. Points of more than an hour ago are reduced to the highest and the last of each minute; gaps stay where they are.
  */
-export class Series {
+export class LagSeriesBuffer {
   /** Since when the copy is behind or not known, without a break; `null` while it is complete. */
   since: number | null = null;
   /** Highest value among the points, and when. */
@@ -83,7 +83,7 @@ export class Series {
   /** Reduces what is older than an hour and drops what is older than a day. */
   compact(now: number): void {
     this.#compactedAt = now;
-    const { times, values } = reduced(this.times(), this.values(), now);
+    const { times, values } = downsample(this.times(), this.values(), now);
     if (times.length === this.#length) return;
     this.#points = new Float64Array(2 * Math.max(firstCapacity, capacityFor(times.length)));
     for (const [index, time] of times.entries()) this.#points.set([time, values[index] ?? gap], 2 * index);
@@ -119,7 +119,7 @@ function capacityFor(points: number): number {
   return 2 ** Math.ceil(Math.log2(Math.max(points, 1)));
 }
 
-function highest(times: ArrayLike<number>, values: ArrayLike<number>): Series['peak'] {
+function highest(times: ArrayLike<number>, values: ArrayLike<number>): LagSeriesBuffer['peak'] {
   let peak = { value: 0, at: 0 };
   for (let index = 0; index < values.length; index += 1) {
     const value = values[index] ?? gap;

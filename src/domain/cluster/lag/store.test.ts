@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
 import { accountId, domainName, serverName, streamKey, streamName, type StreamKey } from '../../base/ids';
-import { gap, lagSpans } from './reduce';
+import { gap, lagSpans } from './downsample';
 import { lagBudget, SeriesStore } from './store';
 
 const keyOf = (name: string | number) => streamKey(domainName(''), accountId('APP'), streamName(`S${name}`));

@@ -1,6 +1,6 @@
 import type { ServerName, StreamKey } from '../../base/ids';
-import { lagSpans } from './reduce';
-import { Series } from './series';
+import { lagSpans } from './downsample';
+import { LagSeriesBuffer } from './series';
 
 /** Bytes that all series together may take. */
 export const lagBudget = 24 * 1024 * 1024;
@@ -8,7 +8,7 @@ export const lagBudget = 24 * 1024 * 1024;
 /** What the maps cost for a stream and for a copy, roughly (bytes). */
 const entryCost = { stream: 120, copy: 60 } as const;
 
-export interface LagUse {
+export interface LagMemoryUsage {
   /** Copies with a history. */
   readonly kept: number;
   /** Copies whose history was given up for those of worse ones, within the last day. */
@@ -18,13 +18,13 @@ export interface LagUse {
 }
 
 /** A series, or when (ms since 1970) it was last given up. */
-type Entry = Series | number;
-type Copies = Map<ServerName, Entry>;
+type Entry = LagSeriesBuffer | number;
+type ReplicaEntries = Map<ServerName, Entry>;
 
 /** The series of copies within a fixed memory: when there is no room, those least behind go first, and are counted. */
 export class SeriesStore {
   readonly #budget: number;
-  readonly #streams = new Map<StreamKey, Copies>();
+  readonly #streams = new Map<StreamKey, ReplicaEntries>();
   #bytes = 0;
   #kept = 0;
   #dropped = 0;
@@ -35,30 +35,30 @@ export class SeriesStore {
     this.#budget = budget;
   }
 
-  get use(): LagUse {
+  get use(): LagMemoryUsage {
     return { kept: this.#kept, dropped: this.#dropped, bytes: this.#bytes, budget: this.#budget };
   }
 
   /** `null`: dropped; `undefined`: there was none. */
-  get(stream: StreamKey, server: ServerName): Series | null | undefined {
+  get(stream: StreamKey, server: ServerName): LagSeriesBuffer | null | undefined {
     const entry = this.#streams.get(stream)?.get(server);
     return typeof entry === 'number' ? null : entry;
   }
 
   /** A new series for a copy that is `worth` messages behind; `null` where there is no room for it. */
-  begin(stream: StreamKey, server: ServerName, worth: number, now: number): Series | null {
+  begin(stream: StreamKey, server: ServerName, worth: number, now: number): LagSeriesBuffer | null {
     if (this.#bytes > 0.75 * this.#budget && worth <= this.#floor) {
       this.#put(stream, server, now);
       this.#makeRoom(now);
       return null;
     }
-    const series = new Series();
+    const series = new LagSeriesBuffer();
     this.#put(stream, server, series);
     return series;
   }
 
   /** A value from `at` on; of a silent copy also the bound that is known now. May cost other series their place. */
-  append(series: Series, at: number, value: number, bound: number, now: number): void {
+  append(series: LagSeriesBuffer, at: number, value: number, bound: number, now: number): void {
     const before = series.bytes;
     series.append(at, value);
     series.bound = bound;
@@ -68,10 +68,10 @@ export class SeriesStore {
 
   /** Forgets the copies of a stream of which `keeps` is false. */
   keepOnly(stream: StreamKey, keeps: (server: ServerName, entry: Entry) => boolean): void {
-    const copies = this.#streams.get(stream);
-    if (!copies) return;
-    for (const [server, entry] of copies) if (!keeps(server, entry)) this.#remove(copies, server, entry);
-    if (copies.size > 0) return;
+    const replicas = this.#streams.get(stream);
+    if (!replicas) return;
+    for (const [server, entry] of replicas) if (!keeps(server, entry)) this.#remove(replicas, server, entry);
+    if (replicas.size > 0) return;
     this.#streams.delete(stream);
     this.#bytes -= entryCost.stream;
   }
@@ -96,8 +96,10 @@ export class SeriesStore {
   /** Gives up the histories of those least behind, a tenth of the budget at once. */
   #makeRoom(now: number): void {
     if (this.#bytes <= this.#budget) return;
-    const all = [...this.#streams].flatMap(([stream, copies]) =>
-      [...copies].flatMap(([server, entry]) => (typeof entry === 'number' ? [] : [{ stream, server, series: entry }])),
+    const all = [...this.#streams].flatMap(([stream, replicas]) =>
+      [...replicas].flatMap(([server, entry]) =>
+        typeof entry === 'number' ? [] : [{ stream, server, series: entry }],
+      ),
     );
     for (const { stream, server, series } of all.sort((a, b) => a.series.score - b.series.score)) {
       if (this.#bytes <= 0.9 * this.#budget) break;
@@ -107,20 +109,20 @@ export class SeriesStore {
   }
 
   #put(stream: StreamKey, server: ServerName, entry: Entry): void {
-    let copies = this.#streams.get(stream);
-    if (!copies) {
-      copies = new Map<ServerName, Entry>();
-      this.#streams.set(stream, copies);
+    let replicas = this.#streams.get(stream);
+    if (!replicas) {
+      replicas = new Map<ServerName, Entry>();
+      this.#streams.set(stream, replicas);
       this.#bytes += entryCost.stream;
     }
-    const old = copies.get(server);
+    const old = replicas.get(server);
     if (old !== undefined) this.#count(old, -1);
-    copies.set(server, entry);
+    replicas.set(server, entry);
     this.#count(entry, 1);
   }
 
-  #remove(copies: Copies, server: ServerName, entry: Entry): void {
-    copies.delete(server);
+  #remove(replicas: ReplicaEntries, server: ServerName, entry: Entry): void {
+    replicas.delete(server);
     this.#count(entry, -1);
   }
 

@@ -3,7 +3,7 @@ import { aCluster, type TestCluster } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { domainName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
-import { answeringIn, arrange, peerKey } from './arrange';
+import { arrangeMetaGroup, peerKey, respondingIn } from './arrange';
 
 /** What the servers of a cluster say, with a tag for each that has one. */
 function polled(cluster: TestCluster, tags: Readonly<Record<string, string>>): readonly Observation[] {
@@ -20,7 +20,7 @@ function arranged(cluster: TestCluster, tags: Readonly<Record<string, string>> =
   const model = modelOf(polled(cluster, tags), 100);
   const meta = model.metas.get(domainName(domain));
   if (!meta) throw new Error('no meta group');
-  return arrange(meta, [...model.metas.values()], [...model.servers.values()]);
+  return arrangeMetaGroup(meta, [...model.metas.values()], [...model.servers.values()]);
 }
 
 /** `C1: az:a♛[n2] az:b[n3 n4]` */
@@ -44,13 +44,13 @@ describe('members of the meta group', () => {
 
   it('of a zone are counted with the leader', () => {
     const group = arranged(five.kill('n4'), { n1: 'az:a', n2: 'az:a', n3: 'az:b', n4: 'az:b', n5: 'az:c' });
-    expect(group.clusters[0]?.zones.map(answeringIn)).toEqual([
+    expect(group.clusters[0]?.zones.map(respondingIn)).toEqual([
       { have: 2, of: 2 },
       { have: 1, of: 1 },
       { have: 1, of: 1 },
     ]);
     // It never told where it stands.
-    expect(group.clusters[1]?.zones.map(answeringIn)).toEqual([{ have: 0, of: 1 }]);
+    expect(group.clusters[1]?.zones.map(respondingIn)).toEqual([{ have: 0, of: 1 }]);
   });
 
   it('keep a zone in which only the leader stands', () => {

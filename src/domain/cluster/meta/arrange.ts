@@ -1,7 +1,7 @@
 import { compareNames } from '../../../lib/compare-names';
 import type { ClusterName, ServerName } from '../../base/ids';
-import type { MetaGroup, MetaPeer, ServerModel } from '../model/model';
-import { isStaying } from '../model/presence';
+import type { MetaGroup, MetaPeer, ServerModel } from '../model/cluster-model';
+import { isInService } from '../model/presence';
 import { isZoneTag } from '../model/zones';
 
 /** The members of a meta group by where they stand; the leader apart. */
@@ -9,7 +9,7 @@ export interface MetaArrangement {
   readonly leader: MetaPeer | null;
   /** Sorted by name; the one of members that nobody can place comes last. */
   readonly clusters: readonly MetaCluster[];
-  readonly outsiders: readonly Outsider[];
+  readonly outsiders: readonly NonPeerServer[];
 }
 
 export interface MetaCluster {
@@ -31,7 +31,7 @@ export interface MetaZone {
 }
 
 /** A server that runs JetStream and has no vote in this group. */
-export interface Outsider {
+export interface NonPeerServer {
   readonly server: ServerModel;
   /** `alone`: in a domain of its own, without a meta group. `notMember`: of this domain, but the leader does not list it. */
   readonly why: 'alone' | 'notMember';
@@ -43,7 +43,7 @@ export function peerKey({ server, peer }: MetaPeer): string {
 }
 
 /** `metas`: all groups, so that servers of other groups are not taken for outsiders. */
-export function arrange(
+export function arrangeMetaGroup(
   meta: MetaGroup,
   metas: readonly MetaGroup[],
   servers: readonly ServerModel[],
@@ -66,7 +66,7 @@ export function arrange(
   return {
     leader: meta.peers.find(({ role }) => role === 'leader') ?? null,
     clusters: clusters.toSorted((a, b) => byName(a.name, b.name)),
-    outsiders: outsidersOf(meta, metas, servers),
+    outsiders: nonPeersOf(meta, metas, servers),
   };
 }
 
@@ -81,15 +81,15 @@ function zoneOf(tag: string, peers: readonly MetaPeer[]): MetaZone {
   };
 }
 
-function outsidersOf(
+function nonPeersOf(
   meta: MetaGroup,
   metas: readonly MetaGroup[],
   servers: readonly ServerModel[],
-): readonly Outsider[] {
+): readonly NonPeerServer[] {
   const grouped = new Set(metas.map(({ domain }) => domain));
   const isFirst = metas[0]?.domain === meta.domain;
   return servers
-    .flatMap((server): readonly Outsider[] => {
+    .flatMap((server): readonly NonPeerServer[] => {
       if (server.jetstream !== true) return [];
       if (server.domain === meta.domain) return server.metaRole === 'notMember' ? [{ server, why: 'notMember' }] : [];
       return isFirst && !grouped.has(server.domain) ? [{ server, why: 'alone' }] : [];
@@ -98,9 +98,9 @@ function outsidersOf(
 }
 
 /** Members of a zone that answer and stay, the leader among them. */
-export function answeringIn({ peers, hasLeader }: MetaZone): { readonly have: number; readonly of: number } {
+export function respondingIn({ peers, hasLeader }: MetaZone): { readonly have: number; readonly of: number } {
   const leader = hasLeader ? 1 : 0;
-  const have = peers.filter(({ presence }) => isStaying(presence)).length;
+  const have = peers.filter(({ presence }) => isInService(presence)).length;
   return { have: have + leader, of: peers.length + leader };
 }
 

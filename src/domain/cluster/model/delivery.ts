@@ -3,7 +3,7 @@ import type { DurationMs, ServerMs } from '../../base/time';
 import type { ConsumerConfig, ConsumerDetail } from '../../replies/jsz';
 
 /** Whether messages reach the clients of a consumer. */
-export type Delivery =
+export type DeliveryStatus =
   | 'open'
   /** As many messages wait for an acknowledgement as may, and none comes. */
   | 'stalled'
@@ -11,16 +11,16 @@ export type Delivery =
   | 'unbound';
 
 /** Whoever needs longer for a message says so, or gets it again. */
-const shortestWait: DurationMs = 10_000;
+const minStallTime: DurationMs = 10_000;
 
 /** What the leader of a consumer says at `now`, by its own clock. Where nothing waits, nothing is kept from anybody. */
-export function deliveryOf(detail: ConsumerDetail, config: ConsumerConfig | null, now: ServerMs): Delivery {
+export function deliveryOf(detail: ConsumerDetail, config: ConsumerConfig | null, now: ServerMs): DeliveryStatus {
   if (config === null || detail.paused || compare(detail.pending, 0) <= 0) return 'open';
   if (config.deliverSubject !== null && !detail.pushBound) return 'unbound';
   if (!isAtLimit(detail.ackPending, config)) return 'open';
   const acknowledged = detail.ackFloor.lastActive ?? detail.created;
-  const patience = Math.max(shortestWait, config.ackWait ?? 0);
-  return acknowledged !== null && now - acknowledged > patience ? 'stalled' : 'open';
+  const stallTime = Math.max(minStallTime, config.ackWait ?? 0);
+  return acknowledged !== null && now - acknowledged > stallTime ? 'stalled' : 'open';
 }
 
 function isAtLimit(ackPending: Count, { maxAckPending }: ConsumerConfig): boolean {

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, streamConfig, streamState } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
 import type { SourceFacts } from '../../replies/jsz';
-import { conditionMark, conditionOf, conditions, intakeOf, type Intake } from './health';
+import { conditionMark, conditionOf, conditions, intakeOf, type IntakeStatus } from './health';
 
 const config = streamConfig({ name: 'S', replicas: 3 });
 const state = { ...streamState(100), messages: 100, bytes: 10_000 };
 const origin: SourceFacts = { name: 'ORIGIN', lag: 0, active: 300, error: null };
 
 describe('what comes into a stream', () => {
-  it.each<[string, Partial<typeof config>, readonly SourceFacts[], Intake]>([
+  it.each<[string, Partial<typeof config>, readonly SourceFacts[], IntakeStatus]>([
     ['without limits', {}, [], 'open'],
     ['that is sealed', { sealed: true, discard: 'new', maxMessages: 100 }, [], 'sealed'],
     ['that refuses messages beyond a number of them', { discard: 'new', maxMessages: 100 }, [], 'full'],
@@ -22,17 +22,17 @@ describe('what comes into a stream', () => {
     ['whose origin was never heard', {}, [{ ...origin, active: null }], 'stalled'],
     ['whose origin refuses', {}, [{ ...origin, error: 'stream not found' }], 'stalled'],
   ])('%s', (_, change, origins, intake) => {
-    expect(intakeOf({ config: { ...config, ...change }, state, origins, ledFor: null })).toBe(intake);
+    expect(intakeOf({ config: { ...config, ...change }, state, upstreams: origins, ledFor: null })).toBe(intake);
   });
 
   it('is awaited from an origin that was never heard for as long as one may be silent', () => {
     const origins = [{ ...origin, active: null }];
-    const after = (ledFor: number) => intakeOf({ config, state, origins, ledFor });
+    const after = (ledFor: number) => intakeOf({ config, state, upstreams: origins, ledFor });
     expect([0, 10_000, 10_001].map(after)).toEqual(['open', 'open', 'stalled']);
   });
 
   it('is not hindered by what is not known yet', () => {
-    expect(intakeOf({ config: null, state: null, origins: [], ledFor: null })).toBe('open');
+    expect(intakeOf({ config: null, state: null, upstreams: [], ledFor: null })).toBe('open');
   });
 });
 

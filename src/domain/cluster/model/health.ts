@@ -3,7 +3,7 @@ import type { DurationMs, LocalMs } from '../../base/time';
 import type { SourceFacts, StreamConfig, StreamState } from '../../replies/jsz';
 import { isStuck, type Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
-import type { Mark, ReplicaModel, ServerHealth, StreamModel } from './model';
+import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model';
 
 /** How the copies of a stream are. */
 export type StreamHealth =
@@ -20,7 +20,7 @@ export type StreamHealth =
   | 'unknown';
 
 /** Whether messages come in, as far as the copies allow it. */
-export type Intake =
+export type IntakeStatus =
   | 'open'
   /** At a limit with `discard: new`: it refuses messages. */
   | 'full'
@@ -29,7 +29,7 @@ export type Intake =
   | 'sealed';
 
 /** What is said of a stream in a word. */
-export type Condition = StreamHealth | Exclude<Intake, 'open'>;
+export type Condition = StreamHealth | Exclude<IntakeStatus, 'open'>;
 
 /** The worst first. */
 export const conditions: readonly Condition[] = [
@@ -46,7 +46,7 @@ export const conditions: readonly Condition[] = [
   'healthy',
 ];
 
-export const conditionMark: Readonly<Record<Condition, Mark>> = {
+export const conditionMark: Readonly<Record<Condition, HealthMark>> = {
   healthy: 'ok',
   sealed: 'ok',
   catchingUp: 'busy',
@@ -68,7 +68,7 @@ export interface HealthInput {
   readonly reported: boolean;
   readonly quorum: Quorum;
   readonly leadership: Leadership;
-  readonly copies: readonly ReplicaModel[];
+  readonly replicas: readonly ReplicaModel[];
   readonly configured: number | null;
   readonly reconfiguring: boolean;
   /** Every copy is on a server that is known not to answer anybody. */
@@ -77,15 +77,15 @@ export interface HealthInput {
 }
 
 export function healthOf(input: HealthInput): StreamHealth {
-  const { reported, quorum, leadership, copies, configured, reconfiguring, lost, now } = input;
+  const { reported, quorum, leadership, replicas, configured, reconfiguring, lost, now } = input;
   if (!reported) return lost ? 'unreachable' : 'unknown';
   if (quorum.have === null || leadership.kind === 'unknown') return 'unknown';
   if (leadership.kind === 'noQuorum') return 'noQuorum';
   if (leadership.kind === 'electing') return isStuck(leadership, now) ? 'leaderless' : 'electing';
-  const voters = copies.filter(({ role }) => role !== 'pending');
+  const voters = replicas.filter(({ role }) => role !== 'pending');
   const missing = configured !== null && quorum.of < configured && !reconfiguring;
   if (missing || quorum.have < quorum.of || voters.some(({ contact }) => contact.kind === 'lost')) return 'reduced';
-  if (reconfiguring || voters.length < copies.length) return 'catchingUp';
+  if (reconfiguring || voters.length < replicas.length) return 'catchingUp';
   if (voters.some(({ mark }) => mark === 'busy')) return 'catchingUp';
   return voters.every(({ mark }) => mark === 'ok') ? 'healthy' : 'unknown';
 }
@@ -94,16 +94,16 @@ export interface IntakeInput {
   readonly config: StreamConfig | null;
   readonly state: StreamState | null;
   /** By the word of its leader; none without one. */
-  readonly origins: readonly SourceFacts[];
+  readonly upstreams: readonly SourceFacts[];
   /** How long that one has led: it hears from an origin only after a moment. `null`: not known. */
   readonly ledFor: DurationMs | null;
 }
 
 /** Nothing is known to hinder a stream whose configuration was not read yet. */
-export function intakeOf({ config, state, origins, ledFor }: IntakeInput): Intake {
+export function intakeOf({ config, state, upstreams, ledFor }: IntakeInput): IntakeStatus {
   if (config?.sealed === true) return 'sealed';
   if (config !== null && state !== null && isFull(config, state)) return 'full';
-  return origins.some((origin) => isStalled(origin, ledFor)) ? 'stalled' : 'open';
+  return upstreams.some((upstream) => isStalled(upstream, ledFor)) ? 'stalled' : 'open';
 }
 
 /** Would the next message of the usual size be refused? With `discard: old` it takes the place of others. */
@@ -118,16 +118,16 @@ function reaches(value: Count, limit: Limit): boolean {
 }
 
 /** A consumer of an origin sends a heartbeat each second, and is made anew after ten without one (`sourceHealthCheckInterval`). */
-export const originSilentAfter: DurationMs = 10_000;
+export const upstreamStalledAfter: DurationMs = 10_000;
 
 function isStalled({ active, error }: SourceFacts, ledFor: DurationMs | null): boolean {
-  return error !== null || (active ?? ledFor ?? Infinity) > originSilentAfter;
+  return error !== null || (active ?? ledFor ?? Infinity) > upstreamStalledAfter;
 }
 
 /** After its start, and while leaders change, a server finds itself unhealthy for some seconds (ms). */
-const passing: DurationMs = 30_000;
+const transientPeriod: DurationMs = 30_000;
 
 /** Has it said for so long that it is unhealthy that this does not pass by itself? */
 export function isUnhealthy(health: ServerHealth | null): health is ServerHealth {
-  return health !== null && !health.ok && health.asOf - health.since >= passing;
+  return health !== null && !health.ok && health.asOf - health.since >= transientPeriod;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { at, peerRow } from '../../../testing/builders';
 import type { PeerFacts } from '../../replies/raft';
-import { contactLamp } from '../raft/lamps';
+import { contactStatus } from '../raft/replica-status';
+import type { HealthMark, Presence } from './cluster-model';
 import { contactOf, followerMark, logFollowerMark, worstMark } from './marks';
-import type { Mark, Presence } from './model';
 
 const answering: Presence = { kind: 'answering' };
 const silent: Presence = { kind: 'silent', since: at(1_000), missed: 1, announced: null };
@@ -12,10 +12,10 @@ const others: readonly Presence[] = [silent, { kind: 'neverHeard' }, { kind: 'un
 describe('the mark of a follower', () => {
   const mark = (change: Partial<PeerFacts>, presence: Presence = answering) => {
     const row = peerRow('n2', change);
-    return followerMark(presence, contactLamp(row), row);
+    return followerMark(presence, contactStatus(row), row);
   };
 
-  it.each<[Partial<PeerFacts>, Mark]>([
+  it.each<[Partial<PeerFacts>, HealthMark]>([
     [{}, 'ok'],
     [{ lag: 5, current: true }, 'ok'],
     [{ lag: 0, current: false }, 'ok'],
@@ -33,7 +33,7 @@ describe('the mark of a follower', () => {
   it('is busy where nothing but the log tells, once entries are missing in two polls in a row', () => {
     const row = peerRow('n2', { lag: 5, current: false });
     const mark = (lasting: boolean) =>
-      logFollowerMark(answering, contactLamp(row), { kind: 'behind', entries: 5, lasting }, row);
+      logFollowerMark(answering, contactStatus(row), { kind: 'behind', entries: 5, lasting }, row);
     expect([mark(false), mark(true)]).toEqual(['ok', 'busy']);
   });
 
@@ -66,7 +66,7 @@ describe('the contact of a follower', () => {
 });
 
 describe('the worst of some marks', () => {
-  it.each<[readonly Mark[], Mark]>([
+  it.each<[readonly HealthMark[], HealthMark]>([
     [['ok'], 'ok'],
     [['ok', 'busy'], 'busy'],
     [['busy', 'unknown', 'ok'], 'unknown'],

@@ -1,27 +1,27 @@
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { Round } from '../../replies/observation';
-import { lastHeard, type Facts, type ServerFacts } from '../facts/facts';
+import { lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
 import type { Quorum } from '../raft/quorum';
-import { isCountedOffline, type PeerWords } from './leaving';
-import type { Presence } from './model';
+import type { Presence } from './cluster-model';
+import { isCountedOffline, type PeerReports } from './lame-duck';
 
 /** Without any sign of life or round for that long, nothing is known of anybody: rounds come every 2 s. */
 const evidenceHorizon: DurationMs = 10_000;
 /** Rounds that a server misses before it counts as silent where something is done about it: one may have been slow. */
-const missedUntilSilent = 2;
+const missedPollsThreshold = 2;
 
 /** Liveness rounds that say something of single servers: not interrupted, and somebody answered. Newest first. */
-export function usableRounds(facts: Facts): readonly Round[] {
+export function usableRounds(facts: ClusterFacts): readonly Round[] {
   return (facts.rounds.get('liveness') ?? []).filter(
     ({ interrupted, answered }) => !interrupted && answered.length > 0,
   );
 }
 
 /** What the presence of every server is read from. */
-export interface Sight {
-  readonly facts: Facts;
+export interface PresenceInput {
+  readonly facts: ClusterFacts;
   readonly rounds: readonly Round[];
-  readonly peerWords: PeerWords;
+  readonly peerReports: PeerReports;
   readonly now: LocalMs;
 }
 
@@ -29,24 +29,25 @@ export interface Sight {
  * Does the server answer? Decided by our own rounds only: `offline` comes 150 s late after a crash. After a new
  * connection nobody answers until heard on it: the server that the old one went to may be the frozen one.
  */
-export function presenceOf(server: ServerFacts, { facts, rounds, peerWords, now }: Sight): Presence {
+export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, now }: PresenceInput): Presence {
   if (facts.link.state !== 'live') return { kind: 'unknown' };
-  const heard = lastHeard(server);
+  const seenAt = lastSeenAt(server);
   const announced = announcedDeparture(server);
-  const from = heard ?? announced?.at;
-  if (from === undefined) return neverHeard(rounds, now);
+  const from = seenAt ?? announced?.at;
+  if (from === undefined) return neverSeenPresence(rounds, now);
   const missed = rounds.filter(({ startedAt, answered }) => startedAt >= from && !answered.includes(server.name));
-  if (announced !== null && (heard === null || announced.how === 'shutdown'))
-    return silent(announced.at, missed.length, announced);
-  if (missed.length > 0) return isRecent(rounds, now) ? silent(from, missed.length, announced) : { kind: 'unknown' };
-  const isRecentWord = now - from <= evidenceHorizon && from >= facts.link.downAt;
-  if (!isRecentWord) return { kind: 'unknown' };
-  if (announced === null && !isCountedOffline(server, peerWords)) return { kind: 'answering' };
+  if (announced !== null && (seenAt === null || announced.how === 'shutdown'))
+    return notRespondingPresence(announced.at, missed.length, announced);
+  if (missed.length > 0)
+    return isRecent(rounds, now) ? notRespondingPresence(from, missed.length, announced) : { kind: 'unknown' };
+  const isRecentlySeen = now - from <= evidenceHorizon && from >= facts.link.downAt;
+  if (!isRecentlySeen) return { kind: 'unknown' };
+  if (announced === null && !isCountedOffline(server, peerReports)) return { kind: 'answering' };
   return { kind: 'answering', leaving: { since: announced?.at ?? null } };
 }
 
 /** Presence of a server that is only named by others. */
-export function neverHeard(rounds: readonly Round[], now: LocalMs): Presence {
+export function neverSeenPresence(rounds: readonly Round[], now: LocalMs): Presence {
   return isRecent(rounds, now) ? { kind: 'neverHeard' } : { kind: 'unknown' };
 }
 
@@ -54,7 +55,7 @@ function isRecent(rounds: readonly Round[], now: LocalMs): boolean {
   return rounds[0] !== undefined && now - rounds[0].endedAt <= evidenceHorizon;
 }
 
-function silent(since: LocalMs, missed: number, announced: ServerFacts['departure']): Presence {
+function notRespondingPresence(since: LocalMs, missed: number, announced: ServerFacts['departure']): Presence {
   return { kind: 'silent', since, missed, announced: announced?.how ?? null };
 }
 
@@ -68,22 +69,22 @@ function announcedDeparture(server: ServerFacts): ServerFacts['departure'] {
   return departure.how === 'shutdown' && answeredAt !== null && answeredAt > departure.at ? null : departure;
 }
 
-export function isAnswering(presence: Presence): boolean {
+export function isResponding(presence: Presence): boolean {
   return presence.kind === 'answering';
 }
 
 /** In lame duck mode, and still answering. */
-export function isLeaving(presence: Presence): boolean {
+export function isInLameDuck(presence: Presence): boolean {
   return presence.kind === 'answering' && presence.leaving !== undefined;
 }
 
 /** It has said that it goes, whether it still answers or not. */
-export function isOnItsWayOut(presence: Presence): boolean {
-  return isLeaving(presence) || (presence.kind === 'silent' && presence.announced !== null);
+export function hasAnnouncedShutdown(presence: Presence): boolean {
+  return isInLameDuck(presence) || (presence.kind === 'silent' && presence.announced !== null);
 }
 
 /** It answers, and may be counted on: for new copies, as a leader, and when another one is to be stopped. */
-export function isStaying(presence: Presence): boolean {
+export function isInService(presence: Presence): boolean {
   return presence.kind === 'answering' && presence.leaving === undefined;
 }
 
@@ -91,25 +92,25 @@ export function isStaying(presence: Presence): boolean {
  * Members in lame duck mode vote until they exit: a group may work by their votes, and has to do without them. An only copy
  * has no others, and works until then.
  */
-export function withoutLeaving(quorum: Quorum, members: readonly { readonly presence: Presence }[]): Quorum {
-  const leaving = quorum.of < 2 ? 0 : members.filter(({ presence }) => isLeaving(presence)).length;
+export function withoutLameDucks(quorum: Quorum, peers: readonly { readonly presence: Presence }[]): Quorum {
+  const leaving = quorum.of < 2 ? 0 : peers.filter(({ presence }) => isInLameDuck(presence)).length;
   return leaving === 0 || quorum.have === null ? quorum : { ...quorum, have: Math.max(0, quorum.have - leaving) };
 }
 
 /** Not there for what comes next: gone, or in lame duck mode. */
-export function isMissing(presence: Presence): boolean {
-  return isGone(presence) || isLeaving(presence);
+export function isOutOfService(presence: Presence): boolean {
+  return isNotResponding(presence) || isInLameDuck(presence);
 }
 
 /** Nobody home: known not to answer, as against not knowing. */
-export function isGone(presence: Presence): boolean {
+export function isNotResponding(presence: Presence): boolean {
   return presence.kind === 'silent' || presence.kind === 'neverHeard';
 }
 
 /** Not only slow: it has said that it stops, missed enough rounds, or was never heard. In lame duck mode it may yet answer. */
-export function isSilent(presence: Presence): boolean {
+export function isConfirmedDown(presence: Presence): boolean {
   if (presence.kind === 'neverHeard') return true;
-  return presence.kind === 'silent' && (presence.announced === 'shutdown' || presence.missed >= missedUntilSilent);
+  return presence.kind === 'silent' && (presence.announced === 'shutdown' || presence.missed >= missedPollsThreshold);
 }
 
 /** Equal for rows: the count of missed rounds beyond two changes nothing there. */

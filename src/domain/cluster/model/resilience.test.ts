@@ -5,22 +5,22 @@ import { test, tries } from '../../../testing/property';
 import { modelOf, Replay } from '../../../testing/replay';
 import { rowsOf, subsetsUpTo, wide } from '../../../testing/what-if';
 import { clusterName, type ServerName } from '../../base/ids';
-import { withoutServers, type WhatIfCluster } from '../failure-impact/what-if';
-import type { ServerModel } from './model';
+import { failureImpactOf, type FailureImpactCluster } from '../failure-impact/failure-impact';
+import type { ServerModel } from './cluster-model';
 import { resilience } from './resilience';
 import { isReplicated } from './votes';
 import { zoneKinds } from './zones';
 
-const ask = (cluster: WhatIfCluster) => resilience({ ...cluster, streams: [cluster.streams] });
-const answeringOf = ({ servers }: WhatIfCluster) =>
+const ask = (cluster: FailureImpactCluster) => resilience({ ...cluster, streams: [cluster.streams] });
+const answeringOf = ({ servers }: FailureImpactCluster) =>
   servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name);
 
-function stopsSomething(cluster: WhatIfCluster, lost: readonly ServerName[]): boolean {
-  const { streams, metas } = withoutServers(cluster, lost);
+function stopsSomething(cluster: FailureImpactCluster, lost: readonly ServerName[]): boolean {
+  const { streams, metas } = failureImpactOf(cluster, lost);
   return streams.stops.some(isReplicated) || metas.some(({ fate }) => fate === 'stops');
 }
 
-function expectBruteForce(cluster: WhatIfCluster) {
+function expectBruteForce(cluster: FailureImpactCluster) {
   const { survives, answering } = ask(cluster);
   const names = answeringOf(cluster);
   expect(answering).toBe(names.length);
@@ -48,7 +48,7 @@ describe('what a cluster survives', () => {
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 const zones: Readonly<Record<string, string>> = { n1: 'az:a', n2: 'az:a', n3: 'az:b', n4: 'az:b', n5: 'az:c' };
-const tagged = (cluster: TestCluster, tags = zones): WhatIfCluster => {
+const tagged = (cluster: TestCluster, tags = zones): FailureImpactCluster => {
   const rows = rowsOf(modelOf(cluster.poll(0), 100));
   const withTag = (server: ServerModel) => ({ ...server, tags: [tags[server.name] ?? [], 'ssd'].flat() });
   return { ...rows, servers: rows.servers.map(withTag) };

@@ -1,7 +1,7 @@
 import type { DomainName, ServerName } from '../../base/ids';
-import type { MetaGroup, ServerModel } from './model';
-import { isStaying } from './presence';
-import { stopGroups, stopsWithout, type StopGroup, type StreamRows } from './stop-groups';
+import type { MetaGroup, ServerModel } from './cluster-model';
+import { failureGroups, losesQuorumWithout, type FailureGroup, type StreamRows } from './failure-groups';
+import { isInService } from './presence';
 import { metaVote } from './votes';
 import { zoneKinds, type Zone } from './zones';
 
@@ -45,10 +45,10 @@ export interface ResilienceInput {
 }
 
 export function resilience({ servers, metas, streams }: ResilienceInput): Resilience {
-  const groups = streams.flatMap((rows) => stopGroups(rows));
+  const groups = streams.flatMap((rows) => failureGroups(rows));
   const replicated = groups.filter(({ single }) => !single);
-  const votes = metaGroups(metas, servers);
-  const answering = servers.filter(({ presence }) => isStaying(presence)).length;
+  const votes = metaFailureGroups(metas, servers);
+  const answering = servers.filter(({ presence }) => isInService(presence)).length;
   const survives = [...replicated, ...votes].reduce(
     (least, { spare, voters }) => (spare < voters.length ? Math.min(least, spare) : least),
     answering,
@@ -67,13 +67,16 @@ export function resilience({ servers, metas, streams }: ResilienceInput): Resili
   };
 }
 
-export interface StopMeta extends Pick<StopGroup, 'voters' | 'spare'> {
+export interface MetaFailureGroup extends Pick<FailureGroup, 'voters' | 'spare'> {
   readonly domain: DomainName;
   readonly of: number;
 }
 
 /** The meta groups that have a quorum. */
-export function metaGroups(metas: readonly MetaGroup[], servers: readonly ServerModel[]): readonly StopMeta[] {
+export function metaFailureGroups(
+  metas: readonly MetaGroup[],
+  servers: readonly ServerModel[],
+): readonly MetaFailureGroup[] {
   const byName = new Map(servers.map((server) => [server.name, server]));
   return metas.flatMap((meta) => {
     const vote = metaVote(meta, byName);
@@ -82,11 +85,11 @@ export function metaGroups(metas: readonly MetaGroup[], servers: readonly Server
   });
 }
 
-function stoppingZones(zones: readonly Zone[], groups: readonly StopGroup[], metas: readonly StopMeta[]) {
+function stoppingZones(zones: readonly Zone[], groups: readonly FailureGroup[], metas: readonly MetaFailureGroup[]) {
   return zones
     .map(({ name, servers }) => {
       const lost: ReadonlySet<ServerName> = new Set(servers);
-      const stops = (group: Pick<StopGroup, 'voters' | 'spare'>) => stopsWithout(group, lost);
+      const stops = (group: Pick<FailureGroup, 'voters' | 'spare'>) => losesQuorumWithout(group, lost);
       const streams = groups.reduce((sum, group) => (stops(group) ? sum + group.streams.length : sum), 0);
       return { name, streams, metas: metas.filter(stops).length };
     })

@@ -1,19 +1,19 @@
 import type { AccountId, PeerId, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Mark } from './model';
+import type { HealthMark } from './cluster-model';
 import type { Resilience } from './resilience';
 
 /** What the first sentence of the overview says: what is wrong, and what the next failure would cost. */
 export interface Summary {
-  readonly mark: Mark;
+  readonly mark: HealthMark;
   /** Servers that do not answer, longest silent first. */
   readonly silent: readonly { readonly server: ServerName; readonly since: LocalMs | null }[];
   /** Servers in lame duck mode that still answer. */
   readonly leaving: readonly ServerName[];
   /** Members of meta groups that no server can name: they do not answer either. */
-  readonly strangers: readonly PeerId[];
+  readonly unnamedPeers: readonly PeerId[];
   /** Servers of which it cannot be said whether they answer. */
-  readonly unheard: readonly ServerName[];
+  readonly unknownServers: readonly ServerName[];
   readonly servers: number;
   /** Servers with JetStream that are in no cluster, and so in no meta group. */
   readonly alone: readonly ServerName[];
@@ -44,15 +44,15 @@ export interface Summary {
   /** What may be lost from now on without stopping anything. */
   readonly resilience: Resilience;
   /** Not every account has been read yet; `null`: all have. */
-  readonly reading: Reading | null;
+  readonly reading: LoadProgress | null;
   /** Not every consumer of the known streams has been read yet; `null`: all have. */
-  readonly readingConsumers: Reading | null;
+  readonly readingConsumers: LoadProgress | null;
   /** Accounts whose streams on silent servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
 }
 
 /** How much has been read of what the servers count. */
-export interface Reading {
+export interface LoadProgress {
   readonly read: number;
   /** By the servers' own totals. */
   readonly of: number;

@@ -28,21 +28,21 @@ describe('a tally', () => {
     const { streams } = modelOf(three.withStream('A', ['n1']).poll(0), 100);
     tallyOf([streams]);
     expect(tallyOf([streams, new Map()])).toMatchObject({ streams: 1 });
-    expect(own(tallyOf([streams]), 'n1')).toMatchObject({ copies: 1, single: 1 });
+    expect(own(tallyOf([streams]), 'n1')).toMatchObject({ replicaCount: 1, single: 1 });
   });
 });
 
 describe('the share of a server', () => {
   it('is what it leads, holds, and holds alone', () => {
     const tally = tallied(three.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n1']).poll(0));
-    expect(own(tally, 'n1')).toEqual({ leads: 2, copies: 2, onlyCopies: 1, single: 1, stops: 0 });
-    expect(own(tally, 'n2')).toEqual({ leads: 0, copies: 1, onlyCopies: 0, single: 0, stops: 0 });
+    expect(own(tally, 'n1')).toEqual({ leads: 2, replicaCount: 2, singleReplicaCount: 1, single: 1, stops: 0 });
+    expect(own(tally, 'n2')).toEqual({ leads: 0, replicaCount: 1, singleReplicaCount: 0, single: 0, stops: 0 });
   });
 
   it('keeps the copies of a silent server, without what only an answering one can lose', () => {
     const cluster = three.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n3']);
     const tally = tallied([...cluster.poll(0), ...cluster.kill('n3').poll(2_000)], 2_100);
-    expect(own(tally, 'n3')).toEqual({ leads: 0, copies: 2, onlyCopies: 1, single: 0, stops: 0 });
+    expect(own(tally, 'n3')).toEqual({ leads: 0, replicaCount: 2, singleReplicaCount: 1, single: 0, stops: 0 });
     expect(own(tally, 'n1')).toMatchObject({ stops: 1 });
   });
 

@@ -1,10 +1,10 @@
 import type { ServerName } from '../../base/ids';
-import type { Mark, StreamModel } from './model';
-import { stopGroups, type StopGroup } from './stop-groups';
+import type { HealthMark, StreamModel } from './cluster-model';
+import { failureGroups, type FailureGroup } from './failure-groups';
 import { isReplicated } from './votes';
 
 /** What some streams add up to. */
-export interface Tally {
+export interface StreamTally {
   readonly streams: number;
   /** With more than one copy. */
   readonly replicated: number;
@@ -20,7 +20,7 @@ export interface Tally {
   /** Of the consumers: those of which only the number is known so far. */
   readonly unreadConsumers: number;
   readonly unreachable: readonly StreamModel[];
-  readonly marks: ReadonlySet<Mark>;
+  readonly marks: ReadonlySet<HealthMark>;
   readonly servers: ReadonlyMap<ServerName, ServerTally>;
 }
 
@@ -29,22 +29,22 @@ export interface ServerTally {
   /** Streams that it leads. */
   readonly leads: number;
   /** Copies that it reports, or last reported. */
-  readonly copies: number;
+  readonly replicaCount: number;
   /** Copies that are the only one of their stream. */
-  readonly onlyCopies: number;
+  readonly singleReplicaCount: number;
   /** Of the only copies: those that it reports now. */
   readonly single: number;
   /** Replicated streams that stop when it is lost. */
   readonly stops: number;
 }
 
-type Rows = ReadonlyMap<unknown, StreamModel>;
+type StreamsByKey = ReadonlyMap<unknown, StreamModel>;
 
 /** Counted once for each set of rows: most accounts have the same rows from one model to the next. */
-const counted = new WeakMap<Rows, Tally>();
+const counted = new WeakMap<StreamsByKey, StreamTally>();
 
 /** The sum over several sets of rows. */
-export function tallyOf(sets: Iterable<Rows>): Tally {
+export function tallyOf(sets: Iterable<StreamsByKey>): StreamTally {
   const sum = emptyTally();
   for (const rows of sets) {
     const tally = counted.get(rows) ?? count(rows);
@@ -55,9 +55,9 @@ export function tallyOf(sets: Iterable<Rows>): Tally {
 }
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
-interface Sum extends Mutable<Omit<Tally, 'unreachable' | 'marks' | 'servers'>> {
+interface Sum extends Mutable<Omit<StreamTally, 'unreachable' | 'marks' | 'servers'>> {
   readonly unreachable: StreamModel[];
-  readonly marks: Set<Mark>;
+  readonly marks: Set<HealthMark>;
   readonly servers: Map<ServerName, Mutable<ServerTally>>;
 }
 
@@ -77,7 +77,7 @@ function emptyTally(): Sum {
   return { ...numbers, unreachable: [], marks: new Set(), servers: new Map() };
 }
 
-function add(sum: Sum, tally: Tally): void {
+function add(sum: Sum, tally: StreamTally): void {
   sum.streams += tally.streams;
   sum.replicated += tally.replicated;
   sum.surviveOne += tally.surviveOne;
@@ -93,8 +93,8 @@ function add(sum: Sum, tally: Tally): void {
   for (const [name, own] of tally.servers) {
     const server = serverIn(sum, name);
     server.leads += own.leads;
-    server.copies += own.copies;
-    server.onlyCopies += own.onlyCopies;
+    server.replicaCount += own.replicaCount;
+    server.singleReplicaCount += own.singleReplicaCount;
     server.single += own.single;
     server.stops += own.stops;
   }
@@ -103,22 +103,22 @@ function add(sum: Sum, tally: Tally): void {
 function serverIn({ servers }: Sum, name: ServerName): Mutable<ServerTally> {
   const known = servers.get(name);
   if (known) return known;
-  const fresh = { leads: 0, copies: 0, onlyCopies: 0, single: 0, stops: 0 };
+  const fresh = { leads: 0, replicaCount: 0, singleReplicaCount: 0, single: 0, stops: 0 };
   servers.set(name, fresh);
   return fresh;
 }
 
-function count(rows: Rows): Tally {
+function count(rows: StreamsByKey): StreamTally {
   const sum = emptyTally();
   for (const stream of rows.values()) {
     countHealth(sum, stream);
     if (isReplicated(stream)) countReplicated(sum, stream);
     else countSingle(sum, stream);
-    countCopies(sum, stream);
+    countReplicas(sum, stream);
     sum.consumers += stream.consumers?.count ?? 0;
-    sum.unreadConsumers += unreadConsumers(stream);
+    sum.unreadConsumers += unloadedConsumerCount(stream);
   }
-  for (const group of stopGroups(rows)) countStops(sum, group);
+  for (const group of failureGroups(rows)) countStops(sum, group);
   return sum;
 }
 
@@ -139,28 +139,30 @@ function countReplicated(sum: Sum, { spare }: StreamModel): void {
 }
 
 /** With just enough members, each of those that take part is one too many to lose. */
-function countStops(sum: Sum, group: StopGroup): void {
+function countStops(sum: Sum, group: FailureGroup): void {
   if (group.spare > 0 || group.single) return;
   for (const server of group.voters) serverIn(sum, server).stops += group.streams.length;
 }
 
-function countSingle(sum: Sum, { source, copies }: StreamModel): void {
+function countSingle(sum: Sum, { source, replicas }: StreamModel): void {
   if (source !== 'reported') return;
-  for (const { server, presence } of copies)
+  for (const { server, presence } of replicas)
     if (server !== null && presence.kind === 'answering') serverIn(sum, server).single += 1;
 }
 
-function countCopies(sum: Sum, { group, copies }: StreamModel): void {
+function countReplicas(sum: Sum, { group, replicas }: StreamModel): void {
   if (group.leadership.kind === 'led') serverIn(sum, group.leadership.by).leads += 1;
-  for (const { server, role, presence, state } of copies) {
+  for (const { server, role, presence, state } of replicas) {
     if (server === null || (presence.kind === 'answering' && state === null)) continue;
     const own = serverIn(sum, server);
-    own.copies += 1;
-    if (role === 'single') own.onlyCopies += 1;
+    own.replicaCount += 1;
+    if (role === 'single') own.singleReplicaCount += 1;
   }
 }
 
 /** Consumers that a server counts and has yet to name. They come with the configuration, which is asked for after all streams. */
-export function unreadConsumers({ config, consumers, copies }: StreamModel): number {
-  return config === null && copies.some(({ presence }) => presence.kind === 'answering') ? (consumers?.count ?? 0) : 0;
+export function unloadedConsumerCount({ config, consumers, replicas }: StreamModel): number {
+  return config === null && replicas.some(({ presence }) => presence.kind === 'answering')
+    ? (consumers?.count ?? 0)
+    : 0;
 }

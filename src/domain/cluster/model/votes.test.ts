@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, peerRow, type TestCluster } from '../../../testing/builders';
 import { modelOf, streamIn } from '../../../testing/replay';
 import { domainName, serverName } from '../../base/ids';
-import type { ReplicaModel, StreamModel } from './model';
+import type { ReplicaModel, StreamModel } from './cluster-model';
 import { consumerVote, isReplicated, metaVote, streamVote } from './votes';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
@@ -15,7 +15,7 @@ function rowOf(cluster: TestCluster, name = 'A'): StreamModel {
 
 /** The row with one of its copies changed. */
 function withCopy(row: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
-  return { ...row, copies: row.copies.map((copy) => (copy.server === server ? { ...copy, ...change } : copy)) };
+  return { ...row, replicas: row.replicas.map((copy) => (copy.server === server ? { ...copy, ...change } : copy)) };
 }
 
 describe('the votes of a stream', () => {
@@ -72,8 +72,8 @@ describe('the votes of a stream', () => {
 
 describe('the votes of a consumer', () => {
   it('are those of its own group, whatever its stream holds', () => {
-    const { group, copies } = rowOf(three.withStream('A', ['n2']));
-    expect(consumerVote({ group, copies })).toEqual({ voters: ['n2'], have: 1, need: 1 });
+    const { group, replicas: copies } = rowOf(three.withStream('A', ['n2']));
+    expect(consumerVote({ group, replicas: copies })).toEqual({ voters: ['n2'], have: 1, need: 1 });
   });
 });
 
@@ -115,6 +115,6 @@ describe('a stream', () => {
   it('is replicated when its group has members, or when it is configured to have more copies', () => {
     expect(isReplicated(single)).toBe(false);
     expect(isReplicated(rowOf(three.withStream('A', ['n1', 'n2'])))).toBe(true);
-    expect(isReplicated({ ...single, replicas: 3 })).toBe(true);
+    expect(isReplicated({ ...single, configuredReplicas: 3 })).toBe(true);
   });
 });

@@ -1,5 +1,5 @@
 import type { ServerName } from '../../base/ids';
-import type { ServerModel } from './model';
+import type { ServerModel } from './cluster-model';
 
 /** Servers that are likely to fail together. */
 export interface Zone {

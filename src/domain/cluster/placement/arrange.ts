@@ -1,6 +1,6 @@
 import { approximate, max, type Count } from '../../base/count';
+import type { HealthMark } from '../model/cluster-model';
 import { conditionOf } from '../model/health';
-import type { Mark } from '../model/model';
 import { naturalKey } from './natural-key';
 import type { PlacementRow } from './row';
 
@@ -96,7 +96,7 @@ function keysOf(rows: readonly PlacementRow[], sort: Sorting): readonly (string 
   }
 }
 
-const severity: Readonly<Record<Mark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
+const severity: Readonly<Record<HealthMark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
 
 function numberOf(row: PlacementRow, sort: 'size' | 'messages' | 'health' | 'behind' | 'survives'): number {
   switch (sort) {
@@ -118,12 +118,12 @@ const known = (value: Count | null | undefined) => (value === null || value === 
 
 /** Messages that the copy furthest behind lacks; `null` while that of none is known. */
 export function furthestBehind({ cells }: PlacementRow): Count | null {
-  let most: Count | null = null;
-  for (const { copy } of cells) {
-    if (copy?.store.kind === 'behind') most = max(most ?? 0, copy.store.messages);
-    else if (copy?.store.kind === 'complete') most = most ?? 0;
+  let highest: Count | null = null;
+  for (const { copy: replica } of cells) {
+    if (replica?.store.kind === 'behind') highest = max(highest ?? 0, replica.store.messages);
+    else if (replica?.store.kind === 'complete') highest = highest ?? 0;
   }
-  return most;
+  return highest;
 }
 
 /** The worst first: unreachable, no quorum, not known, then by losses. */
@@ -159,7 +159,7 @@ function groupOf(row: PlacementRow, group: Grouping): string {
     case 'health':
       return conditionOf(stream);
     case 'replicas':
-      return String(stream.replicas);
+      return String(stream.configuredReplicas);
   }
 }
 
@@ -188,7 +188,7 @@ function headOf(row: PlacementRow, group: Grouping): { readonly key: string; rea
     case 'health':
       return { key: `${9 - severity[stream.mark]}${conditionOf(stream)}`, value: conditionOf(stream) };
     case 'replicas':
-      return stream.replicas === null ? named(null) : named(String(stream.replicas));
+      return stream.configuredReplicas === null ? named(null) : named(String(stream.configuredReplicas));
   }
 }
 

@@ -3,9 +3,9 @@ import { oneStream, serversWith, theStream } from '../../../testing/placement';
 import { fc, test, tries } from '../../../testing/property';
 import { serverName } from '../../base/ids';
 import type { StreamConfig } from '../../replies/jsz';
-import type { ServerModel } from '../model/model';
+import type { ServerModel } from '../model/cluster-model';
+import { constraintsOf, placementContext } from './constraints';
 import { candidatesFor } from './explain';
-import { fitContext, wishesOf } from './fit';
 import { placementRow } from './row';
 
 /** What of a server decides, small enough that everything collides. */
@@ -93,9 +93,9 @@ describe('the servers that could take a copy', () => {
       maxBytes: wish.maxBytes ?? 'unlimited',
       storage: wish.memory ? 'memory' : 'file',
     };
-    const context = fitContext(servers);
+    const context = placementContext(servers);
     const stream = theStream(model, config);
-    const found = candidatesFor(placementRow(stream, new Set()), wishesOf(stream, context), context);
+    const found = candidatesFor(placementRow(stream, new Set()), constraintsOf(stream, context), context);
     expect([...found].sort()).toEqual(taken(wish, on, all));
     // Those that hold least come first: copies of one group are spread.
     const assets = (name: string) => all.get(name)?.haAssets ?? 0;

@@ -99,7 +99,9 @@ describe('the cells of a stream', () => {
 describe('the cells of a consumer', () => {
   it('are told by its group alone, since it stores no messages', () => {
     const { consumers } = modelFixture('oneSilent');
-    const consumer = [...consumers.values()].find(({ copies }) => copies.some(({ server }) => server === 'n3'))!;
+    const consumer = [...consumers.values()].find(({ replicas: copies }) =>
+      copies.some(({ server }) => server === 'n3'),
+    )!;
     const states = new Map(consumerCells(consumer).map(({ server, state }) => [String(server), state]));
     expect(states.get('n3')).toBe('silent');
     expect([...states.values()].filter((state) => state === 'leader')).toHaveLength(1);

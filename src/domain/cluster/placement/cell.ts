@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
-import type { ConsumerModel, ReplicaModel, StreamModel } from '../model/model';
-import { isGone } from '../model/presence';
+import type { ConsumerModel, ReplicaModel, StreamModel } from '../model/cluster-model';
+import { isNotResponding } from '../model/presence';
 
 /**
  * How one copy stands, in the order in which one is worth more attention than another: where many share a pixel, the last
@@ -26,7 +26,7 @@ export const cellStates = [
 export type CellState = (typeof cellStates)[number];
 
 /** One copy in the matrix. */
-export interface Cell {
+export interface PlacementCell {
   readonly server: ServerName;
   readonly state: CellState;
   /** `null`: only the reconfiguration that runs names this server (2.15). */
@@ -38,11 +38,15 @@ export interface Cell {
 }
 
 /** Servers that answer and whose word on their streams was not read yet: what they hold is not known. */
-export type Unread = ReadonlySet<ServerName>;
+export type UnreadServers = ReadonlySet<ServerName>;
 
 /** The copies of a stream, and those that a running reconfiguration will add. Members without a name are left out. */
-export function streamCells({ copies, group }: StreamModel, unread: Unread, nameOf: NameOf = asIs): readonly Cell[] {
-  return cellsOf(copies, group.desired?.replicas ?? null, (copy) => streamCopyState(copy, unread), nameOf);
+export function streamCells(
+  { replicas, group }: StreamModel,
+  unread: UnreadServers,
+  nameOf: NameOf = asIs,
+): readonly PlacementCell[] {
+  return cellsOf(replicas, group.desired?.replicas ?? null, (replica) => streamReplicaState(replica, unread), nameOf);
 }
 
 /** One text for each name: comparing a text with itself is what makes looking up 30,000 of them quick. */
@@ -50,21 +54,27 @@ export type NameOf = (name: ServerName) => ServerName;
 const asIs: NameOf = (name) => name;
 
 /** The copies of a consumer. It has positions and no store of its own. */
-export function consumerCells({ copies, group }: ConsumerModel): readonly Cell[] {
-  return cellsOf(copies, group.desired?.replicas ?? null, groupState, asIs);
+export function consumerCells({ replicas, group }: ConsumerModel): readonly PlacementCell[] {
+  return cellsOf(replicas, group.desired?.replicas ?? null, groupState, asIs);
 }
 
 function cellsOf(
-  copies: readonly ReplicaModel[],
+  replicas: readonly ReplicaModel[],
   desired: readonly ServerName[] | null,
-  stateOf: (copy: ReplicaModel) => CellState,
+  stateOf: (replica: ReplicaModel) => CellState,
   nameOf: NameOf,
-): readonly Cell[] {
-  const cells: Cell[] = [];
-  for (const copy of copies) {
-    if (copy.server === null) continue;
-    const leaving = desired !== null && desired.length > 0 && !desired.includes(copy.server);
-    cells.push({ server: nameOf(copy.server), state: stateOf(copy), copy, leaving, only: copies.length === 1 });
+): readonly PlacementCell[] {
+  const cells: PlacementCell[] = [];
+  for (const replica of replicas) {
+    if (replica.server === null) continue;
+    const leaving = desired !== null && desired.length > 0 && !desired.includes(replica.server);
+    cells.push({
+      server: nameOf(replica.server),
+      state: stateOf(replica),
+      copy: replica,
+      leaving,
+      only: replicas.length === 1,
+    });
   }
   for (const server of desired ?? [])
     if (!cells.some((cell) => cell.server === server))
@@ -72,14 +82,14 @@ function cellsOf(
   return cells;
 }
 
-function streamCopyState(copy: ReplicaModel, unread: Unread): CellState {
-  const state = groupState(copy);
-  if (copy.presence.kind !== 'answering' || copy.state !== null || state === 'pending') return state;
-  return copy.server !== null && unread.has(copy.server) ? 'unknown' : 'missing';
+function streamReplicaState(replica: ReplicaModel, unread: UnreadServers): CellState {
+  const state = groupState(replica);
+  if (replica.presence.kind !== 'answering' || replica.state !== null || state === 'pending') return state;
+  return replica.server !== null && unread.has(replica.server) ? 'unknown' : 'missing';
 }
 
 function groupState({ presence, role, contact, mark, store }: ReplicaModel): CellState {
-  if (isGone(presence)) return 'silent';
+  if (isNotResponding(presence)) return 'silent';
   if (presence.kind !== 'answering') return 'unknown';
   if (role === 'pending') return 'pending';
   if (contact.kind === 'self') return 'leader';

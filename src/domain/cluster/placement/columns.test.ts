@@ -3,7 +3,7 @@ import { modelFixture } from '../../../testing/model-fixtures';
 import { oneStream, placed, serversWith } from '../../../testing/placement';
 import { holdersOf, placementColumns, unreadServers } from './columns';
 import { naturalKey } from './natural-key';
-import { placementRow, RowMaker } from './row';
+import { placementRow, PlacementRowCache } from './row';
 
 const model = oneStream(['n1', 'n2', 'n10']);
 const names = (columns: ReturnType<typeof placementColumns>) => columns.map(({ name }) => name);
@@ -61,7 +61,7 @@ describe('columns', () => {
 describe('rows', () => {
   it('stay the same objects while their streams do, and are made anew when servers are read', () => {
     const streams = [...modelFixture('healthy').streams.values()];
-    const maker = new RowMaker();
+    const maker = new PlacementRowCache();
     const first = maker.rows(streams, new Set());
     const second = maker.rows([...streams.slice(1), { ...streams[0]! }], new Set());
     expect(second.slice(0, -1)).toEqual(first.slice(1));
@@ -74,7 +74,7 @@ describe('rows', () => {
 
   it('are the same array when only servers changed, so that nothing is counted or sorted again', () => {
     const streams = [...modelFixture('healthy').streams.values()];
-    const maker = new RowMaker();
+    const maker = new PlacementRowCache();
     const first = maker.rows(streams, new Set());
     expect(maker.rows(streams, new Set())).toBe(first);
     expect(maker.rows([...streams], new Set())).not.toBe(first);
@@ -98,6 +98,6 @@ describe('rows', () => {
     const one = row.cells[0]!.copy!.state!.bytes;
     expect(row.bytes).toBe(Number(one) * 3);
     const { stream } = row;
-    expect(placementRow({ ...stream, copies: [] }, new Set()).bytes).toBe(null);
+    expect(placementRow({ ...stream, replicas: [] }, new Set()).bytes).toBe(null);
   });
 });

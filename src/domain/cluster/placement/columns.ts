@@ -1,7 +1,7 @@
 import type { ServerName } from '../../base/ids';
-import type { ServerModel } from '../model/model';
+import type { ServerModel } from '../model/cluster-model';
 import { isZoneTag } from '../model/zones';
-import type { Unread } from './cell';
+import type { UnreadServers } from './cell';
 import { naturalKey } from './natural-key';
 import type { PlacementRow } from './row';
 
@@ -48,8 +48,10 @@ function sortKey({ name, server, zone }: PlacementColumn, order: ColumnOrder): s
 }
 
 /** Servers that answer and have not said what they hold. */
-export function unreadServers(servers: readonly ServerModel[]): Unread {
+export function unreadServers(servers: readonly ServerModel[]): UnreadServers {
   return new Set(
-    servers.filter(({ presence, copies }) => presence.kind === 'answering' && copies === null).map(({ name }) => name),
+    servers
+      .filter(({ presence, replicaCount }) => presence.kind === 'answering' && replicaCount === null)
+      .map(({ name }) => name),
   );
 }

@@ -5,7 +5,7 @@
 const formula = /(?<=^|[;\t\r\n])(?=["\s]*[=+\-@\t\r＝＋－＠])/g;
 
 /** One field of a line: quoted where needed. Names come from the cluster: none may run as a formula where it is opened. */
-export function freeOfFormulas(text: string): string {
+export function escapeCsvField(text: string): string {
   const safe = /^-?\d+$/.test(text) ? text : text.replace(formula, "'");
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

@@ -5,7 +5,7 @@ import { placed } from '../../../testing/placement';
 import { fc, test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { placementCsv } from './csv';
-import { freeOfFormulas } from './csv-field';
+import { escapeCsvField } from './csv-field';
 
 describe('the matrix as a file', () => {
   it('has a line for each stream with the state of each copy under its server', () => {
@@ -32,17 +32,17 @@ describe('the matrix as a file', () => {
   });
 
   it('quotes what needs it and runs nothing', () => {
-    expect(freeOfFormulas('a,"b"')).toBe('"a,""b"""');
-    expect(freeOfFormulas('=1+1')).toBe("'=1+1");
-    expect(freeOfFormulas('@x')).toBe("'@x");
-    expect(freeOfFormulas('-12')).toBe('-12');
-    expect(freeOfFormulas('two\nlines')).toBe('"two\nlines"');
+    expect(escapeCsvField('a,"b"')).toBe('"a,""b"""');
+    expect(escapeCsvField('=1+1')).toBe("'=1+1");
+    expect(escapeCsvField('@x')).toBe("'@x");
+    expect(escapeCsvField('-12')).toBe('-12');
+    expect(escapeCsvField('two\nlines')).toBe('"two\nlines"');
   });
 
   const names = fc.string({ unit: fc.constantFrom(...'a1 =+-@＝＋－＠;,\t\r\n"\''.split('')) });
 
   test.prop([names])('gives each text back to who reads it, but for the marks of what is no formula', (text) => {
-    const field = freeOfFormulas(text);
+    const field = escapeCsvField(text);
     const read = field.startsWith('"') ? field.slice(1, -1).replaceAll('""', '"') : field;
     expect(read.replaceAll("'", '')).toBe(text.replaceAll("'", ''));
   });
@@ -50,7 +50,7 @@ describe('the matrix as a file', () => {
   describe('begins no cell with a formula, whatever a spreadsheet takes for the end of one', () => {
     const formulas = (name: string) =>
       [',', ';', '\t']
-        .flatMap((separator) => cellsOf(['APP', name, name].map(freeOfFormulas).join(','), separator))
+        .flatMap((separator) => cellsOf(['APP', name, name].map(escapeCsvField).join(','), separator))
         .filter((cell) => /^\s*[=+\-@＝＋－＠]/.test(cell) && !/^-\d+$/.test(cell));
 
     it.each(['A;=1+1', 'A\t=1+1', '＝1+1', 'a\r=1+1', 'a\n@x', 'A;"=1+1', 'A; =1+1', ';;-x', '\r\n=1'])(

@@ -1,6 +1,6 @@
-import type { PlacementColumn } from './columns';
 import { furthestBehind } from './arrange';
-import { freeOfFormulas } from './csv-field';
+import type { PlacementColumn } from './columns';
+import { escapeCsvField } from './csv-field';
 import type { PlacementRow } from './row';
 
 /**
@@ -20,7 +20,7 @@ export function placementCsv(rows: readonly PlacementRow[], columns: readonly Pl
     'messages_behind',
   ];
   const lines = [[...head, ...columns.map(({ name }) => name)], ...rows.map((row) => [...fixed(row), ...cells(row)])];
-  return lines.map((line) => `${line.map(freeOfFormulas).join(',')}\r\n`).join('');
+  return lines.map((line) => `${line.map(escapeCsvField).join(',')}\r\n`).join('');
 
   function cells(row: PlacementRow): readonly string[] {
     const states = new Map(row.cells.map(({ server, state }) => [server, state]));
@@ -34,7 +34,7 @@ function fixed(row: PlacementRow): readonly string[] {
   return [
     stream.accountName,
     stream.name,
-    text(stream.replicas),
+    text(stream.configuredReplicas),
     stream.health,
     leader ?? '',
     survival.kind === 'losses' ? String(survival.more) : survival.kind === 'unknown' ? '' : survival.kind,

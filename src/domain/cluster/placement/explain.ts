@@ -1,25 +1,32 @@
 import { compare, type Count } from '../../base/count';
 import type { ServerName } from '../../base/ids';
-import type { ServerModel } from '../model/model';
-import type { Cell } from './cell';
-import { freeBytes, obstacles, wishesOf, type FitContext, type Obstacle, type Wishes } from './fit';
+import type { ServerModel } from '../model/cluster-model';
+import type { PlacementCell } from './cell';
+import {
+  constraintsOf,
+  freeBytes,
+  obstacles,
+  type PlacementConstraints,
+  type PlacementContext,
+  type PlacementObstacle,
+} from './constraints';
 import type { PlacementRow } from './row';
 
 /** Why a copy is where it is, or why a server holds none; as codes and values, for a sentence to be made of. */
-export interface Explanation {
+export interface PlacementExplanation {
   readonly row: PlacementRow;
   readonly server: ServerName;
   /** `null`: no copy here. */
-  readonly cell: Cell | null;
-  readonly wishes: Wishes;
+  readonly cell: PlacementCell | null;
+  readonly wishes: PlacementConstraints;
   /** `null`: nobody knows the server. For a copy: what the stream asks for and this server does not have (any more). */
-  readonly obstacles: readonly Obstacle[] | null;
+  readonly obstacles: readonly PlacementObstacle[] | null;
   /** Servers without a copy where nothing stands in the way of one, the one the server would take first in front. */
   readonly candidates: readonly ServerName[];
 }
 
-export function explain(row: PlacementRow, server: ServerName, context: FitContext): Explanation {
-  const wishes = wishesOf(row.stream, context);
+export function explain(row: PlacementRow, server: ServerName, context: PlacementContext): PlacementExplanation {
+  const constraints = constraintsOf(row.stream, context);
   const cell = row.cells.find((known) => known.server === server) ?? null;
   const others = row.cells.map((known) => known.server).filter((name) => name !== server);
   const model = context.servers.get(server);
@@ -27,9 +34,9 @@ export function explain(row: PlacementRow, server: ServerName, context: FitConte
     row,
     server,
     cell,
-    wishes,
-    obstacles: model === undefined ? null : obstacles(row.stream, wishes, model, others, context, cell !== null),
-    candidates: candidatesFor(row, wishes, context),
+    wishes: constraints,
+    obstacles: model === undefined ? null : obstacles(row.stream, constraints, model, others, context, cell !== null),
+    candidates: candidatesFor(row, constraints, context),
   };
 }
 
@@ -37,19 +44,23 @@ export function explain(row: PlacementRow, server: ServerName, context: FitConte
  * In the server's order: for a replicated stream fewest HA assets first, else most free storage, then fewest streams
  * (2.15.1, `selectPeerGroup`).
  */
-export function candidatesFor(row: PlacementRow, wishes: Wishes, context: FitContext): readonly ServerName[] {
+export function candidatesFor(
+  row: PlacementRow,
+  constraints: PlacementConstraints,
+  context: PlacementContext,
+): readonly ServerName[] {
   const holders = row.cells.map(({ server }) => server);
   const fitting: ServerModel[] = [];
   for (const server of context.servers.values())
-    if (!holders.includes(server.name) && obstacles(row.stream, wishes, server, holders, context).length === 0)
+    if (!holders.includes(server.name) && obstacles(row.stream, constraints, server, holders, context).length === 0)
       fitting.push(server);
-  const replicated = (row.stream.replicas ?? holders.length) > 1;
+  const replicated = (row.stream.configuredReplicas ?? holders.length) > 1;
   return fitting
     .sort(
       (a, b) =>
         (replicated ? assets(a) - assets(b) : 0) ||
-        compareFree(freeBytes(b, wishes.storage), freeBytes(a, wishes.storage)) ||
-        (a.copies ?? 0) - (b.copies ?? 0) ||
+        compareFree(freeBytes(b, constraints.storage), freeBytes(a, constraints.storage)) ||
+        (a.replicaCount ?? 0) - (b.replicaCount ?? 0) ||
         (a.name < b.name ? -1 : 1),
     )
     .map(({ name }) => name);

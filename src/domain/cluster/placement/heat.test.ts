@@ -3,7 +3,7 @@ import { modelFixture } from '../../../testing/model-fixtures';
 import { placed } from '../../../testing/placement';
 import { fc, test } from '../../../testing/property';
 import { localMs } from '../../base/time';
-import { heatLevel, heatLevels, heatOf, heats, hottest } from './heat';
+import { heatLevel, heatLevels, heatOf, heats, maxHeat } from './heat';
 import { rateAt, readRates } from './rates';
 
 const { rows } = placed(modelFixture('oneSilent'));
@@ -27,10 +27,10 @@ describe('heat', () => {
   });
 
   it('has its largest value on the last step', () => {
-    const most = hottest(rows, 'bytes', () => null);
+    const most = maxHeat(rows, 'bytes', () => null);
     expect(heatLevel(most, most)).toBe(heatLevels);
     expect(heatLevel(0, most)).toBe(0);
-    expect(hottest(rows, 'rate', () => null)).toBe(0);
+    expect(maxHeat(rows, 'rate', () => null)).toBe(0);
   });
 
   test.prop([fc.nat(), fc.nat(), fc.nat()])('never falls while the value grows', (a, b, most) => {

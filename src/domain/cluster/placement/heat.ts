@@ -1,6 +1,6 @@
 import { approximate } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
-import type { Cell } from './cell';
+import type { PlacementCell } from './cell';
 import type { PlacementRow } from './row';
 
 /** What colours the cells: how copies stand, or a number of theirs. */
@@ -14,19 +14,24 @@ export type RateOf = (stream: StreamKey) => number | null;
  * The number of a cell: messages behind (by its own store), entries behind (by the leader's row), bytes held, or messages
  * written a second. `null`: not known, which is never 0; always so for a copy that does not answer.
  */
-export function heatOf(row: PlacementRow, { state, copy }: Cell, heat: Heat, rateOf: RateOf): number | null {
-  if (copy === null || state === 'silent' || state === 'unknown' || state === 'missing') return null;
+export function heatOf(
+  row: PlacementRow,
+  { state, copy: replica }: PlacementCell,
+  heat: Heat,
+  rateOf: RateOf,
+): number | null {
+  if (replica === null || state === 'silent' || state === 'unknown' || state === 'missing') return null;
   switch (heat) {
     case 'role':
       return null;
     case 'messages':
-      if (copy.store.kind === 'behind') return approximate(copy.store.messages);
-      return copy.store.kind === 'leader' || copy.store.kind === 'complete' ? 0 : null;
+      if (replica.store.kind === 'behind') return approximate(replica.store.messages);
+      return replica.store.kind === 'leader' || replica.store.kind === 'complete' ? 0 : null;
     case 'entries':
-      if (copy.log.kind === 'behind') return approximate(copy.log.entries);
-      return copy.log.kind === 'leader' || copy.log.kind === 'even' ? 0 : null;
+      if (replica.log.kind === 'behind') return approximate(replica.log.entries);
+      return replica.log.kind === 'leader' || replica.log.kind === 'even' ? 0 : null;
     case 'bytes':
-      return copy.state === null ? null : approximate(copy.state.bytes);
+      return replica.state === null ? null : approximate(replica.state.bytes);
     case 'rate':
       return rateOf(row.stream.key);
   }
@@ -36,17 +41,18 @@ export function heatOf(row: PlacementRow, { state, copy }: Cell, heat: Heat, rat
 export const heatLevels = 5;
 
 /** Step of a value on a scale that grows by factors: 0 for 0, else 1 to 5, which the largest reaches. */
-export function heatLevel(value: number, most: number): number {
+export function heatLevel(value: number, maxValue: number): number {
   if (value <= 0) return 0;
-  if (value >= most) return heatLevels;
-  const share = Math.log1p(value) / Math.log1p(most);
+  if (value >= maxValue) return heatLevels;
+  const share = Math.log1p(value) / Math.log1p(maxValue);
   return Math.min(heatLevels, 1 + Math.floor(share * (heatLevels - 1)));
 }
 
 /** The largest value among the cells; 0 where nothing is known. */
-export function hottest(rows: readonly PlacementRow[], heat: Heat, rateOf: RateOf): number {
-  let most = 0;
-  if (heat === 'role') return most;
-  for (const row of rows) for (const cell of row.cells) most = Math.max(most, heatOf(row, cell, heat, rateOf) ?? 0);
-  return most;
+export function maxHeat(rows: readonly PlacementRow[], heat: Heat, rateOf: RateOf): number {
+  let maxValue = 0;
+  if (heat === 'role') return maxValue;
+  for (const row of rows)
+    for (const cell of row.cells) maxValue = Math.max(maxValue, heatOf(row, cell, heat, rateOf) ?? 0);
+  return maxValue;
 }

@@ -1,9 +1,9 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { StreamModel } from '../model/model';
+import type { StreamModel } from '../model/cluster-model';
 
-interface Reading {
+interface RateSample {
   readonly lastSeq: Count;
   readonly at: LocalMs;
   /** Messages a second up to `at`, and over how long; `null`: one reading is no rate. */
@@ -11,24 +11,24 @@ interface Reading {
 }
 
 /** What was seen of each stream that was written to, or may be. */
-export type Readings = ReadonlyMap<StreamKey, Reading>;
+export type RateSamples = ReadonlyMap<StreamKey, RateSample>;
 
 /** By two positions that were received so close together (ms) nothing can be told. */
-const leastSpan: DurationMs = 500;
+const minSampleSpan: DurationMs = 500;
 
 /** Takes in the latest rows. Rows that are not reported now keep no rate: nobody knows what is written. */
-export function readRates(before: Readings, streams: readonly StreamModel[]): Readings {
-  const readings = new Map<StreamKey, Reading>();
+export function readRates(before: RateSamples, streams: readonly StreamModel[]): RateSamples {
+  const readings = new Map<StreamKey, RateSample>();
   for (const { key, state, asOf, source, health } of streams) {
     if (state === null || asOf === null || source !== 'reported' || health === 'unknown') continue;
     const known = before.get(key);
-    if (known !== undefined && (asOf - known.at < leastSpan || asOf === known.at)) readings.set(key, known);
+    if (known !== undefined && (asOf - known.at < minSampleSpan || asOf === known.at)) readings.set(key, known);
     else readings.set(key, next(known, state.lastSeq, asOf));
   }
   return readings;
 }
 
-function next(known: Reading | undefined, lastSeq: Count, at: LocalMs): Reading {
+function next(known: RateSample | undefined, lastSeq: Count, at: LocalMs): RateSample {
   if (known === undefined || compare(lastSeq, known.lastSeq) < 0) return { lastSeq, at, rate: null };
   const span = at - known.at;
   const perSecond = (approximate(subtract(lastSeq, known.lastSeq)) * 1000) / span;
@@ -39,7 +39,7 @@ function next(known: Reading | undefined, lastSeq: Count, at: LocalMs): Reading 
  * Messages written a second. A row that stays as it was is confirmed by each poll without becoming newer (up to a
  * minute), so that a rate older than two of its own spans is over: nothing was written since.
  */
-export function rateAt(readings: Readings, stream: StreamKey, now: LocalMs): number | null {
+export function rateAt(readings: RateSamples, stream: StreamKey, now: LocalMs): number | null {
   const reading = readings.get(stream);
   if (reading === undefined) return null;
   if (reading.rate === null) return null;

@@ -1,11 +1,11 @@
 import { add, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
-import type { StreamModel } from '../model/model';
-import { streamCells, type Cell, type NameOf, type Unread } from './cell';
+import type { StreamModel } from '../model/cluster-model';
+import { streamCells, type NameOf, type PlacementCell, type UnreadServers } from './cell';
 import { naturalKey } from './natural-key';
 
 /** How many more losses of servers with a copy a stream survives before it takes no writes. */
-export type Survival =
+export type FaultTolerance =
   /** `reduced`: something is lost already. */
   | { readonly kind: 'losses'; readonly more: number; readonly reduced: boolean }
   | { readonly kind: 'noQuorum' }
@@ -15,8 +15,8 @@ export type Survival =
 /** A stream in the matrix. Depends on the stream's row alone, so that it is made again only when that changed. */
 export interface PlacementRow {
   readonly stream: StreamModel;
-  readonly cells: readonly Cell[];
-  readonly survival: Survival;
+  readonly cells: readonly PlacementCell[];
+  readonly survival: FaultTolerance;
   /** The server that leads, by its own claim. */
   readonly leader: ServerName | null;
   /** Bytes of all copies together, silent ones as last known; `null`: no copy has said. */
@@ -30,7 +30,7 @@ export interface PlacementRow {
 /** `before`: the row of the same stream, of which what is costly to make is taken over. */
 export function placementRow(
   stream: StreamModel,
-  unread: Unread,
+  unread: UnreadServers,
   before?: PlacementRow,
   nameOf?: NameOf,
 ): PlacementRow {
@@ -40,7 +40,7 @@ export function placementRow(
   return {
     stream,
     cells,
-    survival: survivalOf(stream),
+    survival: faultToleranceOf(stream),
     leader: leadership.kind !== 'led' ? null : (nameOf?.(leadership.by) ?? leadership.by),
     bytes: bytesOf(cells),
     order: isNamed ? before.order : `${naturalKey(stream.accountName)}\n${naturalKey(stream.name)}\n${stream.domain}`,
@@ -48,35 +48,35 @@ export function placementRow(
   };
 }
 
-function textOf({ accountName, name }: StreamModel, cells: readonly Cell[]): string {
+function textOf({ accountName, name }: StreamModel, cells: readonly PlacementCell[]): string {
   return `${accountName} ${name} ${cells.map(({ server }) => server).join(' ')}`.toLowerCase();
 }
 
-function sameServers(a: readonly Cell[], b: readonly Cell[]): boolean {
+function sameServers(a: readonly PlacementCell[], b: readonly PlacementCell[]): boolean {
   return a.length === b.length && a.every(({ server }, at) => server === b[at]?.server);
 }
 
-function survivalOf({ health, spare }: StreamModel): Survival {
+function faultToleranceOf({ health, spare }: StreamModel): FaultTolerance {
   if (health === 'unreachable' || health === 'noQuorum') return { kind: health };
   return spare === null ? { kind: 'unknown' } : { kind: 'losses', more: spare, reduced: health === 'reduced' };
 }
 
-function bytesOf(cells: readonly Cell[]): Count | null {
-  return cells.reduce<Count | null>((sum, { copy }) => {
-    const own = copy?.state?.bytes;
+function bytesOf(cells: readonly PlacementCell[]): Count | null {
+  return cells.reduce<Count | null>((sum, { copy: replica }) => {
+    const own = replica?.state?.bytes;
     return own === undefined ? sum : add(sum ?? 0, own);
   }, null);
 }
 
 /** Makes rows, and gives the known one for a stream that did not change, and the known array where none did. */
-export class RowMaker {
+export class PlacementRowCache {
   #known: ReadonlyMap<StreamKey, PlacementRow> = new Map();
-  #unread: Unread = new Set();
+  #unread: UnreadServers = new Set();
   #streams: readonly StreamModel[] = [];
   #rows: readonly PlacementRow[] = [];
   readonly #names = new Map<ServerName, ServerName>();
 
-  rows(streams: readonly StreamModel[], unread: Unread): readonly PlacementRow[] {
+  rows(streams: readonly StreamModel[], unread: UnreadServers): readonly PlacementRow[] {
     const same = unread.size === this.#unread.size && [...unread].every((name) => this.#unread.has(name));
     if (same && streams === this.#streams) return this.#rows;
     this.#unread = unread;

@@ -38,10 +38,10 @@ export function holdingsOf(rows: readonly PlacementRow[]): Holdings {
     return known;
   };
   for (const { cells, leader } of rows) {
-    for (const { server, copy } of cells) {
+    for (const { server, copy: replica } of cells) {
       const sum = sumOf(server);
       sum.copies += 1;
-      if (copy?.state) sum.bytes = add(sum.bytes, copy.state.bytes);
+      if (replica?.state) sum.bytes = add(sum.bytes, replica.state.bytes);
     }
     if (leader !== null) sumOf(leader).leaders += 1;
   }
@@ -53,13 +53,13 @@ const nothing = { copies: 0, leaders: 0, bytes: 0 } as const;
 export function columnTotals(holdings: Holdings, columns: readonly PlacementColumn[]): readonly ColumnTotals[] {
   return columns.map((column) => {
     const { name, server } = column;
-    const { copies, leaders, bytes } = holdings.get(name) ?? nothing;
+    const { copies: replicas, leaders, bytes } = holdings.get(name) ?? nothing;
     const answering = server?.presence.kind === 'answering';
-    const read = !answering || server.copies !== null;
+    const read = !answering || server.replicaCount !== null;
     return {
       column,
       answering,
-      copies: read ? copies : null,
+      copies: read ? replicas : null,
       leaders: answering && read ? leaders : null,
       bytes,
       haAssets: server?.totals?.haAssets ?? null,

@@ -3,7 +3,7 @@ import { oneStream, serversWith, theStream } from '../../../testing/placement';
 import { fc, test } from '../../../testing/property';
 import { serverName } from '../../base/ids';
 import { placementRow } from './row';
-import { copiesByZone, spreadOf, zoneChoices, zonesOf } from './zones';
+import { replicasByZone, spreadOf, zoneChoices, zonesOf } from './zones';
 
 const none: ReadonlySet<never> = new Set();
 const az = (tags: Readonly<Record<string, string>>) =>
@@ -56,7 +56,7 @@ describe('anti-affinity', () => {
     const zones = az(Object.fromEntries(['n1', 'n2', 'n3', 'n4', 'n5'].map((name, index) => [name, tags[index]!])));
     const row = placementRow(theStream(oneStream(on)), none);
     const { need } = row.stream.group.quorum;
-    const stops = copiesByZone(row, zones).some(([, servers]) => on.length - servers.length < need);
+    const stops = replicasByZone(row, zones).some(([, servers]) => on.length - servers.length < need);
     expect(spreadOf(row, zones).kind === 'spread').toBe(!stops);
   });
 });

@@ -1,5 +1,5 @@
 import type { ServerName } from '../../base/ids';
-import type { ServerModel } from '../model/model';
+import type { ServerModel } from '../model/cluster-model';
 import { zoneKinds } from '../model/zones';
 import type { PlacementRow } from './row';
 
@@ -33,7 +33,7 @@ export function zonesOf(servers: readonly ServerModel[], kind: string): Readonly
 }
 
 /** Copies of a row in each zone, most first; those of servers without a zone under `null`. */
-export function copiesByZone(
+export function replicasByZone(
   { cells }: PlacementRow,
   zones: ReadonlyMap<ServerName, string>,
 ): readonly (readonly [string | null, readonly ServerName[]])[] {
@@ -50,15 +50,15 @@ export function copiesByZone(
 
 /** By where the copies are, whether their servers answer or not: a silent copy may come back where it was. */
 export function spreadOf(row: PlacementRow, zones: ReadonlyMap<ServerName, string>): ZoneSpread {
-  const byZone = copiesByZone(row, zones);
-  const copies = byZone.reduce((sum, [, servers]) => sum + servers.length, 0);
-  const [most] = byZone;
+  const byZone = replicasByZone(row, zones);
+  const replicaCount = byZone.reduce((sum, [, servers]) => sum + servers.length, 0);
+  const [largest] = byZone;
   const { quorum } = row.stream.group;
-  if (most === undefined || copies < quorum.of) return { kind: 'unknown' };
-  if (copies === 1) return { kind: 'single', zone: most[0] };
-  const [zone, servers] = byZone.find(([name]) => name !== null) ?? most;
+  if (largest === undefined || replicaCount < quorum.of) return { kind: 'unknown' };
+  if (replicaCount === 1) return { kind: 'single', zone: largest[0] };
+  const [zone, servers] = byZone.find(([name]) => name !== null) ?? largest;
   // Copies whose zone nobody knows may be in any: what is certain without them is certain.
-  const elsewhere = copies - servers.length;
+  const elsewhere = replicaCount - servers.length;
   const nowhere = byZone.some(([name]) => name === null);
   if (zone !== null && elsewhere === 0) return { kind: 'oneZone', zone };
   if (zone !== null && elsewhere < quorum.need) return { kind: 'majority', zone };

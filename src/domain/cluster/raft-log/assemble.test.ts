@@ -9,8 +9,8 @@ import type { RaftNode } from '../../replies/raftz';
 import { assemble } from '../assembly/assemble';
 import { emptyInventory } from '../inventory/inventory';
 import { assembleRaftLog } from './assemble';
-import { knowsRaftz } from './known';
-import type { RaftLog, RaftLogLane } from './model';
+import type { RaftLog, RaftLogLane } from './raft-log';
+import { supportsRaftz } from './raftz-support';
 
 const key = streamKey(domainName(''), accountId('APP'), streamName('S'));
 
@@ -154,12 +154,12 @@ describe('where positions come from', () => {
   it('is RAFTZ where all that answer know it; servers that are silent do not count, and nobody is not enough', () => {
     const model = (of: TestCluster, ms = 100) =>
       assemble(fold([live(), ...of.poll(0), ...of.rounds(50, 2)]), emptyInventory(), null, at(ms));
-    expect(knowsRaftz(model(healthy))).toBe(true);
-    expect(knowsRaftz(model(healthy.changeServer('n3', { version: '2.10.26' })))).toBe(true);
+    expect(supportsRaftz(model(healthy))).toBe(true);
+    expect(supportsRaftz(model(healthy.changeServer('n3', { version: '2.10.26' })))).toBe(true);
     const mixed = healthy.changeServer('n3', { version: '2.9.10' });
-    expect(knowsRaftz(model(mixed))).toBe(false);
-    expect(knowsRaftz(model(mixed.kill('n3')))).toBe(true);
-    expect(knowsRaftz({ servers: new Map() })).toBe(false);
+    expect(supportsRaftz(model(mixed))).toBe(false);
+    expect(supportsRaftz(model(mixed.kill('n3')))).toBe(true);
+    expect(supportsRaftz({ servers: new Map() })).toBe(false);
   });
 
   it('without RAFTZ tells entries behind by the row of the leader, and nothing else of the log', () => {

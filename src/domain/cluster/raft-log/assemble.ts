@@ -1,19 +1,19 @@
 import { compareNames } from '../../../lib/compare-names';
 import type { StreamKey } from '../../base/ids';
 import { localMs } from '../../base/time';
-import type { Facts } from '../facts/facts';
-import type { ClusterModel, ReplicaModel, StreamModel } from '../model/model';
-import { entriesBehind, messagesBehind, writeRate, type Follower, type Leader } from './behind';
-import { knowsRaftz } from './known';
-import type { RaftLog, RaftLogLane, RaftLogSource } from './model';
-import { raftPosition, raftWord, storeWord } from './word';
+import type { ClusterFacts } from '../facts/facts';
+import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
+import type { RaftLog, RaftLogLane, RaftLogSource } from './raft-log';
+import { supportsRaftz } from './raftz-support';
+import { entriesBehind, messagesBehind, writeRate, type FollowerReports, type LeaderReports } from './replica-lag';
+import { raftPosition, raftReport, storeReport } from './replica-reports';
 
 /** The Raft log of a stream's group as of a model. Pure. `null`: no such stream. */
-export function assembleRaftLog(facts: Facts, model: ClusterModel, key: StreamKey): RaftLog | null {
+export function assembleRaftLog(facts: ClusterFacts, model: ClusterModel, key: StreamKey): RaftLog | null {
   const stream = model.streams.get(key);
   if (!stream) return null;
   const leader = leaderOf(facts, model, stream);
-  const lanes = stream.copies.map((copy) => laneOf(facts, model, stream, copy, leader));
+  const lanes = stream.replicas.map((replica) => laneOf(facts, model, stream, replica, leader));
   const node = leader?.raft?.node;
   return {
     stream: key,
@@ -27,30 +27,30 @@ export function assembleRaftLog(facts: Facts, model: ClusterModel, key: StreamKe
 }
 
 /** The leader with its own words. One that says nothing of its store is none to compare with. */
-function leaderOf(facts: Facts, model: ClusterModel, stream: StreamModel): Leader | null {
+function leaderOf(facts: ClusterFacts, model: ClusterModel, stream: StreamModel): LeaderReports | null {
   const { leadership } = stream.group;
   if (leadership.kind !== 'led') return null;
-  const store = storeWord(facts, stream, leadership.by);
+  const store = storeReport(facts, stream, leadership.by);
   if (!store) return null;
   const { stamp, position } = store;
   // The leader's clock, moved to this browser's.
   const shift = position.time - stamp.time;
   const since = leadership.since === null ? null : localMs(leadership.since + shift);
-  const raft = raftWord(facts, stream, leadership.by, true, model.now);
+  const raft = raftReport(facts, stream, leadership.by, true, model.now);
   return { server: leadership.by, since, store, raft: raft?.node.state === 'leader' ? raft : null };
 }
 
 function laneOf(
-  facts: Facts,
+  facts: ClusterFacts,
   model: ClusterModel,
   stream: StreamModel,
-  copy: ReplicaModel,
-  leader: Leader | null,
+  replica: ReplicaModel,
+  leader: LeaderReports | null,
 ): RaftLogLane {
-  const { server, peer, role, presence, mark } = copy;
+  const { server, peer, role, presence, mark } = replica;
   const answering = presence.kind === 'answering';
-  const raft = raftWord(facts, stream, server, answering, model.now);
-  const store = storeWord(facts, stream, server);
+  const raft = raftReport(facts, stream, server, answering, model.now);
+  const store = storeReport(facts, stream, server);
   const common = {
     server,
     peer,
@@ -58,8 +58,8 @@ function laneOf(
     presence,
     mark,
     raft: raft && raftPosition(raft),
-    state: store?.detail.state ?? copy.state,
-    asOf: store?.stamp.at ?? copy.asOf,
+    state: store?.detail.state ?? replica.state,
+    asOf: store?.stamp.at ?? replica.asOf,
   };
   if (leader && server === leader.server)
     return { ...common, entries: { kind: 'leader' }, messages: { kind: 'leader' }, catchUp: null, trend: null };
@@ -67,20 +67,20 @@ function laneOf(
     const unknown = { kind: 'unknown', why: 'noLeader' } as const;
     return { ...common, entries: unknown, messages: unknown, catchUp: null, trend: null };
   }
-  const even = copy.log.kind === 'even' && copy.contact.kind === 'fresh';
-  const follower: Follower = { answering, log: copy.log, even, store, raft };
+  const even = replica.log.kind === 'even' && replica.contact.kind === 'fresh';
+  const follower: FollowerReports = { answering, log: replica.log, even, store, raft };
   return { ...common, entries: entriesBehind(leader, follower, server), ...messagesBehind(leader, follower) };
 }
 
 function sourceOf(
-  facts: Facts,
+  facts: ClusterFacts,
   model: ClusterModel,
   stream: StreamModel,
   lanes: readonly RaftLogLane[],
 ): RaftLogSource {
   if (lanes.some(({ raft, presence }) => raft !== null && presence.kind === 'answering')) return { kind: 'raftz' };
   // Before 2.10 servers do not name their groups, so that the version is looked at first.
-  if (!knowsRaftz(model)) return { kind: 'jsz', why: 'tooOld' };
+  if (!supportsRaftz(model)) return { kind: 'jsz', why: 'tooOld' };
   if (stream.group.name === null) return { kind: 'jsz', why: 'noGroup' };
   const asked = facts.rounds.get('raft')?.[0];
   const recently = asked && model.now - asked.endedAt <= 10_000;

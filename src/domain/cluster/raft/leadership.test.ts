@@ -3,10 +3,10 @@ import { at } from '../../../testing/builders';
 import { fc, test } from '../../../testing/property';
 import { serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import { leadershipOf, strongestClaim, type Claim, type LeadershipInput } from './leadership';
+import { leadershipOf, strongestClaim, type LeaderClaim, type LeadershipInput } from './leadership';
 import { quorumOf } from './quorum';
 
-const claim = (server: string, since: number | null, ms: number): Claim => ({
+const claim = (server: string, since: number | null, ms: number): LeaderClaim => ({
   server: serverName(server),
   since: since === null ? null : serverMs(since),
   at: at(ms),
@@ -40,7 +40,7 @@ describe('leadership', () => {
     claim: claim('n1', 5, 0),
     known: true,
     quorum: { have: 3, need: 2, of: 3 },
-    told: null,
+    reportedLeader: null,
     lostAt: () => at(7),
     previous: undefined,
   };
@@ -52,12 +52,12 @@ describe('leadership', () => {
   });
 
   it('is electing when enough members answer and none claims', () => {
-    const electing = leadershipOf({ ...input, claim: null, told: serverName('n9') });
+    const electing = leadershipOf({ ...input, claim: null, reportedLeader: serverName('n9') });
     expect(electing).toEqual({ kind: 'electing', last: 'n9', since: at(7) });
   });
 
   it('keeps the moment it was lost while it stays lost', () => {
-    const previous = leadershipOf({ ...input, claim: null, told: serverName('n9') });
+    const previous = leadershipOf({ ...input, claim: null, reportedLeader: serverName('n9') });
     expect(leadershipOf({ ...input, claim: null, lostAt: () => at(99), previous })).toEqual(previous);
   });
 

@@ -3,7 +3,7 @@ import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { Quorum } from './quorum';
 
 /** A server whose own record names itself leader. Nobody else's word counts: survivors name a dead leader for seconds. */
-export interface Claim {
+export interface LeaderClaim {
   readonly server: ServerName;
   /** 2.12 and newer. */
   readonly since: ServerMs | null;
@@ -22,15 +22,15 @@ export type Leadership =
   | { readonly kind: 'unknown'; readonly last: ServerName | null };
 
 /** The claim that holds: the later `leader_since`; where one of them does not say, the record received later. */
-export function strongestClaim<T extends Claim>(claims: readonly T[]): T | null {
+export function strongestClaim<T extends LeaderClaim>(claims: readonly T[]): T | null {
   const comparable = claims.every(({ since }) => since !== null);
   return claims.reduce<T | null>(
-    (best, claim) => (best === null || outdoes(claim, best, comparable) ? claim : best),
+    (best, claim) => (best === null || isStronger(claim, best, comparable) ? claim : best),
     null,
   );
 }
 
-function outdoes(a: Claim, b: Claim, comparable: boolean): boolean {
+function isStronger(a: LeaderClaim, b: LeaderClaim, comparable: boolean): boolean {
   if (comparable && a.since !== b.since) return (a.since ?? 0) > (b.since ?? 0);
   if (a.at !== b.at) return a.at > b.at;
   return a.server < b.server;
@@ -38,12 +38,12 @@ function outdoes(a: Claim, b: Claim, comparable: boolean): boolean {
 
 export interface LeadershipInput {
   /** Claim of an answering server. */
-  readonly claim: Claim | null;
+  readonly claim: LeaderClaim | null;
   /** Any member answers, and our own connection is live. */
   readonly known: boolean;
   readonly quorum: Quorum;
   /** Who led last by what the servers say. The last record of one that died as leader says so for ever, whoever has led since. */
-  readonly told: ServerName | null;
+  readonly reportedLeader: ServerName | null;
   /** When the last known leader was last known to lead, as far as that can be told. */
   readonly lostAt: (last: ServerName | null) => LocalMs;
   readonly previous: Leadership | undefined;
@@ -53,8 +53,8 @@ export interface LeadershipInput {
  * Who leads. A leader without a quorum goes on calling itself one for 10 to 20 s after its followers died: it is
  * `noQuorum`, since nothing can be accepted.
  */
-export function leadershipOf({ claim, known, quorum, told, lostAt, previous }: LeadershipInput): Leadership {
-  const last = claim?.server ?? lastOf(previous) ?? told;
+export function leadershipOf({ claim, known, quorum, reportedLeader, lostAt, previous }: LeadershipInput): Leadership {
+  const last = claim?.server ?? lastOf(previous) ?? reportedLeader;
   if (!known || quorum.have === null) return { kind: 'unknown', last };
   const since = (kind: 'noQuorum' | 'electing') => (previous?.kind === kind ? previous.since : lostAt(last));
   if (quorum.have < quorum.need) return { kind: 'noQuorum', last, since: since('noQuorum') };

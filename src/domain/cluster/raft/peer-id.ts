@@ -4,13 +4,13 @@ import { peerId, type PeerId, type ServerName } from '../../base/ids';
 const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const length = 8;
 
-const made = new Map<ServerName, PeerId>();
+const cache = new Map<ServerName, PeerId>();
 
 /** The id that every server gives a peer of this name: `getHash` in its events.go. */
 export function peerIdOf(name: ServerName): PeerId {
-  const known = made.get(name);
+  const known = cache.get(name);
   if (known !== undefined) return known;
   const id = peerId(Array.from(sha256(name).subarray(0, length), (byte) => digits[byte % digits.length]).join(''));
-  made.set(name, id);
+  cache.set(name, id);
   return id;
 }

@@ -3,7 +3,7 @@ import { aCluster, at, noiseRow, type TestCluster } from '../../../testing/build
 import { modelOf, streamIn } from '../../../testing/replay';
 import { groupFacts, metaFacts, peerFacts } from '../../../wire/raft';
 import { domainName } from '../../base/ids';
-import { contactLamp, logLamp } from './lamps';
+import { contactStatus, logStatus } from './replica-status';
 
 /** One row of `replicas` as a leader writes it: what real servers were seen to write, and what they may write. */
 const row = (fields: object) =>
@@ -25,13 +25,13 @@ describe('the contact lamp of a row as servers write it', () => {
     ['never seen, as a mirror writes it', { active: -1 }, { kind: 'unknown' }],
     ['assigned and not yet in the group', { active: 0, pending: true, current: false }, { kind: 'unknown' }],
   ])('%s', (_, fields, lamp) => {
-    expect(contactLamp(row(fields))).toMatchObject(lamp);
+    expect(contactStatus(row(fields))).toMatchObject(lamp);
   });
 
   it('of a server that the leader does not know the name of goes by its peer id', () => {
     const unknown = row({ name: 'Server name unknown at this time (peerID: cli6fjj9)' });
     expect([unknown.name, unknown.peer]).toEqual([null, 'cli6fjj9']);
-    expect(contactLamp(unknown)).toMatchObject({ kind: 'fresh' });
+    expect(contactStatus(unknown)).toMatchObject({ kind: 'fresh' });
   });
 });
 
@@ -51,7 +51,7 @@ describe('the log lamp of a row as servers write it', () => {
     ['as it was for a late contact', { lag: 7, active: 5 * second }, true, { kind: 'behind', entries: 7 }],
     ['exact beyond 2^53', { lag: 2n ** 60n }, true, { kind: 'behind', entries: 2n ** 60n }],
   ])('is %s', (_, fields, answering, lamp) => {
-    expect(logLamp(row(fields), answering)).toMatchObject(lamp);
+    expect(logStatus(row(fields), answering)).toMatchObject(lamp);
   });
 });
 
@@ -76,7 +76,7 @@ describe('a group as servers write it', () => {
 describe('what only followers say', () => {
   const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
   const lamps = (cluster: TestCluster) =>
-    streamIn(modelOf(cluster.poll(0), 100), 'S')?.copies.map(({ contact, log }) => [contact.kind, log.kind]);
+    streamIn(modelOf(cluster.poll(0), 100), 'S')?.replicas.map(({ contact, log }) => [contact.kind, log.kind]);
 
   it('is noise that a healthy group always has, and no lamp shows it', () => {
     expect(noiseRow('n3')).toMatchObject({ current: false, active: null, lag: 4711 });

@@ -6,6 +6,6 @@ export interface Quorum {
   readonly of: number;
 }
 /** Votes needed to elect a leader and to accept a write: `floor(n/2)+1`, in every server version. */
-export function quorumOf(members: number): number {
-  return Math.floor(members / 2) + 1;
+export function quorumOf(peers: number): number {
+  return Math.floor(peers / 2) + 1;
 }

@@ -1,7 +1,7 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
 import type { DurationMs, ServerMs } from '../../base/time';
 import type { StreamDetail } from '../../replies/jsz';
-import type { Positions } from '../facts/listing';
+import type { StreamPositions } from '../facts/listing';
 import { alignedTimes, type Stamp } from '../facts/stamp';
 
 /** A copy's own position and the one before, at moments of clocks that can be compared: see `alignedTime`. */
@@ -20,7 +20,7 @@ export interface StorePosition {
 export function storePosition(
   { name, state }: Pick<StreamDetail, 'name' | 'state'>,
   stamp: Stamp,
-  previous: Positions | null,
+  previous: StreamPositions | null,
 ): StorePosition {
   const { time, before: timeBefore } = alignedTimes(stamp, previous?.stamp ?? null);
   const lastSeq = previous?.lastSeq.get(name);
@@ -41,6 +41,6 @@ export function storeRate({ lastSeq, time, before }: StorePosition): number | nu
 }
 
 /** Messages that the time between two replies may hide, at a rate of messages a second. */
-export function uncertainty(rate: number, leader: StorePosition, copy: StorePosition): number {
-  return (rate * Math.abs(leader.time - copy.time)) / 1000;
+export function uncertainty(rate: number, leader: StorePosition, replica: StorePosition): number {
+  return (rate * Math.abs(leader.time - replica.time)) / 1000;
 }

@@ -1,14 +1,14 @@
 import { deepEqual } from '../../base/equality';
 import type { ClusterName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Mark, Presence } from '../model/model';
+import type { HealthMark, Presence } from '../model/cluster-model';
+import { clusterByServerOf, compareNaturally, serversByCluster, type ClusterByServer } from './cluster-by-server';
 import { gatewaysOf, gatewayTable, type GatewayTable } from './gateways';
-import { homesOf, membersOf, naturally, type Homes } from './homes';
 import { leafsOf, leafTable, type LeafTable } from './leafs';
-import type { TopologyCluster, TopologyLink, TopologyModel, TopologyServer } from './model';
+import type { TopologySource } from './link-status';
 import { markOutliers } from './outliers';
 import { routesOf, routeTable, type RouteTable } from './routes';
-import type { TopologySource } from './words';
+import type { TopologyCluster, TopologyLink, TopologyModel, TopologyServer } from './topology-model';
 
 /** Fresh words of all servers. */
 interface Tables {
@@ -22,24 +22,24 @@ export function assembleTopology(source: TopologySource, previous: TopologyModel
   const tables = { routes: routeTable(source), gateways: gatewayTable(source), leafs: leafTable(source) };
   const gateways = gatewaysOf(source, tables.gateways).toSorted(byEnds);
   const leafs = leafsOf(source, tables.leafs).toSorted(byEnds);
-  const homes = homesOf(source, tables.routes, [...gateways, ...leafs]);
-  const members = membersOf(homes, tables.gateways);
+  const clusterByServer = clusterByServerOf(source, tables.routes, [...gateways, ...leafs]);
+  const members = serversByCluster(clusterByServer, tables.gateways);
   const links = [...routesOf(source, tables.routes, members), ...gateways, ...leafs];
   const fresh: TopologyModel = {
     clusters: [...members].map(([name, servers]) => clusterOf(source, tables.gateways, leafs, name, servers)),
-    servers: [...members.values()].flat().map((name) => serverOf(source, tables, homes, name)),
-    links: markOutliers(links, likeness),
+    servers: [...members.values()].flat().map((name) => serverOf(source, tables, clusterByServer, name)),
+    links: markOutliers(links, comparisonGroup),
   };
   return previous === null ? fresh : kept(previous, fresh);
 }
 
 /** Links are compared with those of the same cluster, or between the same two. */
-function likeness({ kind, fromCluster, toCluster }: TopologyLink): string | null {
+function comparisonGroup({ kind, fromCluster, toCluster }: TopologyLink): string | null {
   return kind === 'leaf' ? null : [kind, ...[fromCluster ?? '', toCluster ?? ''].sort()].join('\n');
 }
 
 function byEnds(a: TopologyLink, b: TopologyLink): number {
-  return naturally(a.from, b.from) || naturally(a.to ?? a.toCluster ?? '', b.to ?? b.toCluster ?? '');
+  return compareNaturally(a.from, b.from) || compareNaturally(a.to ?? a.toCluster ?? '', b.to ?? b.toCluster ?? '');
 }
 
 function clusterOf(
@@ -51,22 +51,27 @@ function clusterOf(
 ): TopologyCluster {
   if (name !== null && !names.some((server) => servers.has(server))) return { name, kind: 'outside', servers: names };
   const isJoined = names.some((server) => (gateways.get(server)?.own ?? null) !== null);
-  const hangs = leafs.some(({ from, to }) => to !== null && names.includes(from));
-  return { name, kind: hangs && !isJoined ? 'leaf' : 'core', servers: names };
+  const isLeafCluster = leafs.some(({ from, to }) => to !== null && names.includes(from));
+  return { name, kind: isLeafCluster && !isJoined ? 'leaf' : 'core', servers: names };
 }
 
-function serverOf(source: TopologySource, tables: Tables, homes: Homes, name: ServerName): TopologyServer {
+function serverOf(
+  source: TopologySource,
+  tables: Tables,
+  clusterByServer: ClusterByServer,
+  name: ServerName,
+): TopologyServer {
   const known = source.servers.get(name);
   const presence: Presence | null = known?.presence ?? null;
-  const mark: Mark = known?.mark ?? 'unknown';
-  return { name, cluster: homes.get(name) ?? null, presence, mark, asOf: asOfOf(source, tables, name) };
+  const mark: HealthMark = known?.mark ?? 'unknown';
+  return { name, cluster: clusterByServer.get(name) ?? null, presence, mark, asOf: asOfOf(source, tables, name) };
 }
 
 /** The oldest of its three words, when all are fresh. */
-function asOfOf({ words }: TopologySource, tables: Tables, name: ServerName): LocalMs | null {
-  const routes = (tables.routes.get(name) ?? null) !== null ? words.routes.get(name) : undefined;
-  const gateways = tables.gateways.has(name) ? words.gateways.get(name) : undefined;
-  const leafs = tables.leafs.has(name) ? words.leafs.get(name) : undefined;
+function asOfOf({ reports }: TopologySource, tables: Tables, name: ServerName): LocalMs | null {
+  const routes = (tables.routes.get(name) ?? null) !== null ? reports.routes.get(name) : undefined;
+  const gateways = tables.gateways.has(name) ? reports.gateways.get(name) : undefined;
+  const leafs = tables.leafs.has(name) ? reports.leafs.get(name) : undefined;
   if (!routes || !gateways || !leafs) return null;
   return [routes, gateways, leafs].map(({ stamp }) => stamp.at).reduce((a, b) => (a < b ? a : b));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TestTopology } from '../../../testing/topology';
-import type { TopologyModel } from './model';
-import { tallyOf } from './tally';
+import { linkTallyOf } from './tally';
+import type { TopologyModel } from './topology-model';
 
 const east = ['e1', 'e2', 'e3'];
 const west = ['w1', 'w2', 'w3'];
@@ -20,7 +20,7 @@ describe('the gateways of a super-cluster', () => {
   it('are one of each server to each other cluster', () => {
     const model = pair.model();
     expect(states(model)).toEqual(['e1 w1', 'e2 w1', 'e3 w1', 'w1 e2', 'w2 e2', 'w3 e2'].map((ends) => `${ends} both`));
-    expect(tallyOf(gateways(model))).toMatchObject({ of: 6, up: 6, connections: 6, rtt: 4 });
+    expect(linkTallyOf(gateways(model))).toMatchObject({ of: 6, up: 6, connections: 6, rtt: 4 });
     expect(model.clusters.map(({ name, kind }) => `${String(name)} ${kind}`)).toEqual(['EAST core', 'WEST core']);
   });
 

@@ -1,28 +1,28 @@
 import { serverName, type ClusterName, type ServerName } from '../../base/ids';
 import type { GatewayFacts } from '../../replies/servers';
-import type { GatewayWord } from '../facts/links';
-import { linkOf, type Reading } from './links';
-import type { EndWord, TopologyLink } from './model';
-import { endWord, freshWord, isPresentRun, remoteOf, type TopologySource } from './words';
+import type { GatewayReport } from '../facts/link-reports';
+import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } from './link-status';
+import { linkOf, type LinkMeasurement } from './links';
+import type { LinkEndStatus, TopologyLink } from './topology-model';
 
 /** A connection that some end lists: from the server that dialled to one of another cluster. */
-interface Seen {
+interface GatewayConnection {
   readonly from: ServerName;
   readonly to: ServerName;
   readonly fromCluster: ClusterName;
   readonly toCluster: ClusterName;
   /** Of the end that dialled and of the other one; missing where that end does not list it. */
-  readonly readings: readonly [Reading | null, Reading | null];
+  readonly readings: readonly [LinkMeasurement | null, LinkMeasurement | null];
 }
 
 /** Fresh words of all servers on their gateways. */
-export type GatewayTable = ReadonlyMap<ServerName, GatewayWord>;
+export type GatewayTable = ReadonlyMap<ServerName, GatewayReport>;
 
 export function gatewayTable(source: TopologySource): GatewayTable {
-  const table = new Map<ServerName, GatewayWord>();
+  const table = new Map<ServerName, GatewayReport>();
   for (const name of source.servers.keys()) {
-    const word = freshWord(source, source.words.gateways, name);
-    if (word) table.set(name, word.value);
+    const report = freshReport(source, source.reports.gateways, name);
+    if (report) table.set(name, report.value);
   }
   return table;
 }
@@ -47,8 +47,8 @@ export function gatewaysOf(source: TopologySource, table: GatewayTable): readonl
   return [...links, ...missingOf(source, table, seen)];
 }
 
-function seenIn(source: TopologySource, table: GatewayTable): ReadonlyMap<string, Seen> {
-  const seen = new Map<string, Seen>();
+function seenIn(source: TopologySource, table: GatewayTable): ReadonlyMap<string, GatewayConnection> {
+  const seen = new Map<string, GatewayConnection>();
   for (const [name, { own, outbound, inbound }] of table) {
     if (own === null) continue;
     for (const gateway of outbound) {
@@ -69,52 +69,59 @@ function seenIn(source: TopologySource, table: GatewayTable): ReadonlyMap<string
 function remoteIn(source: TopologySource, { remoteId }: GatewayFacts): ServerName | null {
   if (remoteId === null) return null;
   const name = remoteOf(source, remoteId, null) ?? serverName(remoteId);
-  return isPresentRun(source, name, remoteId) ? name : null;
+  return isCurrentRun(source, name, remoteId) ? name : null;
 }
 
-function note(seen: Map<string, Seen>, next: Seen): void {
+function note(seen: Map<string, GatewayConnection>, next: GatewayConnection): void {
   const key = `${next.from}\n${next.to}`;
   const known = seen.get(key);
   const [there, back] = next.readings;
   seen.set(key, known ? { ...known, readings: [known.readings[0] ?? there, known.readings[1] ?? back] } : next);
 }
 
-function seenLink(source: TopologySource, table: GatewayTable, { readings, ...ends }: Seen): TopologyLink {
+function seenLink(source: TopologySource, table: GatewayTable, { readings, ...ends }: GatewayConnection): TopologyLink {
   const { from, to } = ends;
   const [there, back] = readings;
-  const words = [
-    endWord(source, from, there !== null ? true : table.has(from) ? false : null),
-    endWord(source, to, back !== null ? true : table.has(to) ? false : null),
+  const endStatuses = [
+    endStatus(source, from, there !== null ? true : table.has(from) ? false : null),
+    endStatus(source, to, back !== null ? true : table.has(to) ? false : null),
   ] as const;
   const listed = [there, back].filter((reading) => reading !== null);
-  return linkOf({ kind: 'gateway', ...ends, words, readings: listed });
+  return linkOf({ kind: 'gateway', ...ends, endStatuses, readings: listed });
 }
 
-function missingOf(source: TopologySource, table: GatewayTable, seen: readonly Seen[]): readonly TopologyLink[] {
+function missingOf(
+  source: TopologySource,
+  table: GatewayTable,
+  seen: readonly GatewayConnection[],
+): readonly TopologyLink[] {
   const dialled = new Set(seen.map(({ from, toCluster }) => `${from}\n${toCluster}`));
   const joined = [...joinedClusters(table)].sort();
   const links: TopologyLink[] = [];
   for (const [from, server] of source.servers) {
-    const word = table.get(from);
-    const fromCluster = word ? word.own : server.cluster;
+    const report = table.get(from);
+    const fromCluster = report ? report.own : server.cluster;
     if (fromCluster === null || !joined.includes(fromCluster)) continue;
     for (const toCluster of joined) {
       if (toCluster === fromCluster || dialled.has(`${from}\n${toCluster}`)) continue;
-      const words = [endWord(source, from, word ? false : null), farWord(source, table, toCluster)] as const;
-      links.push(linkOf({ kind: 'gateway', from, to: null, fromCluster, toCluster, words, readings: [] }));
+      const endStatuses = [
+        endStatus(source, from, report ? false : null),
+        remoteClusterStatus(source, table, toCluster),
+      ] as const;
+      links.push(linkOf({ kind: 'gateway', from, to: null, fromCluster, toCluster, endStatuses, readings: [] }));
     }
   }
   return links;
 }
 
 /** Of a cluster none of whose servers lists the connection: all of them have told, none answers, or some cannot tell. */
-function farWord(source: TopologySource, table: GatewayTable, cluster: ClusterName): EndWord {
+function remoteClusterStatus(source: TopologySource, table: GatewayTable, cluster: ClusterName): LinkEndStatus {
   const members = [...source.servers.values()].filter((server) => server.cluster === cluster);
   if (members.length === 0) return 'outside';
   if (members.every(({ name }) => table.has(name))) return 'absent';
-  return members.every(({ name }) => endWord(source, name, null) === 'silent') ? 'silent' : 'untold';
+  return members.every(({ name }) => endStatus(source, name, null) === 'silent') ? 'silent' : 'untold';
 }
 
-function readingOf({ rtt, pendingBytes }: GatewayFacts): Reading {
+function readingOf({ rtt, pendingBytes }: GatewayFacts): LinkMeasurement {
   return { connections: 1, accounts: [], rtts: rtt === null ? [] : [rtt], pendingBytes, compression: null };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { TestTopology } from '../../../testing/topology';
-import type { TopologyModel } from './model';
+import type { TopologyModel } from './topology-model';
 
 const hub = new TestTopology().mesh('C1', ['n1', 'n2', 'n3']);
 const edge = hub.with('edge', ['edge']);
@@ -30,7 +30,7 @@ describe('a leaf node', () => {
   it('that does not answer this system account is known from its hub only, which is as it should be', () => {
     const model = hub.join('leaf', 'far', 'n1', { seenBy: 'to', accounts: ['APP'] }).model();
     expect(leafs(model)).toMatchObject([
-      { from: 'far', to: 'n1', state: 'oneEnd', mark: 'ok', words: ['outside', 'listed'] },
+      { from: 'far', to: 'n1', state: 'oneEnd', mark: 'ok', endStatuses: ['outside', 'listed'] },
     ]);
     expect(model.servers.find(({ name }) => name === 'far')).toMatchObject({ presence: null, cluster: null });
   });
@@ -45,15 +45,15 @@ describe('a leaf node', () => {
       .join('leaf', 'edge', 'n1', { accounts: ['APP'] })
       .server('n1', { presence: 'silent' })
       .model();
-    expect(leafs(model)).toMatchObject([{ state: 'oneEnd', mark: 'unknown', words: ['listed', 'silent'] }]);
+    expect(leafs(model)).toMatchObject([{ state: 'oneEnd', mark: 'unknown', endStatuses: ['listed', 'silent'] }]);
   });
 
   it('of 2.9 is named at neither end: each end shows what it lists', () => {
     const old = edge.join('leaf', 'edge', 'n1', { accounts: ['APP'] }).server('n1', { names: false });
     const model = old.server('edge', { names: false }).model();
     expect(leafs(model)).toMatchObject([
-      { from: 'edge', to: null, connections: 1, words: ['listed', 'outside'] },
-      { from: 'n1', to: null, connections: 1, words: ['listed', 'outside'] },
+      { from: 'edge', to: null, connections: 1, endStatuses: ['listed', 'outside'] },
+      { from: 'n1', to: null, connections: 1, endStatuses: ['listed', 'outside'] },
     ]);
   });
 

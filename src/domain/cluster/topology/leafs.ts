@@ -1,8 +1,8 @@
 import type { ServerName } from '../../base/ids';
 import type { LeafFacts } from '../../replies/servers';
-import { linkOf, type Reading } from './links';
-import type { TopologyLink } from './model';
-import { endWord, freshWord, type TopologySource } from './words';
+import { endStatus, freshReport, type TopologySource } from './link-status';
+import { linkOf, type LinkMeasurement } from './links';
+import type { TopologyLink } from './topology-model';
 
 /** Fresh words of all servers on their leaf connections. */
 export type LeafTable = ReadonlyMap<ServerName, readonly LeafFacts[]>;
@@ -10,14 +10,14 @@ export type LeafTable = ReadonlyMap<ServerName, readonly LeafFacts[]>;
 export function leafTable(source: TopologySource): LeafTable {
   const table = new Map<ServerName, readonly LeafFacts[]>();
   for (const name of source.servers.keys()) {
-    const word = freshWord(source, source.words.leafs, name);
-    if (word) table.set(name, word.value);
+    const report = freshReport(source, source.reports.leafs, name);
+    if (report) table.set(name, report.value);
   }
   return table;
 }
 
 /** The connections of one leaf node with one hub, as either end lists them. */
-interface Joint {
+interface LeafConnection {
   readonly leaf: ServerName;
   readonly hub: ServerName;
   readonly byLeaf: LeafFacts[];
@@ -29,7 +29,7 @@ interface Joint {
  * end: what it lists stays with the server that lists it.
  */
 export function leafsOf(source: TopologySource, table: LeafTable): readonly TopologyLink[] {
-  const joints = new Map<string, Joint>();
+  const joints = new Map<string, LeafConnection>();
   const nameless: TopologyLink[] = [];
   for (const [name, leafs] of table) {
     for (const leaf of leafs) if (leaf.remote !== null) note(joints, name, leaf.remote, leaf);
@@ -39,7 +39,7 @@ export function leafsOf(source: TopologySource, table: LeafTable): readonly Topo
   return [...[...joints.values()].map((joint) => jointLink(source, table, joint)), ...nameless];
 }
 
-function note(joints: Map<string, Joint>, name: ServerName, remote: ServerName, entry: LeafFacts): void {
+function note(joints: Map<string, LeafConnection>, name: ServerName, remote: ServerName, entry: LeafFacts): void {
   const isLeaf = entry.spoke === true;
   const [leaf, hub] = isLeaf ? [name, remote] : [remote, name];
   const key = `${leaf}\n${hub}`;
@@ -48,10 +48,14 @@ function note(joints: Map<string, Joint>, name: ServerName, remote: ServerName, 
   joints.set(key, joint);
 }
 
-function jointLink(source: TopologySource, table: LeafTable, { leaf, hub, byLeaf, byHub }: Joint): TopologyLink {
-  const words = [
-    endWord(source, leaf, table.has(leaf) ? byLeaf.length > 0 : null),
-    endWord(source, hub, table.has(hub) ? byHub.length > 0 : null),
+function jointLink(
+  source: TopologySource,
+  table: LeafTable,
+  { leaf, hub, byLeaf, byHub }: LeafConnection,
+): TopologyLink {
+  const endStatuses = [
+    endStatus(source, leaf, table.has(leaf) ? byLeaf.length > 0 : null),
+    endStatus(source, hub, table.has(hub) ? byHub.length > 0 : null),
   ] as const;
   const readings = [byHub, byLeaf].filter((entries) => entries.length > 0).map(readingOf);
   return linkOf({
@@ -60,14 +64,14 @@ function jointLink(source: TopologySource, table: LeafTable, { leaf, hub, byLeaf
     to: hub,
     fromCluster: clusterOf(source, leaf),
     toCluster: clusterOf(source, hub),
-    words,
+    endStatuses,
     readings,
   });
 }
 
 /** Neither which end it is nor whom with, is told. */
 function namelessLink(source: TopologySource, name: ServerName, entries: readonly LeafFacts[]): TopologyLink {
-  const words = [endWord(source, name, true), 'outside'] as const;
+  const endStatuses = [endStatus(source, name, true), 'outside'] as const;
   const fromCluster = clusterOf(source, name);
   return linkOf({
     kind: 'leaf',
@@ -75,7 +79,7 @@ function namelessLink(source: TopologySource, name: ServerName, entries: readonl
     to: null,
     fromCluster,
     toCluster: null,
-    words,
+    endStatuses,
     readings: [readingOf(entries)],
   });
 }
@@ -85,7 +89,7 @@ function clusterOf({ servers }: TopologySource, name: ServerName) {
 }
 
 /** The hub's end comes first: the accounts by its names. */
-function readingOf(entries: readonly LeafFacts[]): Reading {
+function readingOf(entries: readonly LeafFacts[]): LinkMeasurement {
   return {
     connections: entries.length,
     accounts: entries.map(({ account }) => account),

@@ -1,11 +1,11 @@
 import { add, type Count } from '../../base/count';
 import type { AccountId, ClusterName, ServerName } from '../../base/ids';
 import type { DurationMs } from '../../base/time';
-import type { EndWord, LinkKind, TopologyLink } from './model';
-import { markOf, stateOf } from './words';
+import { markOf, stateOf } from './link-status';
+import type { LinkEndStatus, LinkKind, TopologyLink } from './topology-model';
 
 /** What one end measures and counts. */
-export interface Reading {
+export interface LinkMeasurement {
   readonly connections: number;
   readonly accounts: readonly AccountId[];
   readonly rtts: readonly DurationMs[];
@@ -19,9 +19,9 @@ export interface LinkEnds {
   readonly to: ServerName | null;
   readonly fromCluster: ClusterName | null;
   readonly toCluster: ClusterName | null;
-  readonly words: readonly [EndWord, EndWord];
+  readonly endStatuses: readonly [LinkEndStatus, LinkEndStatus];
   /** Of the ends that list it. */
-  readonly readings: readonly Reading[];
+  readonly readings: readonly LinkMeasurement[];
 }
 
 /** No server or cluster name of NATS holds one. */
@@ -33,14 +33,14 @@ function linkKey(kind: LinkKind, from: string, to: string): string {
 
 /** One link from what its two ends say. Both see the same connections, so those are never added up. */
 export function linkOf({ readings, ...ends }: LinkEnds): TopologyLink {
-  const { kind, from, to, toCluster, words } = ends;
-  const state = stateOf(kind, words);
+  const { kind, from, to, toCluster, endStatuses } = ends;
+  const state = stateOf(kind, endStatuses);
   const rtts = readings.flatMap((reading) => reading.rtts).sort((a, b) => a - b);
   return {
     key: linkKey(kind, from, to ?? toCluster ?? ''),
     ...ends,
     state,
-    mark: markOf(kind, state, words),
+    mark: markOf(kind, state, endStatuses),
     connections: Math.max(0, ...readings.map(({ connections }) => connections)),
     accounts: [...new Set(readings.flatMap(({ accounts }) => accounts))].sort(),
     rtt: rtts[Math.floor((rtts.length - 1) / 2)] ?? null,

@@ -1,10 +1,10 @@
 import type { DurationMs } from '../../base/time';
-import type { TopologyLink } from './model';
+import type { TopologyLink } from './topology-model';
 
 /** So many times what links like it take. */
 const factor = 3;
 /** And at least so much more (ms): a busy machine answers some pings late, and zones lie a millisecond or two apart. */
-const least = 5;
+const minExcessMs = 5;
 
 /**
  * Marks links whose round trip is far longer than that of their like: routes of one cluster, gateways between the same two
@@ -29,7 +29,7 @@ export function markOutliers(
   const usual = new Map<string, DurationMs>();
   for (const group of groups.values()) {
     const quartile = lowerQuartile(group.map(({ rtt }) => rtt));
-    for (const { key } of oddOnes(group, quartile)) usual.set(key, quartile);
+    for (const { key } of outliersIn(group, quartile)) usual.set(key, quartile);
   }
   return links.map((link) => {
     const outlier = usual.get(link.key);
@@ -48,8 +48,8 @@ function lowerQuartile(values: readonly DurationMs[]): DurationMs {
   return sorted[Math.ceil(sorted.length / 4) - 1] ?? 0;
 }
 
-function oddOnes(members: readonly Measured[], usual: DurationMs): readonly Measured[] {
-  const slow = members.filter(({ rtt }) => rtt > factor * usual && rtt - usual > least);
+function outliersIn(members: readonly Measured[], usual: DurationMs): readonly Measured[] {
+  const slow = members.filter(({ rtt }) => rtt > factor * usual && rtt - usual > minExcessMs);
   return 2 * slow.length <= members.length || haveOneServer(slow) ? slow : [];
 }
 

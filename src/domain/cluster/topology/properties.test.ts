@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
 import { TestTopology, type TestLink, type TestServer } from '../../../testing/topology';
-import { tallyOf } from './tally';
-import { unheardTopology } from './unheard';
+import { toStaleTopology } from './stale-topology';
+import { linkTallyOf } from './tally';
 
 const presence = fc.constantFrom<TestServer['presence'][]>('answering', 'answering', 'silent', 'neverHeard', 'unknown');
 const seenBy = fc.constantFrom<TestLink['seenBy'][]>('both', 'both', 'from', 'to', 'nobody');
@@ -60,7 +60,7 @@ describe('whatever the servers say', () => {
   it('the state of each link is what its two ends say, and nothing is good without a word', () => {
     fc.assert(
       fc.property(topology, (made) => {
-        for (const { words, state, mark, kind } of made.model().links) {
+        for (const { endStatuses: words, state, mark, kind } of made.model().links) {
           const listed = words.filter((word) => word === 'listed').length;
           const absent = words.filter((word) => word === 'absent').length;
           expect(state === 'both').toBe(listed === 2);
@@ -79,7 +79,7 @@ describe('whatever the servers say', () => {
         const answering = new Set(
           made.servers.filter((server) => server.presence === 'answering').map(({ name }) => name),
         );
-        for (const { from, to, words } of made.model().links) {
+        for (const { from, to, endStatuses: words } of made.model().links) {
           if (words[0] === 'listed' || words[0] === 'absent') expect(answering).toContain(from);
           if (to !== null && (words[1] === 'listed' || words[1] === 'absent')) expect(answering).toContain(to);
         }
@@ -107,7 +107,7 @@ describe('whatever the servers say', () => {
     fc.assert(
       fc.property(topology, (made) => {
         const { links } = made.model();
-        const { of, states, up } = tallyOf(links);
+        const { of, states, up } = linkTallyOf(links);
         expect(Object.values(states).reduce((sum, count) => sum + count, 0)).toBe(of);
         expect(up).toBeGreaterThanOrEqual(states.both);
       }),
@@ -132,7 +132,7 @@ describe('whatever the servers say', () => {
   it('nothing is known any more when nobody keeps it up to date', () => {
     fc.assert(
       fc.property(topology, (made) => {
-        const { links, servers } = unheardTopology(made.model());
+        const { links, servers } = toStaleTopology(made.model());
         for (const { mark, state, rtt: measured } of links)
           expect([mark, state, measured]).toEqual(['unknown', 'unknown', null]);
         for (const { mark, presence: kept } of servers)

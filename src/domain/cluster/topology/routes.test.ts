@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TestTopology } from '../../../testing/topology';
-import type { TopologyLink, TopologyModel } from './model';
-import { tallyOf } from './tally';
+import { linkTallyOf } from './tally';
+import type { TopologyLink, TopologyModel } from './topology-model';
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const mesh = new TestTopology().mesh('C1', five);
@@ -38,7 +38,7 @@ describe('the routes of a cluster', () => {
   it('count a pool once although it is listed three times at both ends, and accounts of their own apart', () => {
     const { links } = mesh.link('n1', 'n2', { pool: 3, accounts: ['SYS', 'BUSY'] }).model();
     expect(links[0]).toMatchObject({ connections: 3, accounts: ['BUSY', 'SYS'] });
-    expect(tallyOf(links)).toMatchObject({ of: 10, up: 10, connections: 5 + 9 * 4 });
+    expect(linkTallyOf(links)).toMatchObject({ of: 10, up: 10, connections: 5 + 9 * 4 });
   });
 
   it('are one connection before 2.10, whose peers are found by their ids', () => {
@@ -69,7 +69,11 @@ describe('the routes of a cluster', () => {
 describe('a route', () => {
   it('that both ends miss while they answer is missing, and critical', () => {
     const model = mesh.link('n2', 'n4', { seenBy: 'nobody' }).model();
-    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'missing', mark: 'crit', words: ['absent', 'absent'] });
+    expect(route(model, 'n2', 'n4')).toMatchObject({
+      state: 'missing',
+      mark: 'crit',
+      endStatuses: ['absent', 'absent'],
+    });
     expect(model.links.filter(({ state }) => state !== 'both')).toHaveLength(1);
   });
 
@@ -78,27 +82,39 @@ describe('a route', () => {
     ['to', ['absent', 'listed']],
   ] as const)('that only its end "%s" lists, while the other answers, is one-way', (seenBy, words) => {
     const model = mesh.link('n2', 'n4', { seenBy }).model();
-    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'oneWay', mark: 'warn', words });
+    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'oneWay', mark: 'warn', endStatuses: words });
   });
 
   it('whose one end is silent is known by the other end only, and never good', () => {
     const model = mesh.server('n4', { presence: 'silent' }).model();
-    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'oneEnd', mark: 'unknown', words: ['listed', 'silent'] });
+    expect(route(model, 'n2', 'n4')).toMatchObject({
+      state: 'oneEnd',
+      mark: 'unknown',
+      endStatuses: ['listed', 'silent'],
+    });
   });
 
   it('that has ended at the one end while the other is silent has gone with it: not missing', () => {
     const model = mesh.server('n4', { presence: 'silent' }).link('n2', 'n4', { seenBy: 'nobody' }).model();
-    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'ended', mark: 'unknown', words: ['absent', 'silent'] });
+    expect(route(model, 'n2', 'n4')).toMatchObject({
+      state: 'ended',
+      mark: 'unknown',
+      endStatuses: ['absent', 'silent'],
+    });
   });
 
   it('whose both ends are silent is unknown, whatever they said before', () => {
     const model = mesh.server('n4', { presence: 'silent' }).server('n2', { presence: 'silent' }).model();
-    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'unknown', mark: 'unknown', words: ['silent', 'silent'] });
+    expect(route(model, 'n2', 'n4')).toMatchObject({
+      state: 'unknown',
+      mark: 'unknown',
+      endStatuses: ['silent', 'silent'],
+    });
   });
 
   it('is not missing before both ends have told', () => {
     const model = mesh.server('n4', { said: null }).link('n2', 'n4', { seenBy: 'nobody' }).model();
-    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'unknown', words: ['absent', 'untold'] });
+    expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'unknown', endStatuses: ['absent', 'untold'] });
   });
 
   it('is unknown once the words on it are old', () => {
@@ -117,7 +133,7 @@ describe('a route', () => {
     const back = mesh.server('n4', { run: 2, said: null });
     expect(route(back.model(1000, before), 'n2', 'n4')).toMatchObject({
       state: 'unknown',
-      words: ['untold', 'untold'],
+      endStatuses: ['untold', 'untold'],
     });
     const half = mesh.server('n4', { run: 2, said: 10 });
     expect(route(half.model(1000, [...before, ...half.words()]), 'n2', 'n4').state).toBe('oneEnd');
@@ -137,7 +153,7 @@ describe('a server', () => {
   it('that never spoke stands in the cluster of those that have a route with it', () => {
     const model = mesh.server('n3', { presence: 'neverHeard', said: null }).model();
     expect(model.servers.find(({ name }) => name === 'n3')).toMatchObject({ cluster: 'C1' });
-    expect(route(model, 'n1', 'n3')).toMatchObject({ state: 'oneEnd', words: ['listed', 'silent'] });
+    expect(route(model, 'n1', 'n3')).toMatchObject({ state: 'oneEnd', endStatuses: ['listed', 'silent'] });
   });
 
   it('that nobody has a route with and that never spoke has no cluster, and no link is expected of it', () => {

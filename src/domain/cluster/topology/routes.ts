@@ -1,14 +1,14 @@
 import { serverName, type ClusterName, type ServerName } from '../../base/ids';
-import type { Sighting } from '../facts/links';
-import { linkOf, type Reading } from './links';
-import type { TopologyLink } from './model';
-import { endWord, freshWord, isPresentRun, remoteOf, type TopologySource } from './words';
+import type { RoutePeer } from '../facts/link-reports';
+import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } from './link-status';
+import { linkOf, type LinkMeasurement } from './links';
+import type { TopologyLink } from './topology-model';
 
 /** What a server says of its routes, by peer; `null`: it has no fresh word. */
 export type RouteTable = ReadonlyMap<ServerName, ReadonlyMap<ServerName, RouteEntry> | null>;
 
 interface RouteEntry {
-  readonly sighting: Sighting;
+  readonly sighting: RoutePeer;
   /** `false`: of a run of the peer that has ended. */
   readonly present: boolean;
 }
@@ -16,20 +16,20 @@ interface RouteEntry {
 export function routeTable(source: TopologySource): RouteTable {
   const tables = new Map<ServerName, ReadonlyMap<ServerName, RouteEntry> | null>();
   for (const name of source.servers.keys()) {
-    const word = freshWord(source, source.words.routes, name);
-    tables.set(name, word && entriesOf(source, word.value));
+    const report = freshReport(source, source.reports.routes, name);
+    tables.set(name, report && entriesOf(source, report.value));
   }
   return tables;
 }
 
-function entriesOf(source: TopologySource, sightings: readonly Sighting[]): ReadonlyMap<ServerName, RouteEntry> {
+function entriesOf(source: TopologySource, routePeers: readonly RoutePeer[]): ReadonlyMap<ServerName, RouteEntry> {
   const entries = new Map<ServerName, RouteEntry>();
-  for (const sighting of sightings) {
-    const { remoteId, remote } = sighting;
+  for (const routePeer of routePeers) {
+    const { remoteId, remote } = routePeer;
     // 2.9 names nobody: an id that never spoke stands for itself.
     const name = remoteOf(source, remoteId, remote) ?? serverName(remoteId);
-    const present = isPresentRun(source, name, remoteId);
-    if (present || !entries.has(name)) entries.set(name, { sighting, present });
+    const present = isCurrentRun(source, name, remoteId);
+    if (present || !entries.has(name)) entries.set(name, { sighting: routePeer, present });
   }
   return entries;
 }
@@ -57,19 +57,19 @@ function routeOf(
   from: ServerName,
   to: ServerName,
 ): TopologyLink {
-  const [there, back] = [says(table, from, to), says(table, to, from)];
-  const words = [endWord(source, from, there.lists), endWord(source, to, back.lists)] as const;
+  const [there, back] = [reportedRoute(table, from, to), reportedRoute(table, to, from)];
+  const endStatuses = [endStatus(source, from, there.lists), endStatus(source, to, back.lists)] as const;
   const readings = [...there.readings, ...back.readings];
-  return linkOf({ kind: 'route', from, to, fromCluster: cluster, toCluster: cluster, words, readings });
+  return linkOf({ kind: 'route', from, to, fromCluster: cluster, toCluster: cluster, endStatuses, readings });
 }
 
-function says(table: RouteTable, name: ServerName, peer: ServerName) {
+function reportedRoute(table: RouteTable, name: ServerName, peer: ServerName) {
   const entries = table.get(name) ?? null;
   const entry = entries?.get(peer);
   const lists = entries === null ? null : entry === undefined ? false : entry.present ? true : null;
   return { lists, readings: lists === true && entry !== undefined ? [readingOf(entry.sighting)] : [] };
 }
 
-function readingOf({ pool, accounts, rtts, pendingBytes, compression }: Sighting): Reading {
+function readingOf({ pool, accounts, rtts, pendingBytes, compression }: RoutePeer): LinkMeasurement {
   return { connections: pool, accounts, rtts, pendingBytes, compression };
 }

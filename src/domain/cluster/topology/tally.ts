@@ -1,5 +1,5 @@
 import type { DurationMs } from '../../base/time';
-import type { LinkState, TopologyLink } from './model';
+import type { TopologyLink, TopologyLinkState } from './topology-model';
 
 /** Links of one kind, counted. */
 export interface LinkTally {
@@ -7,7 +7,7 @@ export interface LinkTally {
   readonly of: number;
   /** As both ends, or the only one that can be asked, list them. */
   readonly up: number;
-  readonly states: Readonly<Record<LinkState, number>>;
+  readonly states: Readonly<Record<TopologyLinkState, number>>;
   readonly outliers: number;
   /** Connections in them: pooled ones, and those of single accounts. */
   readonly connections: number;
@@ -16,9 +16,16 @@ export interface LinkTally {
   readonly slowest: DurationMs | null;
 }
 
-const none: Readonly<Record<LinkState, number>> = { both: 0, oneEnd: 0, oneWay: 0, missing: 0, ended: 0, unknown: 0 };
+const none: Readonly<Record<TopologyLinkState, number>> = {
+  both: 0,
+  oneEnd: 0,
+  oneWay: 0,
+  missing: 0,
+  ended: 0,
+  unknown: 0,
+};
 
-export function tallyOf(links: readonly TopologyLink[]): LinkTally {
+export function linkTallyOf(links: readonly TopologyLink[]): LinkTally {
   const states = { ...none };
   for (const { state } of links) states[state] += 1;
   const rtts = links.flatMap(({ rtt }) => (rtt === null ? [] : [rtt])).sort((a, b) => a - b);
@@ -39,7 +46,7 @@ export function isUp({ state, mark }: TopologyLink): boolean {
 }
 
 /** What an operator should look at: everything but a link that is there with a usual round trip. */
-export function isOdd({ mark }: TopologyLink): boolean {
+export function hasIssue({ mark }: TopologyLink): boolean {
   return mark !== 'ok';
 }
 

@@ -2,7 +2,7 @@ import { compare, type Count, type Limit } from '../../base/count';
 import type { ClusterName, ConsumerName, DomainName, ServerName, StreamName } from '../../base/ids';
 import type { DurationNs } from '../../base/time';
 import type { Version } from '../../base/version';
-import type { FitContext } from '../../cluster/placement/fit';
+import type { PlacementContext } from '../../cluster/placement/constraints';
 import type { ServerLimits } from '../../replies/jsz';
 import type { StreamConfig } from './fields';
 import type { Stored } from './stored';
@@ -34,7 +34,7 @@ export type Limits =
 
 /** The servers that a stream may be put on. */
 export interface Room {
-  readonly fit: FitContext;
+  readonly fit: PlacementContext;
   readonly domain: DomainName;
   /** Where whoever sends the request is connected, which is tried first. `null`: not known. */
   readonly cluster: ClusterName | null;

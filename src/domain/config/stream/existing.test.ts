@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { aCluster, live } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamName } from '../../base/ids';
-import type { StreamModel } from '../../cluster/model/model';
+import type { StreamModel } from '../../cluster/model/cluster-model';
 import { existingStreams } from './existing';
 
 const hub = domainName('');

@@ -1,6 +1,6 @@
 import type { Limit } from '../../base/count';
 import type { AccountId, DomainName } from '../../base/ids';
-import type { ClusterModel, StreamModel } from '../../cluster/model/model';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import type { ExistingStream } from './context';
 import { readStreamConfig } from './wire';
 

@@ -1,13 +1,18 @@
 import { clusterName, type ClusterName, type ServerName } from '../../base/ids';
-import type { ServerModel } from '../../cluster/model/model';
-import { obstacles, tagOf, type Obstacle, type Wishes } from '../../cluster/placement/fit';
+import type { ServerModel } from '../../cluster/model/cluster-model';
+import {
+  obstacles,
+  tagOf,
+  type PlacementConstraints,
+  type PlacementObstacle,
+} from '../../cluster/placement/constraints';
 import type { Room } from './context';
 import type { StreamConfig } from './fields';
 
 /** One server, and what keeps it from a copy. */
 export interface Candidate {
   readonly server: ServerName;
-  readonly obstacles: readonly Obstacle[];
+  readonly obstacles: readonly PlacementObstacle[];
 }
 
 /** Where the copies of a stream that is to be made, or moved, could go. */
@@ -42,7 +47,10 @@ export function fittingServers(config: StreamConfig, room: Room, held: readonly 
 const nowhere: Fitting = { cluster: null, candidates: [], sure: 0, silent: 0, unknown: 0 };
 const total = ({ sure, silent, unknown }: Fitting) => sure + silent + unknown;
 
-function wishesFor({ placement, storage, maxBytes, replicas }: StreamConfig, { fit, domain }: Room): Wishes {
+function wishesFor(
+  { placement, storage, maxBytes, replicas }: StreamConfig,
+  { fit, domain }: Room,
+): PlacementConstraints {
   const all = placement?.tags ?? [];
   const prefix = fit.options.get(domain)?.uniqueTag ?? null;
   const lifted = all.some((tag) => prefix !== null && tag.replace(/^!/, '').startsWith(prefix));
@@ -63,7 +71,7 @@ function wishesFor({ placement, storage, maxBytes, replicas }: StreamConfig, { f
 function fittingIn(
   cluster: ClusterName | null,
   servers: readonly ServerModel[],
-  wishes: Wishes,
+  wishes: PlacementConstraints,
   room: Room,
   held: readonly ServerName[],
 ): Fitting {
@@ -71,7 +79,7 @@ function fittingIn(
   const candidates = servers
     .filter((server) => server.cluster === cluster && !held.includes(server.name))
     .map((server) => ({ server, obstacles: obstacles({ domain }, wishes, server, held, fit) }));
-  const only = (kind: Obstacle['kind']) =>
+  const only = (kind: PlacementObstacle['kind']) =>
     candidates.filter(({ obstacles: found }) => found.length > 0 && found.every((one) => one.kind === kind));
   const free = candidates.filter(({ obstacles: found }) => found.length === 0);
   return {

@@ -4,7 +4,7 @@ import { limitsOf } from '../../../testing/server-limits';
 import { domainName, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import { parseVersion } from '../../base/version';
-import { fitContext } from '../../cluster/placement/fit';
+import { placementContext } from '../../cluster/placement/constraints';
 import type { ServerLimits } from '../../replies/jsz';
 import { jsonText } from '../schema/json-text';
 import { streamConfig } from './fields';
@@ -14,7 +14,7 @@ import type { Stored } from './stored';
 const world: StreamWorld = {
   version: parseVersion('2.15.1'),
   streams: [{ name: streamName('OTHER'), config: streamConfig({ name: 'OTHER', subjects: ['taken.>'] }) }],
-  room: { fit: fitContext([]), domain: domainName(''), cluster: null },
+  room: { fit: placementContext([]), domain: domainName(''), cluster: null },
   members: [],
 };
 const asked = (more: object = {}) => JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...more });
@@ -88,7 +88,7 @@ describe('a change that is asked for', () => {
     const server = (limits: ServerLimits | null) => aServer({ name: 'n1', tags: [], leads: true, totals: { limits } });
     const on = (limits: ServerLimits | null) => ({
       ...world,
-      room: { ...world.room, fit: fitContext([server(limits)]) },
+      room: { ...world.room, fit: placementContext([server(limits)]) },
     });
     const differing = (limits: ServerLimits | null, more: object, given: object = {}) =>
       holdStream(asked(given), told(more), on(limits)).differing;

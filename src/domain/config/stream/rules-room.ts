@@ -1,6 +1,6 @@
 import { add, compare, subtract, type Count, type Limit } from '../../base/count';
 import { deepEqual } from '../../base/equality';
-import type { ServerModel } from '../../cluster/model/model';
+import type { ServerModel } from '../../cluster/model/cluster-model';
 import { limitsFor, type AccountLimits, type Edited, type Limits, type Room, type StreamContext } from './context';
 import type { StreamConfig } from './fields';
 import type { StreamFindings } from './findings';

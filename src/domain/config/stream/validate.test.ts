@@ -9,7 +9,7 @@ import { fc, test } from '../../../testing/property';
 import { limitsOf } from '../../../testing/server-limits';
 import { isToken } from '../../../transport/subject';
 import { clusterName, domainName } from '../../base/ids';
-import { fitContext } from '../../cluster/placement/fit';
+import { placementContext } from '../../cluster/placement/constraints';
 import type { JszTotals } from '../../replies/jsz';
 import { minute } from '../schema/duration';
 import type { Room, StreamContext } from './context';
@@ -22,7 +22,7 @@ function room(totals: Partial<JszTotals> = {}, names = ['n1', 'n2', 'n3']): Room
   const servers = names.map((name, index) =>
     aServer({ name, tags: [`az:${'abc'.charAt(index % 3)}`], leads: name === 'n1', totals }),
   );
-  return { fit: fitContext(servers), domain: domainName(''), cluster: clusterName('C1') };
+  return { fit: placementContext(servers), domain: domainName(''), cluster: clusterName('C1') };
 }
 
 const contextFor = (tried: StreamTry, version = '2.15.1') => contextOf(tried, worldLimits, room(), version);
@@ -141,7 +141,7 @@ describe('where the copies go', () => {
     const servers = [...fit.servers.values()].map((server) =>
       silent.includes(server.name) ? { ...server, presence: { kind: 'neverHeard' as const } } : server,
     );
-    return { ...rest, fit: fitContext(servers) };
+    return { ...rest, fit: placementContext(servers) };
   };
 
   it('a server that does not answer is counted by the meta leader while the rest are a quorum', () => {

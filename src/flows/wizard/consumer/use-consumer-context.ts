@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
-import { fitContext } from '../../../domain/cluster/placement/fit';
+import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { serverLimits } from '../../../domain/config/stream/context';
@@ -43,7 +43,7 @@ export function useConsumerContext(
         stream,
         consumers: consumers?.ok === true ? consumers.value.consumers : [],
         limits: limits?.ok === true ? limits.value : null,
-        serverLimits: serverLimits({ fit: fitContext(servers.rows), domain }),
+        serverLimits: serverLimits({ fit: placementContext(servers.rows), domain }),
         edited,
       },
       gaps: [

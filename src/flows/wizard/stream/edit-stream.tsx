@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { StreamConfigResult } from '../../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import type { StreamModel } from '../../../domain/cluster/model/model';
+import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import type { Edited } from '../../../domain/config/stream/context';
 import { streamFields } from '../../../domain/config/stream/fields';
@@ -115,5 +115,5 @@ function Edit({ stream, detail, keys, title }: EditProps) {
 }
 
 function membersOf(stream: StreamModel | null) {
-  return (stream?.copies ?? []).flatMap(({ server }) => (server === null ? [] : [server]));
+  return (stream?.replicas ?? []).flatMap(({ server }) => (server === null ? [] : [server]));
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { approximate } from '../../../domain/base/count';
-import { freeBytes } from '../../../domain/cluster/placement/fit';
+import { freeBytes } from '../../../domain/cluster/placement/constraints';
 import { estimate, type Estimate } from '../../../domain/config/form/estimate';
 import { parseBytes, parseCount } from '../../../domain/config/form/units';
 import type { StreamContext } from '../../../domain/config/stream/context';

@@ -1,5 +1,5 @@
 import { deepEqual } from '../../../domain/base/equality';
-import { freeBytes } from '../../../domain/cluster/placement/fit';
+import { freeBytes } from '../../../domain/cluster/placement/constraints';
 import type { Room, StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { fittingServers, type Candidate } from '../../../domain/config/stream/fitting';

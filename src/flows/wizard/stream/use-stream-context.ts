@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
-import { fitContext } from '../../../domain/cluster/placement/fit';
+import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { Edited, Room, StreamContext } from '../../../domain/config/stream/context';
 import { useStatus } from '../../../state/use-engine-state';
 import { useInside, type Inside } from '../../../state/use-inside';
@@ -36,7 +36,7 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
   return useMemo(() => {
     const rows = servers.rows;
     const room: Room = {
-      fit: fitContext(rows),
+      fit: placementContext(rows),
       domain,
       cluster: rows.find(({ name }) => name === connectedTo)?.cluster ?? null,
     };

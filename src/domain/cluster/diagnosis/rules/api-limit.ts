@@ -1,14 +1,14 @@
 import type { DurationMs } from '../../../base/time';
-import { bad, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { bad, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** Servers say it each time it happens; when they have not for so long (ms), it is over. */
-const over: DurationMs = 300_000;
+const clearAfterMs: DurationMs = 300_000;
 
 /** More requests to the JetStream API waited than a server holds: it threw them away, and their senders hear nothing. */
-export const apiLimitReached: Rule = ({ servers, now }) =>
-  [...servers.values()].flatMap<Verdict>(({ name, apiLimit }) => {
-    if (apiLimit === null || now - apiLimit.at > over) return [];
+export const apiLimitReached: DiagnosisRule = ({ servers, now }) =>
+  [...servers.values()].flatMap<RuleResult>(({ name, apiLimit }) => {
+    if (apiLimit === null || now - apiLimit.at > clearAfterMs) return [];
     return bad({
       id: `apiLimitReached:${name}`,
       code: 'apiLimitReached',

@@ -1,24 +1,24 @@
 import { streamPlace } from '../../../base/ids';
-import type { ConsumerModel } from '../../model/model';
-import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
-import { listedAtMost } from './stream-groups';
+import type { ConsumerModel } from '../../model/cluster-model';
+import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
+import { maxFindingsPerRule } from './stream-groups';
 
 const codes = { stalled: 'consumerStalled', unbound: 'consumerUnbound' } as const;
 
 /** Messages wait, and no client gets them. */
-export const consumerDelivery: Rule = ({ consumers }) => {
-  const found = [...consumers.values()].flatMap<Verdict>((consumer) => {
+export const consumerDelivery: DiagnosisRule = ({ consumers }) => {
+  const found = [...consumers.values()].flatMap<RuleResult>((consumer) => {
     if (consumer.mark === 'unknown') return Object.values(codes).flatMap((code) => unknown(idOf(code, consumer)));
     return consumer.delivery === 'open' ? [] : verdict(codes[consumer.delivery], consumer);
   });
-  const listed = found.filter(({ kind }) => kind === 'bad').slice(0, listedAtMost);
+  const listed = found.filter(({ kind }) => kind === 'bad').slice(0, maxFindingsPerRule);
   return [...listed, ...found.filter(({ kind }) => kind === 'unknown')];
 };
 
 const idOf = (code: string, { key }: ConsumerModel) => `${code}:${key}`;
 
-function verdict(code: (typeof codes)[keyof typeof codes], consumer: ConsumerModel): readonly Verdict[] {
+function verdict(code: (typeof codes)[keyof typeof codes], consumer: ConsumerModel): readonly RuleResult[] {
   const { key, name, stream, ackPending, pending } = consumer;
   const place = streamPlace(stream);
   return bad({

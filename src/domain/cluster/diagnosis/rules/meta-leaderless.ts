@@ -1,14 +1,14 @@
 import type { DurationMs } from '../../../base/time';
 import { isStuck } from '../../raft/leadership';
-import { bad, unknown, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { bad, unknown, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** A hand-over takes about 2 s: shorter gaps are normal. */
 const normalGap: DurationMs = 5_000;
 
 /** Members enough for an election answer, and none leads for more than 5 s. */
-export const metaLeaderless: Rule = ({ metas, now }) =>
-  [...metas.values()].flatMap<Verdict>(({ domain, leadership, quorum }) => {
+export const metaLeaderless: DiagnosisRule = ({ metas, now }) =>
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum }) => {
     const id = `metaLeaderless:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);
     if (leadership.kind !== 'electing') return [];

@@ -1,15 +1,17 @@
-import { isGone } from '../../model/presence';
-import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { isNotResponding } from '../../model/presence';
+import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** Fewer meta members answer than are needed to elect a leader: nothing can be created or changed. */
-export const metaNoQuorum: Rule = ({ metas }) =>
-  [...metas.values()].flatMap<Verdict>(({ domain, leadership, quorum, peers }) => {
+export const metaNoQuorum: DiagnosisRule = ({ metas }) =>
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers }) => {
     const id = `metaNoQuorum:${domain}`;
     const { have, need, of } = quorum;
     if (have === null) return unknown(id);
     if (leadership.kind !== 'noQuorum') return [];
-    const missing = peers.flatMap(({ server, presence }) => (server !== null && isGone(presence) ? [server] : []));
+    const missing = peers.flatMap(({ server, presence }) =>
+      server !== null && isNotResponding(presence) ? [server] : [],
+    );
     return bad({
       id,
       code: 'metaNoQuorum',

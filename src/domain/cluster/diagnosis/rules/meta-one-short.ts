@@ -1,16 +1,18 @@
-import { isMissing } from '../../model/presence';
-import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { isOutOfService } from '../../model/presence';
+import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** Just enough meta members answer, and some that belong do not: one more failure stops all administration. */
-export const metaOneShort: Rule = ({ metas }) =>
-  [...metas.values()].flatMap<Verdict>(({ domain, leadership, quorum, peers, rescue }) => {
+export const metaOneShort: DiagnosisRule = ({ metas }) =>
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers, rescue }) => {
     const id = `metaOneShort:${domain}`;
     const { have, need, of } = quorum;
     if (have === null) return unknown(id);
     // While a rescue goes on, that is the problem.
     if (have > need || have === of || leadership.kind === 'noQuorum' || rescue) return [];
-    const missing = peers.flatMap(({ server, presence }) => (server !== null && isMissing(presence) ? [server] : []));
+    const missing = peers.flatMap(({ server, presence }) =>
+      server !== null && isOutOfService(presence) ? [server] : [],
+    );
     return bad({
       id,
       code: 'metaOneShort',

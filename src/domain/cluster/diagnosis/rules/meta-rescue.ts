@@ -1,9 +1,9 @@
-import { bad, unknown, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { bad, unknown, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** The meta group decides by fewer votes than a majority, for five minutes: two halves of it may decide apart. */
-export const metaRescue: Rule = ({ metas }) =>
-  [...metas.values()].flatMap<Verdict>(({ domain, leadership, quorum, rescue }) => {
+export const metaRescue: DiagnosisRule = ({ metas }) =>
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, rescue }) => {
     const id = `metaRescue:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);
     if (!rescue) return [];

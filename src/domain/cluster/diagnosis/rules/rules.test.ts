@@ -5,18 +5,18 @@ import { accountId, serverId, serverName, streamName } from '../../../base/ids';
 import type { JszTotals } from '../../../replies/jsz';
 import type { Observation } from '../../../replies/observation';
 import type { HealthError } from '../../../replies/servers';
-import type { ClusterModel } from '../../model/model';
-import type { Rule } from '../rule';
+import type { ClusterModel } from '../../model/cluster-model';
+import type { DiagnosisRule } from '../rule';
 import { apiLimitReached } from './api-limit';
 import { metaLeaderless } from './meta-leaderless';
 import { metaNoQuorum } from './meta-no-quorum';
 import { metaOneShort } from './meta-one-short';
 import { metaRescue } from './meta-rescue';
-import { serverSilent } from './server-silent';
+import { serverNotResponding } from './server-not-responding';
 import { serverUnhealthy } from './server-unhealthy';
 import { storageFull } from './storage-full';
-import { listedAtMost } from './stream-groups';
-import { streamFull, streamLeaderless, streamNoQuorum, streamReduced, streamUnreachable } from './streams';
+import { maxFindingsPerRule } from './stream-groups';
+import { streamDegraded, streamFull, streamLeaderless, streamNoQuorum, streamUnavailable } from './streams';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const five = three.withServers('n4', 'n5');
@@ -29,14 +29,14 @@ function after(...clusters: readonly TestCluster[]): ClusterModel {
     (clusters.length - 1) * 2_000 + 100,
   );
 }
-const verdicts = (rule: Rule, model: ClusterModel) =>
+const verdicts = (rule: DiagnosisRule, model: ClusterModel) =>
   rule(model).map((verdict) => (verdict.kind === 'bad' ? verdict.candidate : { unknown: verdict.id }));
 
 describe('a silent server', () => {
   it('is bad after two missed rounds, and neither good nor bad after one', () => {
     const dead = three.kill('n3');
-    expect(verdicts(serverSilent, after(three, dead))).toEqual([{ unknown: 'serverSilent:n3' }]);
-    expect(verdicts(serverSilent, after(three, dead, dead))).toEqual([
+    expect(verdicts(serverNotResponding, after(three, dead))).toEqual([{ unknown: 'serverSilent:n3' }]);
+    expect(verdicts(serverNotResponding, after(three, dead, dead))).toEqual([
       {
         id: 'serverSilent:n3',
         code: 'serverSilent',
@@ -52,23 +52,27 @@ describe('a silent server', () => {
   it('is heard by the meta leader where only the way to us is broken', () => {
     const unheard = three.kill('n3').withMetaRow('n3', { active: 300, current: true });
     const heard = after(three, unheard, unheard, unheard, unheard);
-    expect(verdicts(serverSilent, heard)).toMatchObject([{ values: { heardBy: 'n1' } }]);
+    expect(verdicts(serverNotResponding, heard)).toMatchObject([{ values: { heardBy: 'n1' } }]);
     const dead = unheard.withMetaRow('n3', { active: 7_000, current: false });
-    expect(verdicts(serverSilent, after(three, dead, dead, dead, dead))).toMatchObject([{ values: { heardBy: '' } }]);
+    expect(verdicts(serverNotResponding, after(three, dead, dead, dead, dead))).toMatchObject([
+      { values: { heardBy: '' } },
+    ]);
   });
 
   it('is bad at once when it said so', () => {
     const stopped = modelOf([...three.poll(0), three.departureOf('n3', 500)], 600);
-    expect(verdicts(serverSilent, stopped)).toMatchObject([{ since: at(500), values: { announced: 'shutdown' } }]);
+    expect(verdicts(serverNotResponding, stopped)).toMatchObject([
+      { since: at(500), values: { announced: 'shutdown' } },
+    ]);
   });
 
   it('is unknown while our connection is, and nothing when it was never heard', () => {
-    expect(verdicts(serverSilent, modelOf([...three.poll(0), off], 100))).toEqual([
+    expect(verdicts(serverNotResponding, modelOf([...three.poll(0), off], 100))).toEqual([
       { unknown: 'serverSilent:n1' },
       { unknown: 'serverSilent:n2' },
       { unknown: 'serverSilent:n3' },
     ]);
-    expect(verdicts(serverSilent, after(three.kill('n3')))).toEqual([]);
+    expect(verdicts(serverNotResponding, after(three.kill('n3')))).toEqual([]);
   });
 });
 
@@ -209,10 +213,10 @@ describe('streams that lack servers', () => {
 
   it('are one problem for each set of servers that are missing', () => {
     const model = after(cluster, cluster.kill('n3'));
-    expect(verdicts(streamReduced, model)).toMatchObject([
+    expect(verdicts(streamDegraded, model)).toMatchObject([
       { id: 'streamReduced::n3', severity: 'P2', subject: { kind: 'server', server: 'n3' }, values: { streams: 2 } },
     ]);
-    expect(verdicts(streamUnreachable, model)).toMatchObject([
+    expect(verdicts(streamUnavailable, model)).toMatchObject([
       { id: 'streamUnreachable::n3', severity: 'P1', values: { streams: 2, servers: 'n3', account: 'APP' } },
     ]);
     expect(verdicts(streamNoQuorum, model)).toEqual([]);
@@ -220,7 +224,7 @@ describe('streams that lack servers', () => {
 
   it('are several problems when they lack different servers', () => {
     const model = after(cluster, cluster.kill('n3', 'n4'));
-    expect(verdicts(streamReduced, model)).toMatchObject([{ id: 'streamReduced::n3' }]);
+    expect(verdicts(streamDegraded, model)).toMatchObject([{ id: 'streamReduced::n3' }]);
     expect(verdicts(streamNoQuorum, model)).toMatchObject([
       {
         id: 'streamNoQuorum::n3,n4',
@@ -239,8 +243,8 @@ describe('streams that lack servers', () => {
 
   it('are unknown, not good, while their state is', () => {
     const model = modelOf([...cluster.poll(0), ...cluster.kill('n3').poll(2_000), { ...off, at: at(2_050) }], 2_100);
-    expect(new Set(verdicts(streamReduced, model).map((it) => 'unknown' in it))).toEqual(new Set([true]));
-    expect(verdicts(streamReduced, model)).toContainEqual({ unknown: 'streamReduced:\nAPP\nA' });
+    expect(new Set(verdicts(streamDegraded, model).map((it) => 'unknown' in it))).toEqual(new Set([true]));
+    expect(verdicts(streamDegraded, model)).toContainEqual({ unknown: 'streamReduced:\nAPP\nA' });
   });
 
   it('of one cause in two domains are two problems', () => {
@@ -249,7 +253,7 @@ describe('streams that lack servers', () => {
       .withServer('l2', { domain: 'EDGE' })
       .withStream('A', ['n2'])
       .withStream('E', ['l2']);
-    expect(verdicts(streamUnreachable, after(edge, edge.kill('n2', 'l2')))).toMatchObject([
+    expect(verdicts(streamUnavailable, after(edge, edge.kill('n2', 'l2')))).toMatchObject([
       { id: 'streamUnreachable:EDGE:l2' },
       { id: 'streamUnreachable::n2' },
     ]);
@@ -260,7 +264,7 @@ describe('streams that lack no server', () => {
   it('are a problem each, by their key', () => {
     const cut = { rows: { n3: { active: 15_000 } } };
     const cluster = three.withStream('A', ['n1', 'n2', 'n3'], cut).withStream('B', ['n1', 'n2', 'n3'], cut);
-    expect(verdicts(streamReduced, after(cluster))).toMatchObject([
+    expect(verdicts(streamDegraded, after(cluster))).toMatchObject([
       { id: 'streamReduced:\nAPP\nA', subject: { kind: 'stream', stream: '\nAPP\nA' }, values: { stream: 'A' } },
       { id: 'streamReduced:\nAPP\nB', values: { stream: 'B', servers: '' } },
     ]);
@@ -268,9 +272,9 @@ describe('streams that lack no server', () => {
 
   it('are listed up to a limit: the summary counts them all', () => {
     const cut = { rows: { n3: { active: 15_000 } } };
-    const all = Array.from({ length: listedAtMost + 5 }, (_, index) => `S${index}`);
+    const all = Array.from({ length: maxFindingsPerRule + 5 }, (_, index) => `S${index}`);
     const cluster = all.reduce((built, name) => built.withStream(name, ['n1', 'n2', 'n3'], cut), three);
-    expect(verdicts(streamReduced, after(cluster))).toHaveLength(listedAtMost);
+    expect(verdicts(streamDegraded, after(cluster))).toHaveLength(maxFindingsPerRule);
   });
 });
 

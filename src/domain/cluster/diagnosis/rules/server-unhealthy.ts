@@ -1,20 +1,20 @@
 import { streamKey } from '../../../base/ids';
 import type { HealthError } from '../../../replies/servers';
+import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import { isUnhealthy } from '../../model/health';
-import type { ClusterModel, ServerModel } from '../../model/model';
-import { isMissing, isStaying } from '../../model/presence';
-import { bad, raiseAfter, unknown, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { isInService, isOutOfService } from '../../model/presence';
+import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** A server finds itself unhealthy for a reason that nothing else here shows: a stream that it cannot write, for example. */
-export const serverUnhealthy: Rule = (model) =>
-  [...model.servers.values()].flatMap<Verdict>((server) => {
+export const serverUnhealthy: DiagnosisRule = (model) =>
+  [...model.servers.values()].flatMap<RuleResult>((server) => {
     const { name, presence, health } = server;
     const id = `serverUnhealthy:${name}`;
-    if (!isStaying(presence)) return [];
+    if (!isInService(presence)) return [];
     if (health === null) return unknown(id);
     if (!isUnhealthy(health)) return [];
-    const [first, ...others] = health.errors.filter((error) => !isShown(model, server, error));
+    const [first, ...others] = health.errors.filter((error) => !isExplainedByModel(model, server, error));
     if (first === undefined) return [];
     return bad({
       id,
@@ -28,7 +28,11 @@ export const serverUnhealthy: Rule = (model) =>
   });
 
 /** Does the picture tell by itself what the server complains of? Then that is a finding of its own, or passes. */
-function isShown({ metas, streams }: ClusterModel, server: ServerModel, { account, stream }: HealthError): boolean {
+function isExplainedByModel(
+  { metas, streams }: ClusterModel,
+  server: ServerModel,
+  { account, stream }: HealthError,
+): boolean {
   const { domain, name, metaRole, outOfStorage } = server;
   if (account === null || stream === null) {
     const meta = metas.get(domain);
@@ -37,8 +41,10 @@ function isShown({ metas, streams }: ClusterModel, server: ServerModel, { accoun
   }
   const row = streams.get(streamKey(domain, account, stream));
   if (row === undefined) return false;
-  const copy = row.copies.find(({ server: holder }) => holder === name);
-  const isFilling = copy?.store.kind === 'behind' && copy.store.catchUp !== null;
-  const isChanging = row.group.desired !== null || copy?.role === 'pending';
-  return isFilling || isChanging || row.mark === 'crit' || row.copies.some(({ presence }) => isMissing(presence));
+  const replica = row.replicas.find(({ server: holder }) => holder === name);
+  const isCatchingUp = replica?.store.kind === 'behind' && replica.store.catchUp !== null;
+  const isChanging = row.group.desired !== null || replica?.role === 'pending';
+  return (
+    isCatchingUp || isChanging || row.mark === 'crit' || row.replicas.some(({ presence }) => isOutOfService(presence))
+  );
 }

@@ -1,14 +1,14 @@
 import type { ServerName } from '../../../base/ids';
+import type { StreamModel } from '../../model/cluster-model';
 import type { FindingCode, FindingSubject, Severity } from '../../model/finding';
-import type { StreamModel } from '../../model/model';
-import { isMissing } from '../../model/presence';
-import { raiseAfter, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import { isOutOfService } from '../../model/presence';
+import { raiseAfter, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** Findings of one rule, at most; the counts of the summary stay complete. */
-export const listedAtMost = 50;
+export const maxFindingsPerRule = 50;
 
-interface StreamRule {
+interface StreamRuleSpec {
   readonly code: FindingCode;
   readonly severity: Severity;
   readonly isBad: (stream: StreamModel) => boolean;
@@ -18,10 +18,10 @@ interface StreamRule {
  * A rule on streams, with one finding for each set of servers that are missing: a dead server with 300 streams is one
  * problem. Streams that lack no server are listed one by one.
  */
-export function streamRule({ code, severity, isBad }: StreamRule): Rule {
+export function streamRule({ code, severity, isBad }: StreamRuleSpec): DiagnosisRule {
   return (model) => {
     const groups = new Map<string, StreamModel[]>();
-    const unknown: Verdict[] = [];
+    const unknown: RuleResult[] = [];
     for (const stream of model.streams.values()) {
       if (stream.health === 'unknown') unknown.push({ kind: 'unknown', id: groupId(code, stream) });
       else if (isBad(stream)) {
@@ -31,7 +31,7 @@ export function streamRule({ code, severity, isBad }: StreamRule): Rule {
         else groups.set(id, [stream]);
       }
     }
-    const bad = [...groups].slice(0, listedAtMost).map(([id, streams]) => verdict(id, code, severity, streams));
+    const bad = [...groups].slice(0, maxFindingsPerRule).map(([id, streams]) => verdict(id, code, severity, streams));
     return [...bad, ...unknown];
   };
 }
@@ -41,11 +41,11 @@ function groupId(code: FindingCode, stream: StreamModel): string {
   return missing.length > 0 ? `${code}:${stream.domain}:${missing.join(',')}` : `${code}:${stream.key}`;
 }
 
-function missingServers({ copies }: StreamModel): readonly ServerName[] {
-  return copies.flatMap(({ server, presence }) => (server !== null && isMissing(presence) ? [server] : []));
+function missingServers({ replicas }: StreamModel): readonly ServerName[] {
+  return replicas.flatMap(({ server, presence }) => (server !== null && isOutOfService(presence) ? [server] : []));
 }
 
-function verdict(id: string, code: FindingCode, severity: Severity, streams: readonly StreamModel[]): Verdict {
+function verdict(id: string, code: FindingCode, severity: Severity, streams: readonly StreamModel[]): RuleResult {
   const [first] = streams;
   if (!first) return { kind: 'unknown', id };
   const missing = missingServers(first);

@@ -1,14 +1,14 @@
 import type { DomainName } from '../../../base/ids';
-import type { StreamModel } from '../../model/model';
-import { bad, raiseAfter, type Verdict } from '../hysteresis';
-import type { Rule } from '../rule';
+import type { StreamModel } from '../../model/cluster-model';
+import { bad, raiseAfter, type RuleResult } from '../hysteresis';
+import type { DiagnosisRule } from '../rule';
 
 /** Servers do not run streams that a newer version made: one problem, however many there are. */
-export const streamOffline: Rule = ({ streams }) => {
+export const streamOffline: DiagnosisRule = ({ streams }) => {
   const domains = new Map<DomainName, StreamModel[]>();
   for (const stream of streams.values())
     if (stream.offline !== null) domains.set(stream.domain, [...(domains.get(stream.domain) ?? []), stream]);
-  return [...domains].flatMap<Verdict>(([domain, [first, ...others]]) => {
+  return [...domains].flatMap<RuleResult>(([domain, [first, ...others]]) => {
     if (first === undefined) return [];
     return bad({
       id: `streamOffline:${domain}`,

@@ -1,7 +1,7 @@
 import { streamRule } from './stream-groups';
 
 /** Every known copy is on servers that do not answer: the data cannot be read or written. */
-export const streamUnreachable = streamRule({
+export const streamUnavailable = streamRule({
   code: 'streamUnreachable',
   severity: 'P1',
   isBad: ({ health, offline }) => health === 'unreachable' && offline === null,
@@ -22,7 +22,7 @@ export const streamLeaderless = streamRule({
 });
 
 /** A copy is silent or missing; the others go on accepting writes. */
-export const streamReduced = streamRule({
+export const streamDegraded = streamRule({
   code: 'streamReduced',
   severity: 'P2',
   isBad: ({ health }) => health === 'reduced',

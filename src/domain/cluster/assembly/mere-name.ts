@@ -1,9 +1,0 @@
-import type { StreamDetail } from '../../replies/jsz';
-
-/**
- * Is a name all that the server has to say? Without clustering it lists what it does not run like an empty stream; with it, not
- * at all.
- */
-export function isMereName({ group, state }: Pick<StreamDetail, 'group' | 'state'>): boolean {
-  return (group?.cluster ?? null) === null && state.lastSeq === 0;
-}

@@ -1,0 +1,77 @@
+import type { AccountId, DomainName, StreamKey, StreamName } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import { currentListing } from '../facts/listing';
+import type { StreamModel } from '../model/cluster-model';
+import { isLost, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
+
+export interface NameOnlyInput {
+  readonly key: StreamKey;
+  readonly domain: DomainName;
+  readonly account: AccountId;
+  readonly accountName: string;
+  readonly name: StreamName;
+  /** When `STREAM.NAMES` was answered. */
+  readonly namedAt: LocalMs;
+  /** Why it is not run. */
+  readonly offline: string | null;
+  readonly previous: StreamModel | undefined;
+}
+
+/**
+ * A stream that only its account's `STREAM.NAMES` tells of. Unreachable once everybody who answers was asked since and
+ * somebody is silent, and then until somebody reports it, however often it is named again; `null` (deleted since) when nobody is.
+ */
+export function nameOnlyRow(context: AssemblyContext, input: NameOnlyInput): StreamModel | null {
+  const { key, domain, account, accountName, name, namedAt, offline, previous } = input;
+  if ((context.facts.deletions.get(key)?.at ?? Number.NEGATIVE_INFINITY) > namedAt) return null;
+  const snapshots = [...context.snapshots.values()].filter(
+    (snapshot) => snapshot.domain === domain && mayRunJetStream(snapshot),
+  );
+  const absent =
+    context.domainsWithUnnamedPeers.has(domain) ||
+    snapshots.some(({ name: server, presence }) => isLost(context, server, presence));
+  const denied = context.live && snapshots.filter(({ answering }) => answering).every(polledSince(account, namedAt));
+  if (denied && !absent && snapshots.length > 0 && offline === null) return null;
+  const isGone = absent && (denied || previous?.health === 'unreachable');
+  const unreachable = context.live && (isGone || offline !== null);
+  return {
+    key,
+    domain,
+    account,
+    accountName,
+    name,
+    source: 'named',
+    health: unreachable ? 'unreachable' : 'unknown',
+    offline: unreachable ? offline : null,
+    intake: 'open',
+    mark: unreachable ? 'crit' : 'unknown',
+    cluster: null,
+    configuredReplicas: null,
+    config: null,
+    group: {
+      name: null,
+      leadership: { kind: 'unknown', last: null },
+      quorum: { have: null, need: 1, of: 1 },
+      desired: null,
+    },
+    replicas: [],
+    spare: null,
+    state: null,
+    consumers: null,
+    asOf: null,
+    created: null,
+    mirror: null,
+    sources: [],
+  };
+}
+
+function mayRunJetStream({ facts }: ServerSnapshot): boolean {
+  return facts?.info?.jetstream !== false;
+}
+
+function polledSince(account: AccountId, at: LocalMs): (snapshot: ServerSnapshot) => boolean {
+  return ({ facts }) => {
+    const listing = facts && currentListing(facts, account);
+    return !!listing && listing.stamp.at >= at;
+  };
+}

@@ -1,0 +1,130 @@
+import type { AccountId, PeerId, ServerName } from '../../base/ids';
+import type { PeerFacts } from '../../replies/raft';
+import { currentListing } from '../facts/listing';
+import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
+import { contactOf, followerMark } from '../model/marks';
+import { contactStatus, logStatus, type ContactStatus, type LogStatus } from '../raft/replica-status';
+import { isLate } from '../raft/same-poll';
+import { storePosition, type StorePosition } from '../raft/store-position';
+import { lastKnownStoreStatus, storeStatus, type StoreStatus } from '../raft/store-status';
+import { rowOf, type GroupPeers } from './peers';
+import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
+import type { StreamRecord } from './stream-record';
+
+/** One member of a stream's group, before it becomes a row. */
+interface ReplicaPeer {
+  readonly server: ServerName | null;
+  readonly peer: PeerId | null;
+  /** The leader's row for it. */
+  readonly row: PeerFacts | null;
+}
+
+/** All copies of a stream, by server name; members without a name come last. */
+export function replicasOf(
+  context: AssemblyContext,
+  records: readonly StreamRecord[],
+  peers: GroupPeers,
+  leader: StreamRecord | null,
+): readonly ReplicaModel[] {
+  const single = peers.of === 1;
+  const named = peers.names.map((server) => {
+    const row = rowOf(peers, server);
+    const record = records.find(({ snapshot }) => snapshot.name === server) ?? null;
+    return replicaModel(context, { server, peer: row?.peer ?? null, row }, record, leader, single);
+  });
+  const nameless = peers.nameless.map((row) =>
+    replicaModel(context, { server: null, peer: row.peer, row }, null, leader, single),
+  );
+  return nameless.length === 0 ? named : [...named, ...nameless];
+}
+
+function replicaModel(
+  context: AssemblyContext,
+  groupPeer: ReplicaPeer,
+  record: StreamRecord | null,
+  leader: StreamRecord | null,
+  single: boolean,
+): ReplicaModel {
+  const presence = presenceIn(context, groupPeer.server);
+  const leads = leader !== null && groupPeer.server === leader.snapshot.name;
+  const at = leader?.stamp.at ?? null;
+  const contact: ContactStatus = leads ? { kind: 'self' } : contactOf(presence, groupPeer.row, at);
+  const log: LogStatus = leads ? { kind: 'leader' } : logStatus(groupPeer.row, presence.kind === 'answering');
+  const store: StoreStatus = leads ? { kind: 'leader' } : storeOf(groupPeer, presence, record, leader, log);
+  return {
+    server: groupPeer.server,
+    peer: groupPeer.peer,
+    role: roleOf(groupPeer, leads, leader, single),
+    presence,
+    contact,
+    // What a complete copy lacks of the log is on its way.
+    log: log.kind === 'behind' && store.kind !== 'complete' ? { ...log, lasting: true } : log,
+    store,
+    mark: markOf(presence, contact, store, groupPeer, record, leader),
+    state: record?.detail.state ?? null,
+    asOf: record?.stamp.at ?? null,
+  };
+}
+
+function roleOf(
+  groupPeer: ReplicaPeer,
+  leads: boolean,
+  leader: StreamRecord | null,
+  single: boolean,
+): ReplicaModel['role'] {
+  if (groupPeer.row?.pending) return 'pending';
+  if (single) return 'single';
+  if (leads) return 'leader';
+  return leader && groupPeer.row ? 'follower' : 'unknown';
+}
+
+function storeOf(
+  groupPeer: ReplicaPeer,
+  presence: Presence,
+  record: StreamRecord | null,
+  leader: StreamRecord | null,
+  log: LogStatus,
+): StoreStatus {
+  if (!leader || !record || presence.kind === 'unknown' || presence.kind === 'neverHeard') return { kind: 'unknown' };
+  const [leads, own] = [positionOf(leader), positionOf(record)];
+  if (isLate(leads, own)) return { kind: 'unknown' };
+  if (presence.kind === 'silent' || isLate(own, leads))
+    return lastKnownStoreStatus(leads, { lastSeq: own.lastSeq, asOf: record.stamp.at });
+  return storeStatus(leads, own, log.kind === 'even' && groupPeer.row?.current === true);
+}
+
+function positionOf({ detail, stamp, source }: StreamRecord): StorePosition {
+  return storePosition(detail, stamp, source.previous);
+}
+
+function markOf(
+  presence: Presence,
+  contact: ContactStatus,
+  store: StoreStatus,
+  groupPeer: ReplicaPeer,
+  record: StreamRecord | null,
+  leader: StreamRecord | null,
+): HealthMark {
+  if (presence.kind !== 'answering') return 'unknown';
+  if (contact.kind === 'self') return 'ok';
+  if (!leader) return record ? 'busy' : 'unknown';
+  const mark = followerMark(presence, contact, groupPeer.row);
+  if (mark !== 'ok') return mark;
+  // It answers, but has not said for a whole round where it is: nobody says that it is complete.
+  if (!record || store.kind === 'unknown' || store.kind === 'atMost') return 'unknown';
+  return store.kind === 'behind' ? 'busy' : 'ok';
+}
+
+/**
+ * Does this member take part? Its server must answer, and it must report the copy itself. One that reports none counts
+ * only if it was not asked yet, or if the leader hears its copy right now.
+ */
+export function countsTowardQuorum(
+  snapshot: ServerSnapshot | undefined,
+  account: AccountId,
+  record: StreamRecord | null,
+  row: PeerFacts | null,
+): boolean {
+  if (!snapshot?.answering || !snapshot.facts) return false;
+  return record !== null || currentListing(snapshot.facts, account) === null || contactStatus(row).kind === 'fresh';
+}

@@ -1,0 +1,38 @@
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { HealthError } from '../../replies/servers';
+import type { ServerHealth } from '../model/cluster-model';
+import type { ServerSnapshot } from './server-snapshots';
+
+/** Servers are asked every 30 s at least: an older word (ms) says nothing of now. */
+const maxReportAge: DurationMs = 90_000;
+/** Reasons that are kept of a server: one that has just started gives one for each of its streams. */
+const maxErrors = 50;
+
+/** What the present run of a server that answers says of its own health. `before`: what was known of it. */
+export function serverHealthOf(
+  { facts, answering }: ServerSnapshot,
+  before: ServerHealth | null,
+  now: LocalMs,
+): ServerHealth | null {
+  const report = facts?.health;
+  if (!report || !answering || report.stamp.id !== facts.info?.id || now - report.stamp.at > maxReportAge) return null;
+  const { status, errors } = report.value;
+  if (status === 'unknown') return null;
+  const ok = status === 'ok';
+  return {
+    ok,
+    errors: errors.toSorted(byName).slice(0, maxErrors),
+    count: errors.length,
+    since: before?.ok === ok ? before.since : report.stamp.at,
+    asOf: report.stamp.at,
+  };
+}
+
+/** Servers give them in random order. */
+function byName(a: HealthError, b: HealthError): number {
+  return nameOf(a) < nameOf(b) ? -1 : 1;
+}
+
+function nameOf({ account, stream, consumer, text }: HealthError): string {
+  return [account, stream, consumer, text].join('\n');
+}

@@ -1,0 +1,43 @@
+import type { AccountId, ServerName } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import type { RaftNode, RaftzReply } from '../../replies/raftz';
+import { compareStamps, isNewer, stampOf, type Stamp } from './stamp';
+
+/** The newest word of each server on the Raft groups that were asked about, by {@link raftKey}. */
+export type RaftReports = ReadonlyMap<ServerName, ReadonlyMap<string, RaftReport>>;
+
+export interface RaftReport {
+  readonly stamp: Stamp;
+  readonly node: RaftNode;
+}
+
+/** Groups kept of each server: one is asked about for each stream on screen. */
+export const maxRaftReports = 16;
+
+export const noRaftReports: RaftReports = new Map();
+
+export function raftKey(account: AccountId, group: string): string {
+  return `${account}\n${group}`;
+}
+
+/** Any order and any repetition gives the same: per group the newest word, and of the groups the newest few. */
+export function foldRaft(reports: RaftReports, { server, groups }: RaftzReply, at: LocalMs): RaftReports {
+  const known = reports.get(server.name);
+  const stamp = stampOf(server, at);
+  const next = new Map(known);
+  let changed = false;
+  for (const node of groups) {
+    const key = raftKey(node.account, node.group);
+    if (!isNewer(stamp, next.get(key)?.stamp)) continue;
+    next.set(key, { stamp, node });
+    changed = true;
+  }
+  return changed ? new Map(reports).set(server.name, newest(next)) : reports;
+}
+
+function newest(reports: Map<string, RaftReport>): ReadonlyMap<string, RaftReport> {
+  if (reports.size <= maxRaftReports) return reports;
+  const order = ([keyA, a]: [string, RaftReport], [keyB, b]: [string, RaftReport]) =>
+    compareStamps(b.stamp, a.stamp) || (keyA < keyB ? -1 : 1);
+  return new Map([...reports].sort(order).slice(0, maxRaftReports));
+}

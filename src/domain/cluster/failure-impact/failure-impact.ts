@@ -1,0 +1,193 @@
+import { add, type Count } from '../../base/count';
+import type { DomainName, ServerName, StreamKey } from '../../base/ids';
+import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../model/cluster-model';
+import { isInService } from '../model/presence';
+import { consumerVote, isReplicated, metaVote, streamVote, type Voters } from '../model/votes';
+import type { Quorum } from '../raft/quorum';
+
+/** The rows that the question is asked of. */
+export interface FailureImpactCluster {
+  readonly servers: readonly ServerModel[];
+  readonly metas: readonly MetaGroup[];
+  readonly streams: readonly StreamModel[];
+  /** Those whose details are known; `undefined`: of no stream. */
+  readonly consumers?: readonly ConsumerModel[];
+}
+
+/** What follows from the loss of some servers, if nothing else changes. */
+export interface FailureImpact {
+  /** Of the chosen ones: those that answer now, and so would be lost. The others are lost already, or not known. */
+  readonly lost: readonly ServerName[];
+  /** Chosen, and silent already: their loss changes nothing. */
+  readonly silent: readonly ServerName[];
+  /** Chosen, and nobody can say whether they answer, or who they are. */
+  readonly notKnown: readonly ServerName[];
+  readonly metas: readonly MetaImpact[];
+  readonly streams: RowImpacts<StreamModel>;
+  /** `null`: no consumer was given. */
+  readonly consumers: ConsumerImpacts | null;
+  /** Client connections of the lost servers, to be taken up by the others; `null`: not known of one of them. */
+  readonly connections: number | null;
+  /** Servers that answer and would be left: none in lame duck mode. */
+  readonly remaining: number;
+}
+
+export interface MetaImpact {
+  readonly domain: DomainName;
+  readonly fate: 'keeps' | 'stops' | 'without' | 'notKnown';
+  readonly before: Quorum;
+  readonly after: Quorum;
+  /** It keeps its quorum and must elect another leader than this one. */
+  readonly moves: ServerName | null;
+}
+
+/** Where the rows end. A row that is in none of the lists goes on as it is. */
+export interface RowImpacts<Row> {
+  /** Work now, and would not: too few of their copies are left, or none. */
+  readonly stops: readonly Row[];
+  /** Their last copy that answers is lost: nothing of them can be read. Most are in `stops` too. */
+  readonly unreachable: readonly Row[];
+  /** Do not work now, with or without this loss. */
+  readonly without: readonly Row[];
+  /** Nobody knows who holds them. */
+  readonly notKnown: readonly Row[];
+  /** Keep their quorum and are led by a lost server: they elect another leader. */
+  readonly moves: readonly Row[];
+  /** Rows that keep their quorum, those in `moves` included. */
+  readonly keep: number;
+}
+
+export interface ConsumerImpacts extends RowImpacts<ConsumerModel> {
+  /** Would keep their own quorum, but their stream stops. */
+  readonly withStream: readonly ConsumerModel[];
+}
+
+/** What the loss of these servers means. Silent servers count as lost in any case. */
+export function failureImpactOf(cluster: FailureImpactCluster, chosen: Iterable<ServerName>): FailureImpact {
+  const servers = new Map(cluster.servers.map((server) => [server.name, server]));
+  const names = [...new Set(chosen)].sort();
+  const inState = (...kinds: readonly (string | undefined)[]) =>
+    names.filter((name) => kinds.includes(servers.get(name)?.presence.kind));
+  const lost = inState('answering');
+  const gone = new Set(lost);
+  const streams = impactsOf(cluster.streams, ofStreams, gone);
+  return {
+    lost,
+    silent: inState('silent', 'neverHeard'),
+    notKnown: inState('unknown', undefined),
+    metas: cluster.metas.map((meta) => metaWithout(meta, servers, gone)),
+    streams,
+    consumers: cluster.consumers === undefined ? null : consumersWithout(cluster.consumers, streams, gone),
+    connections: connectionsOf(lost.map((name) => servers.get(name))),
+    remaining: cluster.servers.filter(({ name, presence }) => isInService(presence) && !gone.has(name)).length,
+  };
+}
+
+/** Streams with one copy only, and what is stored in all of these. Bytes. */
+export function storedTotals(streams: readonly StreamModel[]): {
+  readonly single: number;
+  readonly messages: Count;
+  readonly bytes: Count;
+} {
+  const states = streams.flatMap(({ state }) => (state === null ? [] : [state]));
+  return {
+    single: streams.filter((stream) => !isReplicated(stream)).length,
+    messages: states.reduce<Count>((sum, state) => add(sum, state.messages), 0),
+    bytes: states.reduce<Count>((sum, state) => add(sum, state.bytes), 0),
+  };
+}
+
+function metaWithout(
+  meta: MetaGroup,
+  servers: ReadonlyMap<ServerName, ServerModel>,
+  gone: ReadonlySet<ServerName>,
+): MetaImpact {
+  const { domain, quorum: before, leadership } = meta;
+  const vote = metaVote(meta, servers);
+  if (vote === null) return { domain, fate: 'notKnown', before, after: before, moves: null };
+  const after = { ...before, have: left(vote, gone) };
+  const fate = vote.have < vote.need ? 'without' : after.have < after.need ? 'stops' : 'keeps';
+  const moves = fate === 'keeps' && leadership.kind === 'led' && gone.has(leadership.by) ? leadership.by : null;
+  return { domain, fate, before, after, moves };
+}
+
+/** Votes that remain. */
+function left({ voters, have }: Voters, gone: ReadonlySet<ServerName>): number {
+  return Math.max(0, have - voters.filter((name) => gone.has(name)).length);
+}
+
+interface ImpactRules<Row> {
+  readonly voteOf: (row: Row) => Voters | null;
+  /** Can it be read from this copy now? */
+  readonly isReachable: (replica: ReplicaModel) => boolean;
+  /** Without a vote: do all who answer say that they do not have it? */
+  readonly isGone: (row: Row) => boolean;
+}
+
+const ofStreams: ImpactRules<StreamModel> = {
+  voteOf: streamVote,
+  // A server that answers without naming the copy has none.
+  isReachable: ({ presence, state }) => presence.kind === 'answering' && state !== null,
+  isGone: ({ health }) => health === 'unreachable',
+};
+
+const ofConsumers: ImpactRules<ConsumerModel> = {
+  voteOf: consumerVote,
+  isReachable: ({ presence, role }) => presence.kind === 'answering' && role !== 'pending',
+  isGone: () => false,
+};
+
+function impactsOf<Row extends Pick<StreamModel, 'group' | 'replicas'>>(
+  rows: readonly Row[],
+  { voteOf, isReachable, isGone }: ImpactRules<Row>,
+  gone: ReadonlySet<ServerName>,
+): RowImpacts<Row> {
+  const none = (): Row[] => [];
+  const impacts = { stops: none(), unreachable: none(), without: none(), notKnown: none(), moves: none() };
+  let keep = 0;
+  for (const row of rows) {
+    const vote = voteOf(row);
+    if (vote === null) {
+      impacts[isGone(row) ? 'without' : 'notKnown'].push(row);
+      continue;
+    }
+    const works = vote.have >= vote.need;
+    if (left(vote, gone) >= vote.need) {
+      keep += 1;
+      const { leadership } = row.group;
+      if (leadership.kind === 'led' && gone.has(leadership.by)) impacts.moves.push(row);
+      continue;
+    }
+    impacts[works ? 'stops' : 'without'].push(row);
+    const answering = row.replicas.filter(isReachable);
+    if (answering.length > 0 && answering.every(({ server }) => server !== null && gone.has(server)))
+      impacts.unreachable.push(row);
+  }
+  return { ...impacts, keep };
+}
+
+function consumersWithout(
+  consumers: readonly ConsumerModel[],
+  streams: RowImpacts<StreamModel>,
+  gone: ReadonlySet<ServerName>,
+): ConsumerImpacts {
+  const stops = new Set<StreamKey>(streams.stops.map(({ key }) => key));
+  const own = impactsOf(consumers, ofConsumers, gone);
+  const others = new Set([...own.stops, ...own.without, ...own.notKnown]);
+  const withStream = consumers.filter((row) => stops.has(row.stream) && !others.has(row));
+  return {
+    ...own,
+    moves: own.moves.filter(({ stream }) => !stops.has(stream)),
+    keep: own.keep - withStream.length,
+    withStream,
+  };
+}
+
+function connectionsOf(servers: readonly (ServerModel | undefined)[]): number | null {
+  let sum = 0;
+  for (const server of servers) {
+    if (server?.load == null) return null;
+    sum += server.load.connections;
+  }
+  return sum;
+}

@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at, type TestCluster } from '../../../testing/builders';
+import { modelOf, Replay } from '../../../testing/replay';
+import { localMs } from '../../base/time';
+import type { Inventory } from '../inventory/inventory';
+import { fingerprintOf, type ConnectionEpoch } from './fingerprint';
+import { identifyCluster } from './identify-cluster';
+import { clustersToEvict, newKnownCluster, updateKnownCluster, type KnownCluster } from './known-cluster';
+
+const login: ConnectionEpoch = { since: at(-1), first: true };
+const hour = 3_600_000;
+
+/** The first cluster, as an earlier visit saw it: three servers, a stream of three copies and one with a single copy. */
+const first = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('L', ['n3']);
+const restarted = (cluster: TestCluster, ms = 0) =>
+  ['n1', 'n2', 'n3'].reduce((all, name) => all.restart(name, ms), cluster);
+/** Another one with the same names of everything, whose servers started an hour after the first one was seen. */
+const second = restarted(first).changeStreams(() => ({ created: 4711 }));
+
+const sight = (cluster: TestCluster, connection = login) => fingerprintOf(modelOf(cluster.poll(0), 100), connection);
+const visited = (cluster: TestCluster, msAgo = 2 * hour): KnownCluster => ({
+  ...newKnownCluster(sight(cluster)),
+  seenAt: localMs(at(0) - msAgo),
+});
+const inventoryOf = (cluster: TestCluster): Inventory => {
+  const replay = new Replay();
+  replay.then(100, cluster.poll(0));
+  return replay.picture.inventory;
+};
+
+function recognised(known: KnownCluster, now: ReturnType<typeof sight>, kept = first, followed: string | null = null) {
+  return identifyCluster([known], now, { inventories: new Map([[known.store, inventoryOf(kept)]]), followed });
+}
+
+describe('a cluster that was seen before', () => {
+  const known = visited(first);
+
+  it('is known by a server that still runs', () => {
+    const partly = first.restart('n1', 0).restart('n2', 0).withoutStream('S').withoutStream('L');
+    expect(recognised(known, sight(partly))).toEqual({ kind: 'known', cluster: known });
+  });
+
+  it('is known by a stream when all of its servers started anew, and one of them is dead', () => {
+    expect(recognised(known, sight(restarted(first)))).toEqual({ kind: 'known', cluster: known });
+    expect(recognised(known, sight(restarted(first).kill('n3')))).toEqual({ kind: 'known', cluster: known });
+  });
+
+  it('is another one when its streams of the same names were created at another time', () => {
+    expect(recognised(known, sight(second))).toEqual({ kind: 'new' });
+  });
+
+  it('is another one when it was reset', () => {
+    expect(recognised(known, sight(restarted(aCluster().withServers('n1', 'n2', 'n3'))))).toEqual({ kind: 'new' });
+  });
+
+  it('is not known by the stream of a leaf node, which may be joined with several', () => {
+    const leaf = (cluster: TestCluster) =>
+      cluster.withServer('leaf', { domain: 'EDGE', cluster: 'EDGE' }).withStream('E', ['leaf'], { created: 1 });
+    const bare = leaf(aCluster().withServers('n1', 'n2', 'n3'));
+    expect(recognised(visited(bare), sight(leaf(second)), bare)).toEqual({ kind: 'new' });
+  });
+
+  it('is another one, whatever its streams say, if all of it ran already when the first was last seen', () => {
+    const copied = restarted(first, -3 * hour);
+    expect(recognised(known, sight(copied))).toEqual({ kind: 'new' });
+    expect(identifyCluster([known], sight(copied), { inventories: new Map(), followed: null })).toEqual({
+      kind: 'new',
+    });
+  });
+
+  it('is new when it was empty and all of its servers started anew, unless we were connected with it', () => {
+    const empty = aCluster().withServers('n1', 'n2', 'n3');
+    const anew = sight(restarted(empty));
+    expect(recognised(known, anew, empty)).toEqual({ kind: 'new' });
+    expect(recognised(known, anew, empty, known.store)).toEqual({ kind: 'known', cluster: known });
+    expect(recognised(known, anew, first, known.store)).toEqual({ kind: 'new' });
+  });
+
+  it('is not known yet while streams are missing, here or in memory', () => {
+    const untold = fingerprintOf(modelOf([...second.liveness(0), ...second.statsz(10)], 100), login);
+    expect(recognised(known, untold)).toEqual({ kind: 'open', unread: [] });
+    const unread = { inventories: new Map<string, Inventory>(), followed: null };
+    expect(identifyCluster([known], sight(second), unread)).toEqual({ kind: 'open', unread: [known.store] });
+  });
+
+  it('is not waited for longer than a minute', () => {
+    const silent = fingerprintOf(modelOf([...second.liveness(60_000), ...second.statsz(60_010)], 60_100), login);
+    expect(recognised(known, silent)).toEqual({ kind: 'new' });
+  });
+});
+
+describe('the name', () => {
+  const named = (cluster: TestCluster, name: string, ...servers: string[]) =>
+    servers.reduce((all, server) => all.withServer(server, { cluster: name }), cluster);
+  const east = named(aCluster(), 'EAST', 'e1', 'e2');
+  const both = named(east, 'WEST', 'w1', 'w2');
+
+  it('has to be the same: the first visit to another cluster waits for nothing', () => {
+    expect(identifyCluster([visited(first)], sight(east), { inventories: new Map(), followed: null }).kind).toBe('new');
+  });
+
+  it('may grow and shrink: one that is joined by another stays what it is, also while a part of it is silent', () => {
+    const known = visited(east);
+    expect(recognised(known, sight(both))).toEqual({ kind: 'known', cluster: known });
+    const grown = updateKnownCluster(known, sight(both));
+    expect(grown.clusters).toEqual(['EAST', 'WEST']);
+    const west = named(aCluster(), 'WEST', 'w1', 'w2');
+    expect(recognised(grown, sight(west))).toEqual({ kind: 'known', cluster: grown });
+  });
+});
+
+describe('another connection of the same login', () => {
+  const known = visited(first);
+  const later: ConnectionEpoch = { since: at(1_000), first: false };
+  const seenOn = (next: TestCluster, ...more: readonly (readonly ReturnType<TestCluster['poll']>[number][])[]) => {
+    const replay = new Replay();
+    replay.then(100, first.poll(0));
+    replay.then(2_100, next.liveness(2_000), ...more);
+    return fingerprintOf(replay.model, later);
+  };
+
+  it('tells nothing by servers and streams that were heard before it', () => {
+    const now = seenOn(second);
+    expect([...now.runs]).toEqual([]);
+    expect(recognised(known, seenOn(second, second.statsz(2_010)))).toEqual({ kind: 'open', unread: [] });
+  });
+
+  it('is with the same cluster when its servers or its streams are heard again', () => {
+    expect(recognised(known, seenOn(first, first.statsz(2_010))).kind).toBe('known');
+    const anew = restarted(first, 1_500).changeStreams(() => ({ lastSeq: 101 }));
+    expect(recognised(known, seenOn(anew, anew.statsz(2_010), anew.placement(2_020))).kind).toBe('known');
+  });
+});
+
+describe('what is written down', () => {
+  it('is of the 50 clusters that were seen last, and of the one that is written now', () => {
+    const known = Array.from({ length: 52 }, (_, age) => ({ ...visited(first, age * hour), store: String(age) }));
+    const surplusBeside = (latest: KnownCluster) => clustersToEvict(known, latest).map(({ store }) => store);
+    expect(surplusBeside(newKnownCluster(sight(second)))).toEqual(['49', '50', '51']);
+    expect(surplusBeside({ ...visited(first), store: '51' })).toEqual(['49', '50']);
+  });
+
+  it('is the same key for all who see the same servers, and a new one for others', () => {
+    const [one, other] = [newKnownCluster(sight(first)), newKnownCluster(sight(second))];
+    expect(newKnownCluster(sight(first.withStream('NEW', ['n1']))).store).toBe(one.store);
+    expect(other.store).not.toBe(one.store);
+  });
+
+  it('has the ids of the latest visits', () => {
+    const again = updateKnownCluster(visited(first), sight(first.restart('n1', 0)));
+    expect(again.runs).toEqual(['n1-run2', 'n2-run1', 'n3-run1', 'n1-run1']);
+    expect(again.seenAt).toBe(at(100));
+  });
+});

@@ -1,0 +1,40 @@
+import type { ServerName } from '../../base/ids';
+import type { DurationMs } from '../../base/time';
+import type { Inventory, RememberedStream } from '../inventory/inventory';
+import type { ServerModel } from '../model/cluster-model';
+import type { ClusterFingerprint } from './fingerprint';
+import { isStillReported } from './identify-cluster';
+
+/** Streams that one poll told of were seen within this time (ms). */
+const onePoll: DurationMs = 15_000;
+
+/**
+ * What an inventory that was kept by name alone remembers of this cluster that no server can tell any more. It may hold streams of
+ * several clusters. Whichever was looked at last dropped from it what its own servers denied: so all of it is of this cluster if
+ * the last poll in it was, and if nothing in it is denied now. Otherwise only what was seen in one poll with a stream that is here
+ * today.
+ */
+export function inheritLegacyInventory(
+  old: Inventory,
+  fingerprint: Pick<ClusterFingerprint, 'streams' | 'since'>,
+  servers: ReadonlyMap<ServerName, Pick<ServerModel, 'presence'>>,
+): Inventory {
+  const all = [...old.blocks.values()].flatMap((block) => [...block.values()]);
+  const here = new Set(all.filter((stream) => isStillReported(stream, fingerprint)));
+  const polls = new Set([...here].map(pollOf));
+  const isNear = (poll: number) => polls.has(poll) || polls.has(poll - 1) || polls.has(poll + 1);
+  const isLost = ({ holders }: RememberedStream) =>
+    holders.every((name) => servers.get(name)?.presence.kind !== 'answering');
+
+  const last = all.reduce((latest, stream) => Math.max(latest, pollOf(stream)), Number.NEGATIVE_INFINITY);
+  const isPure = isNear(last) && all.every((one) => here.has(one) || isNear(pollOf(one)) || isLost(one));
+  const isKept = (stream: RememberedStream) => isLost(stream) && (isPure || isNear(pollOf(stream)));
+  const blocks = [...old.blocks].map(
+    ([key, block]) => [key, new Map([...block].filter(([, stream]) => isKept(stream)))] as const,
+  );
+  return { blocks: new Map(blocks.filter(([, block]) => block.size > 0)) };
+}
+
+function pollOf({ lastSeen }: RememberedStream): number {
+  return Math.floor(lastSeen / onePoll);
+}

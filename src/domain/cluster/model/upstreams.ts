@@ -1,0 +1,83 @@
+import type { Count } from '../../base/count';
+import type { StreamKey } from '../../base/ids';
+import type { DurationMs } from '../../base/time';
+import type { SourceFacts } from '../../replies/jsz';
+import type { StreamModel } from './cluster-model';
+import { upstreamStalledAfter } from './health';
+
+/** Messages that go from one stream into another, as the leader of the one that takes them says. */
+export interface UpstreamLink {
+  readonly kind: 'mirror' | 'source';
+  /** Name of the other stream. */
+  readonly name: string;
+  /** `null`: in another account or domain, or nobody knows it here. */
+  readonly stream: StreamKey | null;
+  /** Prefix of the API of another account or domain, where the other stream is. */
+  readonly external: string | null;
+  /** Messages that were not taken yet. */
+  readonly lag: Count;
+  /** Since the origin was last heard; `null`: never. */
+  readonly active: DurationMs | null;
+  readonly error: string | null;
+  readonly state: UpstreamState;
+}
+
+export type UpstreamState =
+  | 'even'
+  | 'behind'
+  /** The origin has not been heard for a while. */
+  | 'silent'
+  | 'failing'
+  /** Nobody says it now: the stream that takes the messages has no leader that answers. */
+  | 'unknown';
+
+/** Where the messages of a stream come from, and where they go. */
+export interface UpstreamLinks {
+  readonly into: readonly UpstreamLink[];
+  readonly outOf: readonly UpstreamLink[];
+}
+
+export function upstreamLinksOf(stream: StreamModel, streams: readonly StreamModel[]): UpstreamLinks {
+  const near = streams.filter(({ account, domain }) => account === stream.account && domain === stream.domain);
+  const keys = new Map(near.map(({ name, key }) => [String(name), key]));
+  const isReported = ({ group }: StreamModel) => group.leadership.kind === 'led';
+  const into = upstreamsOf(stream).map(([kind, facts]) =>
+    upstreamLink(
+      kind,
+      facts,
+      facts.name,
+      facts.external === undefined ? (keys.get(facts.name) ?? null) : null,
+      isReported(stream),
+    ),
+  );
+  const outOf = near.flatMap((other) =>
+    upstreamsOf(other)
+      .filter(([, { name, external }]) => name === stream.name && external === undefined)
+      .map(([kind, facts]) => upstreamLink(kind, facts, other.name, other.key, isReported(other))),
+  );
+  return { into, outOf };
+}
+
+function upstreamsOf({ mirror, sources }: StreamModel): readonly (readonly [UpstreamLink['kind'], SourceFacts])[] {
+  return [
+    ...(mirror === null ? [] : [['mirror', mirror] as const]),
+    ...sources.map((source) => ['source', source] as const),
+  ];
+}
+
+function upstreamLink(
+  kind: UpstreamLink['kind'],
+  { lag, active, error, external }: SourceFacts,
+  name: string,
+  stream: StreamKey | null,
+  isReported: boolean,
+): UpstreamLink {
+  const state = isReported ? stateOf(lag, active, error) : 'unknown';
+  return { kind, name, stream, external: external ?? null, lag, active, error, state };
+}
+
+function stateOf(lag: Count, active: DurationMs | null, error: string | null): UpstreamState {
+  if (error !== null) return 'failing';
+  if (active === null || active > upstreamStalledAfter) return 'silent';
+  return lag === 0 ? 'even' : 'behind';
+}

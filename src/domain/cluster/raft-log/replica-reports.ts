@@ -1,0 +1,68 @@
+import type { ServerName } from '../../base/ids';
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { StreamDetail } from '../../replies/jsz';
+import type { RaftNode } from '../../replies/raftz';
+import type { ClusterFacts } from '../facts/facts';
+import { currentListing } from '../facts/listing';
+import { raftKey, type RaftReport } from '../facts/raft-reports';
+import type { Stamp } from '../facts/stamp';
+import type { StreamModel } from '../model/cluster-model';
+import { storePosition, type StorePosition } from '../raft/store-position';
+import type { RaftPosition } from './raft-log';
+
+/** All that one server last said of its copy of a stream. */
+export interface StoreReport {
+  readonly detail: StreamDetail;
+  readonly stamp: Stamp;
+  readonly position: StorePosition;
+}
+
+/** RAFTZ is asked every 2 s: an older word of a server that answers speaks of a copy that it no longer has. */
+const maxRaftReportAge: DurationMs = 10_000;
+
+/** The store's side, by JSZ. */
+export function storeReport(facts: ClusterFacts, stream: StreamModel, server: ServerName | null): StoreReport | null {
+  const known = server === null ? undefined : facts.servers.get(server);
+  const listing = known && currentListing(known, stream.account);
+  const detail = listing?.streams.get(stream.name);
+  if (!known || !listing || !detail) return null;
+  const previous = known.accounts.get(stream.account)?.previous ?? null;
+  const { stamp } = listing;
+  return { detail, stamp, position: storePosition(detail, stamp, previous) };
+}
+
+/** The log's side, by RAFTZ. Of a silent server the last known, however old. */
+export function raftReport(
+  facts: ClusterFacts,
+  stream: StreamModel,
+  server: ServerName | null,
+  answering: boolean,
+  now: LocalMs,
+): RaftReport | null {
+  if (server === null || stream.group.name === null) return null;
+  const report = facts.raft.get(server)?.get(raftKey(stream.account, stream.group.name)) ?? null;
+  return report && answering && now - report.stamp.at > maxRaftReportAge ? null : report;
+}
+
+export function raftPosition({ stamp, node }: RaftReport): RaftPosition {
+  const { firstIndex, applied, committed, lastIndex, term, state } = node;
+  return {
+    first: firstIndex,
+    applied,
+    committed,
+    last: lastIndex,
+    term,
+    state,
+    queues: queuesOf(node),
+    catchingUp: node.catchingUp,
+    paused: node.paused,
+    observer: node.observer,
+    overrun: node.overrun,
+    walError: node.walError,
+    asOf: stamp.at,
+  };
+}
+
+function queuesOf({ applyQueue, proposalQueue, entryQueue, responseQueue }: RaftNode): RaftPosition['queues'] {
+  return { apply: applyQueue, proposals: proposalQueue, entries: entryQueue, responses: responseQueue };
+}

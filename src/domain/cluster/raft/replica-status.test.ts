@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { at, peerRow } from '../../../testing/builders';
+import type { LocalMs } from '../../base/time';
+import type { PeerFacts } from '../../replies/raft';
+import { contactStatus, lastingLogStatus, logStatus, type LogStatus } from './replica-status';
+
+describe('the contact lamp', () => {
+  it.each([
+    [0, 'fresh'],
+    [2_499, 'fresh'],
+    [2_500, 'late'],
+    [9_999, 'late'],
+    [10_000, 'lost'],
+    [165_000, 'lost'],
+  ])('is for %d ms since contact: %s', (active, kind) => {
+    expect(contactStatus(peerRow('n2', { active }))).toEqual({ kind, age: active });
+  });
+
+  it('is unknown when the server does not know, and without a row', () => {
+    expect(contactStatus(peerRow('n2', { active: null }))).toEqual({ kind: 'unknown' });
+    expect(contactStatus(null)).toEqual({ kind: 'unknown' });
+  });
+
+  it('takes no notice of the flags', () => {
+    expect(contactStatus(peerRow('n2', { active: 60_000, current: true, offline: false })).kind).toBe('lost');
+    expect(contactStatus(peerRow('n2', { active: 100, current: false, offline: true })).kind).toBe('fresh');
+  });
+});
+
+describe('the log lamp', () => {
+  const lamp = (change: Partial<PeerFacts>, answering = true) => logStatus(peerRow('n2', change), answering);
+
+  it('counts entries by the leader row', () => {
+    expect(lamp({ lag: 43 })).toMatchObject({ kind: 'behind', entries: 43 });
+    expect(lamp({})).toEqual({ kind: 'even' });
+  });
+
+  it('calls a follower behind that lacks some in two polls in a row: before, they may be on their way', () => {
+    const say = (ms: number, lag: number, before?: { log: LogStatus; asOf: LocalMs }) =>
+      ({ log: lastingLogStatus({ log: lamp({ lag }), asOf: at(ms) }, before), asOf: at(ms) }) as const;
+    const first = say(0, 3);
+    expect(first.log).toMatchObject({ entries: 3, lasting: false });
+    expect(say(0, 3, first)).toEqual(first);
+    const second = say(5_000, 1, first);
+    expect(second.log).toMatchObject({ entries: 1, lasting: true });
+    expect(say(5_000, 1, second)).toEqual(second);
+    expect(say(10_000, 2, say(5_000, 0, first)).log).toMatchObject({ lasting: false });
+  });
+
+  it('is never even for a copy that is silent or that the leader does not hear', () => {
+    expect(lamp({}, false)).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(lamp({ active: 20_000 })).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(lamp({ active: null })).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(lamp({ lag: 7 }, false)).toEqual({ kind: 'unknown', lastEntries: 7 });
+  });
+
+  it('is unknown without a row', () => {
+    expect(logStatus(null, true)).toEqual({ kind: 'unknown', lastEntries: null });
+  });
+});

@@ -1,0 +1,46 @@
+import { compareNames } from '../../../lib/compare-names';
+import type { ClusterName, ServerName } from '../../base/ids';
+import { joinedClusters, type GatewayTable } from './gateways';
+import type { TopologySource } from './link-status';
+import type { RouteTable } from './routes';
+import type { TopologyLink } from './topology-model';
+
+/** Cluster of every server that is known, or that a link of others names. */
+export type ClusterByServer = ReadonlyMap<ServerName, ClusterName | null>;
+
+export function clusterByServerOf(
+  source: TopologySource,
+  routes: RouteTable,
+  links: readonly TopologyLink[],
+): ClusterByServer {
+  const clusterByServer = new Map<ServerName, ClusterName | null>();
+  const settle = (name: ServerName | null, cluster: ClusterName | null) => {
+    if (name !== null && (clusterByServer.get(name) ?? null) === null) clusterByServer.set(name, cluster);
+  };
+  for (const [name, { cluster }] of source.servers) settle(name, cluster);
+  // Routes join servers of one cluster.
+  for (const [name, peers] of routes)
+    for (const peer of peers?.keys() ?? []) settle(peer, clusterByServer.get(name) ?? null);
+  for (const { from, to, fromCluster, toCluster } of links) {
+    settle(from, fromCluster);
+    settle(to, toCluster);
+  }
+  return clusterByServer;
+}
+
+/** Servers of each cluster, clusters and servers by name, those without one last; joined clusters also without any server. */
+export function serversByCluster(
+  clusterByServer: ClusterByServer,
+  gateways: GatewayTable,
+): ReadonlyMap<ClusterName | null, readonly ServerName[]> {
+  const members = new Map<ClusterName | null, ServerName[]>();
+  for (const cluster of joinedClusters(gateways)) members.set(cluster, []);
+  for (const [name, cluster] of clusterByServer) members.set(cluster, [...(members.get(cluster) ?? []), name]);
+  const sorted = [...members].sort(([a], [b]) => (a === null ? 1 : b === null ? -1 : compareNaturally(a, b)));
+  return new Map(sorted.map(([cluster, names]) => [cluster, names.sort(compareNaturally)]));
+}
+
+/** `n2` before `n10`; equal only for the same text. */
+export function compareNaturally(a: string, b: string): number {
+  return compareNames(a, b) || (a < b ? -1 : a > b ? 1 : 0);
+}

@@ -1,0 +1,72 @@
+import type { ServerName } from '../../base/ids';
+import type { HealthMark } from '../model/cluster-model';
+import { worstMark } from '../model/marks';
+import { hasIssue } from './tally';
+import type { TopologyLink, TopologyLinkState } from './topology-model';
+
+/** Something about the links that an operator should look at: one link, or a server most of whose trouble is the same. */
+export type TopologyIssue =
+  | { readonly kind: 'link'; readonly mark: HealthMark; readonly link: TopologyLink }
+  | {
+      readonly kind: 'server';
+      readonly mark: HealthMark;
+      readonly server: ServerName;
+      readonly trouble: LinkIssueKind;
+      readonly links: readonly TopologyLink[];
+    };
+
+/** What is wrong with a link: its state, or that it is there and slow. */
+export type LinkIssueKind = TopologyLinkState | 'slow';
+
+/** So many links of one server with the same trouble are told as one. */
+const minLinksToGroup = 3;
+
+const order: readonly HealthMark[] = ['crit', 'warn', 'busy', 'unknown', 'ok'];
+
+/** What is not as it should be, the worst first: a server that is slow or silent to all is one thing, not sixty. */
+export function topologyIssues(links: readonly TopologyLink[]): readonly TopologyIssue[] {
+  const withIssues = links.filter(hasIssue);
+  const troubles = [...new Set(withIssues.map(issueKindOf))];
+  const found = troubles.flatMap((trouble) =>
+    groupByServer(
+      trouble,
+      withIssues.filter((link) => issueKindOf(link) === trouble),
+    ),
+  );
+  return found.toSorted((a, b) => order.indexOf(a.mark) - order.indexOf(b.mark));
+}
+
+export function issueKindOf({ state, outlier }: TopologyLink): LinkIssueKind {
+  return state === 'both' && outlier !== null ? 'slow' : state;
+}
+
+function groupByServer(trouble: LinkIssueKind, links: readonly TopologyLink[]): readonly TopologyIssue[] {
+  const [server, own] = busiest(links);
+  if (server === null || own.length < minLinksToGroup) {
+    return links.map((link) => ({ kind: 'link', mark: link.mark, link }));
+  }
+  const mark = worstMark(
+    own.map((link) => link.mark),
+    'unknown',
+  );
+  const rest = links.filter((link) => !own.includes(link));
+  return [{ kind: 'server', mark, server, trouble, links: own }, ...groupByServer(trouble, rest)];
+}
+
+/** The server with most of them, the first by their order of several. */
+function busiest(links: readonly TopologyLink[]): readonly [ServerName | null, readonly TopologyLink[]] {
+  const byServer = new Map<ServerName, TopologyLink[]>();
+  const note = (server: ServerName | null, link: TopologyLink) => {
+    if (server === null) return;
+    const known = byServer.get(server);
+    if (known) known.push(link);
+    else byServer.set(server, [link]);
+  };
+  for (const link of links) {
+    note(link.from, link);
+    note(link.to, link);
+  }
+  let best: readonly [ServerName | null, readonly TopologyLink[]] = [null, []];
+  for (const [server, own] of byServer) if (own.length > best[1].length) best = [server, own];
+  return best;
+}
