@@ -18,13 +18,13 @@ import {
 import { lowestVersion } from '../domain/base/version';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { placementContext } from '../domain/cluster/placement/constraints';
+import { compareConsumerConfig } from '../domain/config/consumer/compare-consumer';
 import { consumerConfig } from '../domain/config/consumer/fields';
-import { holdConsumer } from '../domain/config/consumer/hold';
-import { readAsked, type HeldConfig } from '../domain/config/schema/hold';
+import { readRequestedConfig, type ConfigComparison } from '../domain/config/schema/compare-config';
+import { compareStreamConfig, type StreamEnvironment } from '../domain/config/stream/compare-stream';
 import { serverLimits } from '../domain/config/stream/context';
 import { existingStreams } from '../domain/config/stream/existing';
-import { holdStream, type StreamWorld } from '../domain/config/stream/hold';
-import { lostBy, oldestKept, type Stored } from '../domain/config/stream/stored';
+import { messagesDeletedBy, oldestKept, type StoredData } from '../domain/config/stream/stored-data';
 import { readStreamConfig } from '../domain/config/stream/wire';
 import type { Result } from '../lib/result';
 import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
@@ -85,7 +85,7 @@ async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: str
   const isNew = !info.ok && (isRefusal(info.error, streamNotFound) || info.error.kind === 'unsendable');
   if (model === null || (!info.ok && !isNew)) return noPreflightResult;
   const present = info.ok ? { ...info.value, stored: await withExpiredCount(deps, place, info.value, config) } : null;
-  const comparison = holdStream(config, present, streamEnvironmentOf(model, place));
+  const comparison = compareStreamConfig(config, present, streamEnvironmentOf(model, place));
   return { kind: 'streamAgainst', comparison, content: info.ok ? info.value.content : null };
 }
 
@@ -98,17 +98,17 @@ async function withExpiredCount(
   place: StreamAddress,
   { content, stored }: StreamTold,
   asked: string,
-): Promise<Stored> {
-  const config = readAsked(asked, readStreamConfig).reading?.config;
+): Promise<StoredData> {
+  const config = readRequestedConfig(asked, readStreamConfig).reading?.config;
   const oldest = config === undefined ? null : oldestKept(config, stored.at);
   // Sequences without a message would be counted as well.
   if (config === undefined || oldest === null || content.deleted !== 0) return stored;
-  if (lostBy('maxAge', config, stored) !== null) return stored;
+  if (messagesDeletedBy('maxAge', config, stored) !== null) return stored;
   const kept = await requestMessageHead(deps, place, JSON.stringify({ start_time: new Date(oldest).toISOString() }));
   return kept.ok ? { ...stored, older: subtract(kept.value.sequence, content.firstSeq) } : stored;
 }
 
-function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamWorld {
+function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamEnvironment {
   const { account, domain, name } = place;
   const stream = model.streams.get(streamKey(domain, account, name));
   return {
@@ -128,7 +128,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
   const isNew = !own.ok && (isRefusal(own.error, consumerNotFound) || own.error.kind === 'unsendable');
   if (model === null || (!own.ok && !isNew)) return noPreflightResult;
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
-  const comparison: HeldConfig = holdConsumer(config, present, place.name, {
+  const comparison: ConfigComparison = compareConsumerConfig(config, present, place.name, {
     version: lowestVersion(model.servers.values()),
     stream: readStreamConfig(info.value.config).config,
     consumers: otherConsumers(model, key),

@@ -1,6 +1,6 @@
 import type { AssetEffect } from '../domain/actions/commands/asset-commands';
 import type { Command, Effect } from '../domain/actions/commands/command';
-import type { ConfigChange, ConfigProblem } from '../domain/config/schema/hold';
+import type { ConfigChange, ConfigProblem } from '../domain/config/schema/compare-config';
 import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';

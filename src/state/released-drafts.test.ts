@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { consumerConfig, consumerFields } from '../domain/config/consumer/fields';
-import { adoptDrafts, blankDrafts, readDrafts } from '../domain/config/form/draft';
-import { oldFields } from '../domain/config/form/kept-edit';
+import { blankDrafts, readDrafts, restoreDrafts } from '../domain/config/form/draft';
+import { legacyDraftFields } from '../domain/config/form/saved-edit';
 import { minute } from '../domain/config/schema/duration';
-import type { Fields } from '../domain/config/schema/field';
+import type { ConfigFields } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamConfig, streamFields } from '../domain/config/stream/fields';
 import released from '../testing/first-release/session-storage.json';
@@ -19,8 +19,8 @@ const kept = (what: string, place: string) => {
   expect(keptDraft(keys.own, shelf)).toBeNull();
   return keptDraft(keys.released, shelf);
 };
-const typed = (fields: Fields, drafts: unknown) =>
-  readDrafts(fields, adoptDrafts(fields, drafts, blankDrafts(fields))).config;
+const typed = (fields: ConfigFields, drafts: unknown) =>
+  readDrafts(fields, restoreDrafts(fields, drafts, blankDrafts(fields))).config;
 
 describe('drafts that the first release kept', () => {
   it.each([
@@ -42,10 +42,10 @@ describe('drafts that the first release kept', () => {
     const orders = streamConfig({ name: 'ORDERS', subjects: ['orders.>', 'returns.>'], replicas: 3 });
     const ofStream = kept('edit', '\nORDERS\nORDERS');
     expect(ofStream?.start).toBeUndefined();
-    const differing = oldFields(streamFields, ofStream?.drafts, orders).map(({ field }) => field);
+    const differing = legacyDraftFields(streamFields, ofStream?.drafts, orders).map(({ field }) => field);
     expect(differing).toEqual(expect.arrayContaining(['subjects', 'maxAge', 'maxBytes']));
     const worker = consumerConfig({ durableName: 'worker', name: 'worker', ackPolicy: 'explicit', maxDeliver: 3 });
-    const ofConsumer = oldFields(consumerFields, kept('edit consumer', '\nAPP\nJOBS\nworker')?.drafts, worker);
+    const ofConsumer = legacyDraftFields(consumerFields, kept('edit consumer', '\nAPP\nJOBS\nworker')?.drafts, worker);
     expect(ofConsumer).toContainEqual(expect.objectContaining({ field: 'maxDeliver', present: 3, typed: 9 }));
   });
 });

@@ -9,8 +9,8 @@ import { emptyInventory } from '../domain/cluster/inventory/inventory';
 import { placementCsv } from '../domain/cluster/placement/csv';
 import { consumerFields } from '../domain/config/consumer/fields';
 import { readDrafts } from '../domain/config/form/draft';
-import { startFrom } from '../domain/config/form/start';
-import type { Fields } from '../domain/config/schema/field';
+import { importConfig } from '../domain/config/form/import-config';
+import type { ConfigFields } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
 import type { Observation } from '../domain/replies/observation';
@@ -96,7 +96,7 @@ describe('what was typed into a wizard of the first release', () => {
     return (parsed(text) as { readonly drafts: object }).drafts;
   };
 
-  it.each<[string, Fields, object]>([
+  it.each<[string, ConfigFields, object]>([
     ['stream', streamFields, { name: 'NEXT', maxBytes: beyond, sources: [{ name: 'ORDERS', optStartSeq: beyond }] }],
     ['copy', streamFields, { name: 'ORDERS_COPY', subjects: ['copied.orders.>'], maxAge: 86_400_000_000_000 }],
     ['edit', streamFields, { name: 'ORDERS', maxAge: 129_600_000_000_000, maxBytes: beyond }],
@@ -119,7 +119,7 @@ it.each([
   ['key-value-bucket', 'stream', { name: 'KV_settings', maxMsgsPerSubject: 5 }],
   ['object-store', 'stream', { name: 'OBJ_files' }],
 ] as const)('the JSON of a wizard of the first release is one to start from: %s', (name, what, config) => {
-  const started = startFrom(releasedText(`exports/${name}.json`), what);
+  const started = importConfig(releasedText(`exports/${name}.json`), what);
   expect(started).toMatchObject({ ok: true, value: { config, unknown: [] } });
 });
 

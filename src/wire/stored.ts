@@ -1,8 +1,8 @@
-import type { Stored } from '../domain/config/stream/stored';
+import type { StoredData } from '../domain/config/stream/stored-data';
 import { counter, field, fields, optional, timeOrNull, type Fields } from './decode';
 
 /** What a reply to `STREAM.INFO` says of the messages. */
-export function storedOf(reply: Fields): Stored {
+export function storedOf(reply: Fields): StoredData {
   const state = field(reply, 'state', fields);
   return {
     messages: field(state, 'messages', counter),

@@ -1,5 +1,5 @@
-import type { Mark as ChangeMark } from '../../domain/config/schema/diff';
-import type { Fields } from '../../domain/config/schema/field';
+import type { ChangeMark } from '../../domain/config/schema/diff';
+import type { ConfigFields } from '../../domain/config/schema/field';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -16,7 +16,7 @@ interface Difference {
 }
 
 interface DifferencesProps {
-  readonly fields: Fields;
+  readonly fields: ConfigFields;
   readonly words: FormWords;
   /** Against what is there, or against the defaults. */
   readonly against: 'present' | 'defaults';

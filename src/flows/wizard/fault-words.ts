@@ -1,5 +1,5 @@
-import type { Asset, StartFault } from '../../domain/config/form/start';
-import type { Misread } from '../../domain/config/schema/read';
+import type { Asset, ImportFault } from '../../domain/config/form/import-config';
+import type { InvalidField } from '../../domain/config/schema/read';
 import { formatList, formatNumber, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
@@ -11,7 +11,7 @@ export const infoCommand: Readonly<Record<Asset, string>> = {
 };
 
 /** Why nothing can be started from what was pasted or opened, and what to do instead. */
-export function faultWords(t: Translate, fault: StartFault, what: Asset): string {
+export function faultWords(t: Translate, fault: ImportFault, what: Asset): string {
   const command = infoCommand[what];
   if (fault.kind === 'other') return t(`wizard:start.other.${fault.what}`, { command });
   if (fault.kind === 'misread') return misreadWords(t, fault.misread);
@@ -23,7 +23,7 @@ export function faultWords(t: Translate, fault: StartFault, what: Asset): string
     : t('wizard:start.fault.notJson', { ...position, found: /[\r\n]/.test(found) ? '↵' : literal(found) });
 }
 
-function misreadWords(t: Translate, misread: readonly Misread[]): string {
+function misreadWords(t: Translate, misread: readonly InvalidField[]): string {
   const rest = misread.length - most;
   return joinSentences([
     ...misread.slice(0, most).map(({ path, why }) => t(`wizard:start.misread.${why}`, { field: pathText(path) })),
@@ -34,10 +34,10 @@ function misreadWords(t: Translate, misread: readonly Misread[]): string {
 /** Places written out before the rest is counted. */
 const most = 12;
 
-export function pathsText(places: readonly Pick<Misread, 'path'>[]): string {
+export function pathsText(places: readonly Pick<InvalidField, 'path'>[]): string {
   const rest = places.length - most;
   const shown = places.slice(0, most).map(({ path }) => pathText(path));
   return formatList(rest > 0 ? [...shown, `+${formatNumber(rest)}`] : shown, 'comma');
 }
 
-const pathText = (path: Misread['path']) => shorten(literal(path.join('.')), 60);
+const pathText = (path: InvalidField['path']) => shorten(literal(path.join('.')), 60);

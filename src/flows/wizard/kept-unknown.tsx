@@ -1,11 +1,11 @@
-import type { Unknown } from '../../domain/config/schema/read';
+import type { UnknownField } from '../../domain/config/schema/read';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { pathsText } from './fault-words';
 
 interface KeptUnknownProps {
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
   /** `null`: servers told them, and an update that left them out would reset them. */
   readonly leaveOut: (() => void) | null;
 }

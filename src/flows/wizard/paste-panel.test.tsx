@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import type { Start } from '../../domain/config/form/start';
+import type { ImportedConfig } from '../../domain/config/form/import-config';
 import type { StreamConfig } from '../../domain/config/stream/fields';
 import { speakEnglish } from '../../testing/words';
 import { PastePanel } from './paste-panel';
@@ -10,8 +10,8 @@ beforeAll(speakEnglish);
 afterEach(cleanup);
 
 /** What the panel hands over, one after the other. */
-function open(): readonly Start<StreamConfig>[] {
-  const used: Start<StreamConfig>[] = [];
+function open(): readonly ImportedConfig<StreamConfig>[] {
+  const used: ImportedConfig<StreamConfig>[] = [];
   render(<PastePanel what="stream" nameOf={({ name }) => name} onUse={(start) => used.push(start)} />);
   return used;
 }

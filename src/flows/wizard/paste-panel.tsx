@@ -1,6 +1,12 @@
 import { useState, type ClipboardEvent, type DragEvent } from 'react';
-import { startFrom, type Asset, type ConfigFor, type Start, type StartFault } from '../../domain/config/form/start';
-import { maxText } from '../../domain/config/schema/json-text';
+import {
+  importConfig,
+  type Asset,
+  type ConfigFor,
+  type ImportedConfig,
+  type ImportFault,
+} from '../../domain/config/form/import-config';
+import { maxConfigTextLength } from '../../domain/config/schema/json-text';
 import { err, ok, type Result } from '../../lib/result';
 import { unicodeText } from '../../lib/unicode-text';
 import { Button } from '../../ui/button';
@@ -15,19 +21,19 @@ import { faultWords, infoCommand, pathsText } from './fault-words';
 interface PastePanelProps<What extends Asset> {
   readonly what: What;
   readonly nameOf: (config: ConfigFor<What>) => string;
-  readonly onUse: (start: Start<ConfigFor<What>>) => void;
+  readonly onUse: (start: ImportedConfig<ConfigFor<What>>) => void;
 }
 
 /** JSON that is pasted, dropped or opened; read here, and sent nowhere. */
 export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePanelProps<What>) {
   const { t } = useTranslation();
   const [text, setText] = useState('');
-  const [fault, setFault] = useState<StartFault | null>(null);
+  const [fault, setFault] = useState<ImportFault | null>(null);
   const [isOver, setOver] = useState(false);
   const [isKept, setKept] = useState(false);
   // A paste of 10 MB must not stop the page: it is not even shown.
   const take = (next: string) => {
-    if (next.length > maxText) {
+    if (next.length > maxConfigTextLength) {
       setFault({ kind: 'tooLong' });
       return;
     }
@@ -39,7 +45,8 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
     if (read.ok) take(read.value);
     else setFault(read.error);
   };
-  const read: Result<Start<ConfigFor<What>>, StartFault> | null = text.trim() === '' ? null : startFrom(text, what);
+  const read: Result<ImportedConfig<ConfigFor<What>>, ImportFault> | null =
+    text.trim() === '' ? null : importConfig(text, what);
   const shown = fault ?? (read?.ok === false ? read.error : null);
   const start = fault === null && read?.ok === true ? read.value : null;
   return (
@@ -69,7 +76,7 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
             rows={6}
             value={text}
             onPaste={(event: ClipboardEvent) => {
-              if (event.clipboardData.getData('text').length <= maxText) return;
+              if (event.clipboardData.getData('text').length <= maxConfigTextLength) return;
               event.preventDefault();
               setFault({ kind: 'tooLong' });
             }}
@@ -103,10 +110,10 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
 }
 
 /** The text of the one file that was dropped or chosen, whatever it is called. */
-async function textOf([file, ...others]: FileList | readonly File[]): Promise<Result<string, StartFault>> {
+async function textOf([file, ...others]: FileList | readonly File[]): Promise<Result<string, ImportFault>> {
   if (file === undefined) return err({ kind: 'empty' });
   if (others.length > 0) return err({ kind: 'other', what: 'several' });
-  if (file.size > maxText) return err({ kind: 'tooLong' });
+  if (file.size > maxConfigTextLength) return err({ kind: 'tooLong' });
   const bytes = await file.arrayBuffer().catch(() => null);
   // Browsers hand over a folder as a file that cannot be read.
   if (bytes === null) return err({ kind: 'noFile' });
@@ -116,7 +123,7 @@ async function textOf([file, ...others]: FileList | readonly File[]): Promise<Re
 }
 
 interface ReadProps {
-  readonly start: Pick<Start<unknown>, 'unknown' | 'set'>;
+  readonly start: Pick<ImportedConfig<unknown>, 'unknown' | 'set'>;
   readonly name: string;
   readonly isKept: boolean;
   readonly onKeep: (isKept: boolean) => void;

@@ -1,13 +1,13 @@
 import type { Version } from '../../domain/base/version';
-import type { Since } from '../../domain/config/schema/field';
-import { knows } from '../../domain/config/schema/release';
+import type { SinceRelease } from '../../domain/config/schema/field';
+import { supportsRelease } from '../../domain/config/schema/release';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 
 /** A beginning, as it is offered. */
 export interface TemplateCard {
   readonly id: string;
-  readonly since: Since;
+  readonly since: SinceRelease;
   readonly name: string;
   /** When to use it, in one line. */
   readonly help: string;
@@ -27,7 +27,7 @@ export function TemplateCards({
     <Panel title={t('wizard:start.templates')}>
       <ul className="grid gap-2 @lg:grid-cols-2 @3xl:grid-cols-3">
         {cards.map(({ id, since, name, help, onChoose }) => {
-          const isKnown = knows(version, since);
+          const isKnown = supportsRelease(version, since);
           return (
             <li key={id} className="flex">
               <button

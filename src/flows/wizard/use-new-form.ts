@@ -1,39 +1,39 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
 import { deepEqual } from '../../domain/base/equality';
-import { adoptDrafts, draftsOf, readDrafts, type Drafts } from '../../domain/config/form/draft';
-import type { Fields } from '../../domain/config/schema/field';
-import type { Unknown } from '../../domain/config/schema/read';
+import { draftsOf, readDrafts, restoreDrafts, type Drafts } from '../../domain/config/form/draft';
+import type { ConfigFields } from '../../domain/config/schema/field';
+import type { UnknownField } from '../../domain/config/schema/read';
 import { isRecord } from '../../lib/is-record';
 import { keptDraft, type DraftKeys } from '../../state/kept-drafts';
 import { useKeeping } from './use-keeping';
 import type { Beginning, WizardForm } from './wizard-form';
 
-export interface NewForm<F extends Fields> extends WizardForm<F> {
+export interface NewForm<F extends ConfigFields> extends WizardForm<F> {
   /** Puts something else in the place of all that is typed, which `undo` brings back once. */
   readonly replace: (beginning: Beginning<F>) => void;
 }
 
 interface Typed {
   readonly drafts: Drafts;
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
 }
 
 /** What is typed of something new, kept for a reload. */
-export function useNewForm<F extends Fields>(fields: F, beginning: Beginning<F>, keys: DraftKeys): NewForm<F> {
+export function useNewForm<F extends ConfigFields>(fields: F, beginning: Beginning<F>, keys: DraftKeys): NewForm<F> {
   const first = useMemo(() => draftsOf(fields, beginning.config), [fields, beginning]);
   const [kept] = useState(() => keptDraft(keys.own) ?? keptDraft(keys.released));
   const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
   const [unknown, setUnknown] = useState(kept === null ? beginning.unknown : unknownOf(kept.beside));
   const [replaced, setReplaced] = useState<Typed | null>(null);
   // Told apart from what it is made of: the library's types would follow drafts without end.
-  const defaultValues: FieldValues = kept === null ? first : adoptDrafts(fields, kept.drafts, first);
+  const defaultValues: FieldValues = kept === null ? first : restoreDrafts(fields, kept.drafts, first);
   const form = useForm({ defaultValues });
   const values: unknown = useWatch({ control: form.control });
   const [done, setDone] = useState<Drafts | null>(null);
   const { config, faults } = useMemo(() => readDrafts(fields, values), [fields, values]);
   const [base, setBase] = useState(config);
-  const typed = useMemo(() => adoptDrafts(fields, values, first), [fields, values, first]);
+  const typed = useMemo(() => restoreDrafts(fields, values, first), [fields, values, first]);
   const isDone = done !== null && deepEqual(done, typed);
   const isTouched = !deepEqual(typed, first) || unknown !== beginning.unknown;
   useKeeping(
@@ -88,9 +88,9 @@ export function useNewForm<F extends Fields>(fields: F, beginning: Beginning<F>,
   };
 }
 
-function unknownOf(beside: unknown): readonly Unknown[] {
+function unknownOf(beside: unknown): readonly UnknownField[] {
   if (!Array.isArray(beside)) return [];
-  return beside.flatMap((one: unknown): readonly Unknown[] => {
+  return beside.flatMap((one: unknown): readonly UnknownField[] => {
     if (!isRecord(one) || !Array.isArray(one['path'])) return [];
     const path = one['path'].filter(
       (step): step is string | number => typeof step === 'string' || typeof step === 'number',

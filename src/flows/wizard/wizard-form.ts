@@ -1,24 +1,24 @@
 import type { UseFormReturn } from 'react-hook-form';
 import type { DraftFault } from '../../domain/config/form/draft';
-import type { ConfigOf, Fields } from '../../domain/config/schema/field';
-import type { Unknown } from '../../domain/config/schema/read';
+import type { ConfigFields, ConfigOf } from '../../domain/config/schema/field';
+import type { UnknownField } from '../../domain/config/schema/read';
 
 /** A configuration, and what is sent beside it though this console does not know it. */
-export interface Beginning<F extends Fields> {
+export interface Beginning<F extends ConfigFields> {
   readonly config: ConfigOf<F>;
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
 }
 
 /** How far what is typed has come: `done` is there, and as asked for. */
 export type Progress = 'typing' | 'sent' | 'done';
 
 /** What is typed into a wizard, whether it makes something or changes it. */
-export interface WizardForm<F extends Fields> {
+export interface WizardForm<F extends ConfigFields> {
   readonly form: UseFormReturn;
   /** What is typed, as far as it can be read. */
   readonly config: ConfigOf<F>;
   readonly faults: readonly DraftFault[];
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
   /** Sends none of them; `null`: what is there has them. */
   readonly leaveOut: (() => void) | null;
   /** What it began with: a template, what was pasted, what is there. */

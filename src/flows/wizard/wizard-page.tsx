@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
-import type { Fields } from '../../domain/config/schema/field';
+import type { ConfigFields } from '../../domain/config/schema/field';
 import { Button } from '../../ui/button';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
@@ -27,7 +27,7 @@ interface WizardPageProps {
   /** Fields of the first page. */
   readonly essentials: readonly string[];
   readonly gaps: readonly string[];
-  readonly wizard: Pick<WizardForm<Fields>, 'form' | 'restoredAt' | 'undo' | 'restart'>;
+  readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'restoredAt' | 'undo' | 'restart'>;
   /** What is to be known of what is typed. */
   readonly notice?: ReactNode;
   readonly start: ReactNode;
@@ -100,7 +100,7 @@ export function WizardPage(props: WizardPageProps) {
 }
 
 /** That something typed before is here again, or was replaced. */
-function Kept({ restoredAt, undo, restart }: Pick<WizardForm<Fields>, 'restoredAt' | 'undo' | 'restart'>) {
+function Kept({ restoredAt, undo, restart }: Pick<WizardForm<ConfigFields>, 'restoredAt' | 'undo' | 'restart'>) {
   const { t } = useTranslation();
   if (undo !== null)
     return (

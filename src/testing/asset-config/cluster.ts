@@ -9,7 +9,7 @@ import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { placementContext } from '../../domain/cluster/placement/constraints';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { Json } from '../../domain/config/schema/write';
-import type { AccountLimits, Limits, Room } from '../../domain/config/stream/context';
+import type { AccountLimits, Limits, PlacementScope } from '../../domain/config/stream/context';
 import type { JszTotals } from '../../domain/replies/jsz';
 import { limitsOf } from '../server-limits';
 import { accountNames, type AccountName } from './stream-world';
@@ -124,7 +124,7 @@ export class World {
   }
 
   /** The servers as their monitoring ports tell of them. */
-  async room(): Promise<Room> {
+  async room(): Promise<PlacementScope> {
     const leader = await this.cluster.waitForMetaLeader();
     const servers = await Promise.all(this.cluster.servers.map(({ name }) => this.#server(name, leader)));
     return { fit: placementContext(servers), domain: domainName(''), cluster: clusterName('C1') };

@@ -12,7 +12,7 @@ import { natsConsumerAdd, natsConsumerEdit } from '../../domain/config/consumer/
 import { consumerTemplates } from '../../domain/config/consumer/templates';
 import { consumerRequest, consumerSettings } from '../../domain/config/consumer/wire';
 import { jsonText } from '../../domain/config/schema/json-text';
-import { knows, tooNew } from '../../domain/config/schema/release';
+import { supportsRelease, unsupportedFields } from '../../domain/config/schema/release';
 import { streamConfig } from '../../domain/config/stream/fields';
 import { streamRequest } from '../../domain/config/stream/wire';
 import { startWorld, type World } from './cluster';
@@ -94,7 +94,7 @@ describeLines('2.10')('consumers on %s', (line) => {
       ...consumerSamples[field],
     })),
     ...Object.entries(moreConsumerSamples).map(([title, sample]) => ({ title, ...sample })),
-  ].filter(({ since }) => knows(known, since));
+  ].filter(({ since }) => supportsRelease(known, since));
 
   it.each(tries)('$title', async ({ set, edit }) => {
     const config = consumerConfig({ durableName: 'RT', name: 'RT', ackPolicy: 'explicit', ...set });
@@ -102,7 +102,7 @@ describeLines('2.10')('consumers on %s', (line) => {
     if (edit !== null) await expectSameEdit('HOME', config, { ...config, ...edit });
   });
 
-  it.each(Object.entries(consumerTemplates).filter(([, { since }]) => knows(known, since)))(
+  it.each(Object.entries(consumerTemplates).filter(([, { since }]) => supportsRelease(known, since)))(
     'the template %s',
     async (_, template) => {
       await expectSame('HOME', template.make('T'));
@@ -127,9 +127,9 @@ describeLines('2.10')('consumers on %s', (line) => {
     const metadata = hostileMetadata(random);
     for (;;) {
       const { home, config: some } = anyConsumer(random);
-      const config = { ...some, description, ...(knows(known, '2.10') ? { metadata } : {}) };
+      const config = { ...some, description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
       // An older server drops what it does not know, and the tool refuses to ask it for that.
-      if (tooNew(consumerFields, config, known).length > 0) continue;
+      if (unsupportedFields(consumerFields, config, known).length > 0) continue;
       // 2.10 keeps negative numbers, which the tool does not even read.
       if (Object.values(config).some((value) => typeof value === 'number' && value < 0)) continue;
       const name = nameOfConsumer(config);

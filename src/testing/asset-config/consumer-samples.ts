@@ -1,6 +1,6 @@
 import type { ConsumerConfig, ConsumerField } from '../../domain/config/consumer/fields';
 import { hour, minute, second } from '../../domain/config/schema/duration';
-import type { Since } from '../../domain/config/schema/field';
+import type { SinceRelease } from '../../domain/config/schema/field';
 
 /** A value for each field, with what goes with it, and another one to change it to; `null`: it cannot be changed. */
 export interface ConsumerSample {
@@ -49,7 +49,7 @@ export const consumerSamples: Readonly<Record<Exclude<ConsumerField, InternalFie
 };
 
 /** What one sample of each field leaves out: every word of every choice. */
-export const moreConsumerSamples: Readonly<Record<string, ConsumerSample & { readonly since: Since }>> = {
+export const moreConsumerSamples: Readonly<Record<string, ConsumerSample & { readonly since: SinceRelease }>> = {
   'from the last message': { since: '2.9', set: { deliverPolicy: 'last' }, edit: { description: 'x' } },
   'from the last of each subject': {
     since: '2.9',

@@ -1,4 +1,4 @@
-import type { Block } from '../../domain/config/schema/hcl';
+import type { HclBlock } from '../../domain/config/schema/hcl';
 import type { Json } from '../../domain/config/schema/write';
 
 /*
@@ -7,7 +7,7 @@ import type { Json } from '../../domain/config/schema/write';
  * writer.
  */
 
-export function readHcl(text: string): Block {
+export function readHcl(text: string): HclBlock {
   const reader = new Reader(text);
   const block = reader.block();
   reader.end();
@@ -26,12 +26,12 @@ class Reader {
     this.#text = text;
   }
 
-  block(): Block {
+  block(): HclBlock {
     const head = [this.#take(identifier)];
     while (this.#peek() === '"') head.push(this.#string());
     this.#expect('{');
     const attributes: [string, Json][] = [];
-    const blocks: Block[] = [];
+    const blocks: HclBlock[] = [];
     while (this.#peek() !== '}') {
       const start = this.#at;
       const name = this.#take(identifier);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { deepEqual } from '../../domain/base/equality';
 import { consumerFields } from '../../domain/config/consumer/fields';
-import type { Fields, Shape, Shapes } from '../../domain/config/schema/field';
+import type { ConfigFields, Shape, Shapes } from '../../domain/config/schema/field';
 import { streamFields } from '../../domain/config/stream/fields';
 import { isRecord } from '../../lib/is-record';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
@@ -38,7 +38,7 @@ interface Sample {
 }
 
 interface Catalogue {
-  readonly fields: Fields;
+  readonly fields: ConfigFields;
   readonly samples: readonly Sample[];
   /** Set by every sample. */
   readonly always: readonly string[];

@@ -1,7 +1,7 @@
 import { defaults } from '../../domain/config/schema/config';
-import { sourceFields, type Source } from '../../domain/config/stream/source-fields';
+import { sourceFields, type StreamSourceConfig } from '../../domain/config/stream/source-fields';
 
 /** A mirror or source with all but the given fields at their defaults. */
-export function source(given: Partial<Source> & Pick<Source, 'name'>): Source {
+export function source(given: Partial<StreamSourceConfig> & Pick<StreamSourceConfig, 'name'>): StreamSourceConfig {
   return { ...defaults(sourceFields), ...given };
 }

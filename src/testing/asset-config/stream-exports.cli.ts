@@ -3,8 +3,8 @@ import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { shellCommand } from '../../domain/base/shell';
 import { parseVersion } from '../../domain/base/version';
 import { jsonText } from '../../domain/config/schema/json-text';
-import { knows, tooNew } from '../../domain/config/schema/release';
-import { asToolsTakeIt } from '../../domain/config/stream/effective';
+import { supportsRelease, unsupportedFields } from '../../domain/config/schema/release';
+import { normalizeForTools } from '../../domain/config/stream/effective';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../../domain/config/stream/fields';
 import { natsStreamAdd, natsStreamEdit } from '../../domain/config/stream/nats-command';
 import { streamTemplates } from '../../domain/config/stream/templates';
@@ -58,7 +58,7 @@ describeLines('2.10')('streams on %s', (line) => {
     const wanted = await made(config.name, () => create(config));
     const command = natsStreamAdd(config);
     expect(await made(config.name, () => cli.run(command.text)), command.text).toEqual(wanted);
-    const json = jsonText(streamRequest(asToolsTakeIt(config)));
+    const json = jsonText(streamRequest(normalizeForTools(config)));
     const byFile = shellCommand(['nats', 'stream', 'add', '--config', cli.file(json)], []);
     expect(await made(config.name, () => cli.run(byFile)), json).toEqual(wanted);
   }
@@ -83,7 +83,7 @@ describeLines('2.10')('streams on %s', (line) => {
       ...streamSamples[field],
     })),
     ...Object.entries(moreStreamSamples).map(([title, sample]) => ({ title, ...sample })),
-  ].filter(({ since }) => knows(known, since));
+  ].filter(({ since }) => supportsRelease(known, since));
 
   it.each(tries)('$title', async ({ set, edit }) => {
     const config = streamConfig({ name: 'RT', subjects: ['RT.>'], ...set });
@@ -100,7 +100,7 @@ describeLines('2.10')('streams on %s', (line) => {
     if (mayChange) await expectSameEdit(config, changed);
   });
 
-  it.each(Object.entries(streamTemplates).filter(([, { since }]) => knows(known, since)))(
+  it.each(Object.entries(streamTemplates).filter(([, { since }]) => supportsRelease(known, since)))(
     'the template %s',
     async (_, template) => {
       await expectSame(template.make({ name: 'T', replicas: 3, origins: ['ORIGIN'] }));
@@ -114,7 +114,7 @@ describeLines('2.10')('streams on %s', (line) => {
   });
 
   // 2.10 keeps limits below -1 as they are written, which newer servers do not.
-  const tooled = (config: StreamConfig) => (knows(known, '2.11') ? config : asToolsTakeIt(config));
+  const tooled = (config: StreamConfig) => (supportsRelease(known, '2.11') ? config : normalizeForTools(config));
 
   it.each(seeds)('any, by seed %i', async (seed) => {
     const random = new Random(seed);
@@ -122,9 +122,9 @@ describeLines('2.10')('streams on %s', (line) => {
     const metadata = hostileMetadata(random);
     for (;;) {
       const tried: StreamTry = { ...anyStream(random), account: 'APP', before: null };
-      const config = { ...tooled(tried.config), description, ...(knows(known, '2.10') ? { metadata } : {}) };
+      const config = { ...tooled(tried.config), description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
       // An older server drops what it does not know, and the tool refuses to ask it for that.
-      if (tooNew(streamFields, config, known).length > 0) continue;
+      if (unsupportedFields(streamFields, config, known).length > 0) continue;
       if (isRefused(validateStream(config, contextOf({ ...tried, config }, worldLimits, null, world.cluster.version))))
         continue;
       const { error } = await world.api('APP', `STREAM.CREATE.${config.name}`, streamRequest(config));

@@ -1,5 +1,5 @@
 import { day, durationNs, hour, minute, second } from '../../domain/config/schema/duration';
-import type { Since } from '../../domain/config/schema/field';
+import type { SinceRelease } from '../../domain/config/schema/field';
 import type { StreamConfig, StreamField } from '../../domain/config/stream/fields';
 import { source } from './sources';
 
@@ -83,7 +83,7 @@ export const streamSamples: Readonly<Record<StreamField, StreamSample>> = {
 };
 
 /** What one sample of each field leaves out: every word of every choice, every part within a part, and what is turned on later. */
-export const moreStreamSamples: Readonly<Record<string, StreamSample & { readonly since: Since }>> = {
+export const moreStreamSamples: Readonly<Record<string, StreamSample & { readonly since: SinceRelease }>> = {
   'work queue': { since: '2.9', set: { retention: 'workqueue' }, edit: { maxMsgs: 10 } },
   'retention that becomes interest': { since: '2.10', set: {}, edit: { retention: 'interest' } },
   'protection that is turned on later': { since: '2.9', set: {}, edit: { denyDelete: true, denyPurge: true } },

@@ -1,6 +1,6 @@
 import { consumerName, streamName } from '../../domain/base/ids';
 import { parseVersion } from '../../domain/base/version';
-import type { AccountLimits, Limits, Room, StreamContext } from '../../domain/config/stream/context';
+import type { AccountLimits, Limits, PlacementScope, StreamContext } from '../../domain/config/stream/context';
 import { effectiveStream } from '../../domain/config/stream/effective';
 import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
 import { source } from './sources';
@@ -71,7 +71,7 @@ export interface StreamTry {
 export function contextOf(
   tried: StreamTry,
   limits: Readonly<Record<AccountName, Limits>>,
-  room: Room | null,
+  room: PlacementScope | null,
   version: string,
 ): StreamContext {
   const known = parseVersion(version);

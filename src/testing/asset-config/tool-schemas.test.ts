@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { consumerConfig } from '../../domain/config/consumer/fields';
 import { kubernetesConsumer } from '../../domain/config/consumer/kubernetes';
 import { terraformConsumer } from '../../domain/config/consumer/terraform';
-import type { Exported } from '../../domain/config/schema/export';
+import type { ExportedConfig } from '../../domain/config/schema/export';
 import { streamConfig } from '../../domain/config/stream/fields';
 import { kubernetesStream } from '../../domain/config/stream/kubernetes';
 import { terraformStream } from '../../domain/config/stream/terraform';
@@ -73,7 +73,7 @@ describe('every name in an export is one of its schema', () => {
 });
 
 describe('a field that is set is in an export, or is said to be missing from it', () => {
-  const said = ({ text, missing }: Exported<string>, standard: Exported<string>, field: string) =>
+  const said = ({ text, missing }: ExportedConfig<string>, standard: ExportedConfig<string>, field: string) =>
     text !== standard.text || missing.includes(field);
 
   it.each(Object.entries(streamSamples).filter(([field]) => field !== 'name'))(

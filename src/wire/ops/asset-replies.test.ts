@@ -105,14 +105,14 @@ describe('a consumer as its leader tells it', () => {
           pending: 7,
           redelivered: 0,
           paused: false,
-          toldAt: Date.UTC(2026, 0, 2, 3, 4, 6),
+          reportedAt: Date.UTC(2026, 0, 2, 3, 4, 6),
           priorityGroups: [],
           internal: false,
         },
         config: { durableName: 'C' },
       },
     });
-    expect(read('')).toMatchObject({ value: { facts: { leader: null, toldAt: null } } });
+    expect(read('')).toMatchObject({ value: { facts: { leader: null, reportedAt: null } } });
   });
 
   it('has its pause and whom each of its groups is pinned to', () => {

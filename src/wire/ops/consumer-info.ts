@@ -44,7 +44,7 @@ function factsOf(reply: Fields, config: Fields): ConsumerFacts {
     paused: optional(reply, 'paused', flag, false),
     pauseUntil: optional(config, 'pause_until', timeOrNull, null),
     pauseLeft: optional(reply, 'pause_remaining', nanoseconds, null),
-    toldAt: optional(reply, 'ts', timeOrNull, null),
+    reportedAt: optional(reply, 'ts', timeOrNull, null),
     deliverPolicy: optional(config, 'deliver_policy', text, 'all'),
     startSequence: optional(config, 'opt_start_seq', counter, 0),
     isPush: optional(config, 'deliver_subject', textOrNull, null) !== null,

@@ -1,6 +1,6 @@
 import type { StreamContent } from '../../domain/actions/commands/preflight';
 import { add, type Count } from '../../domain/base/count';
-import type { Stored } from '../../domain/config/stream/stored';
+import type { StoredData } from '../../domain/config/stream/stored-data';
 import { counter, entries, field, fields, flag, optional, size, text, type Fields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
@@ -12,7 +12,7 @@ export interface StreamTold {
   /** As it came, integers exact: for `readStreamConfig`. */
   readonly config: unknown;
   readonly content: StreamContent;
-  readonly stored: Stored;
+  readonly stored: StoredData;
 }
 
 /** Replies to `STREAM.INFO`, with or without `subjects_filter`. */

@@ -2,7 +2,7 @@ import type { Command, Outcome, Plan } from '../../actions/commands/command';
 import type { StreamTotals } from '../../actions/commands/stream-totals';
 import type { StreamKey } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
-import type { Unknown } from '../../config/schema/read';
+import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
 import type { RestoreLeftovers } from './restore-leftovers';
@@ -93,7 +93,7 @@ export interface BackupFolder {
 export interface BackupFacts {
   readonly config: StreamConfig;
   /** Fields that this console does not know: they are sent back, too. */
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
   readonly holding: StreamTotals;
   /** The whole state, as JSON: a server wants it back with the request. */
   readonly state: string;

@@ -6,7 +6,7 @@ import { containsAll, isPartOf, type StreamTotals } from '../../actions/commands
 import { compare } from '../../base/count';
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import type { DurationMs, ServerMs } from '../../base/time';
-import type { HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
@@ -32,7 +32,7 @@ export function restoredStream({ account, domain, config }: Pick<RestoreCommand,
 
 /** Is what is there nothing but a part of the backup? Messages come back with their times: one after all of those was published since. */
 export function isPartialRestore(
-  comparison: Pick<HeldConfig, 'differing'>,
+  comparison: Pick<ConfigComparison, 'differing'>,
   content: StreamContent | null | undefined,
   { holding, newest }: { readonly holding: StreamTotals; readonly newest: ServerMs | null },
 ): content is StreamContent {
@@ -44,7 +44,7 @@ export function isPartialRestore(
 /** The stream that is there, held against the restore. */
 export function leftoversIn(
   { holding, begun = null, newest }: RestoreCommand,
-  comparison: Pick<HeldConfig, 'differing'>,
+  comparison: Pick<ConfigComparison, 'differing'>,
   content: StreamContent | null | undefined,
 ): RestoreLeftovers {
   // Up to 0.1 neither time was written down.

@@ -1,7 +1,7 @@
 import type { ConsumerKey } from '../../base/ids';
 import type { ConsumerConfig } from '../../config/consumer/fields';
 import type { ConsumerFacts } from '../../config/consumer/info';
-import type { Reading } from '../../config/schema/read';
+import type { ParsedConfig } from '../../config/schema/read';
 
 /** Questions about one consumer. */
 export interface ConsumerQueries {
@@ -10,6 +10,6 @@ export interface ConsumerQueries {
 }
 
 /** Both halves of one answer: its state, and its configuration as it was read. */
-export interface ConsumerInfoResult extends Reading<ConsumerConfig> {
+export interface ConsumerInfoResult extends ParsedConfig<ConsumerConfig> {
   readonly facts: ConsumerFacts;
 }

@@ -1,7 +1,7 @@
 import type { StreamKey } from '../../base/ids';
-import type { Unknown } from '../../config/schema/read';
+import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
-import type { Stored } from '../../config/stream/stored';
+import type { StoredData } from '../../config/stream/stored-data';
 import type { BackupQueries, RestoreLeftoverQueries } from '../backup/backup';
 import type { AccountInfoQueries } from './account';
 import type { ClientQueries } from './client-queries';
@@ -39,8 +39,8 @@ export interface AccountQueryRequest {
 export interface StreamConfigResult {
   readonly config: StreamConfig;
   /** Fields that this console does not know; an update has to send them back. */
-  readonly unknown: readonly Unknown[];
-  readonly stored: Stored;
+  readonly unknown: readonly UnknownField[];
+  readonly stored: StoredData;
 }
 
 /** Why there is no answer. */

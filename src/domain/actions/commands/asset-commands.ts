@@ -1,8 +1,8 @@
 import type { Count } from '../../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { DurationMs, ServerMs } from '../../base/time';
-import type { ConsumerSpot } from '../../config/consumer/info';
-import type { ConfigChange, ConfigProblem, ConfigText } from '../../config/schema/hold';
+import type { ConsumerProgress } from '../../config/consumer/info';
+import type { ConfigChange, ConfigProblem, ConfigText } from '../../config/schema/compare-config';
 import type { StreamTotals } from './stream-totals';
 
 /** Wishes about what is inside an account. */
@@ -137,7 +137,7 @@ export type AssetEffect =
       readonly kind: 'consumerResets';
       /** The next sequence that is delivered. */
       readonly to: Count | null;
-      readonly before: ConsumerSpot | null;
+      readonly before: ConsumerProgress | null;
     }
   | { readonly kind: 'consumerUnpins'; readonly client: string | null; readonly since: ServerMs | null };
 

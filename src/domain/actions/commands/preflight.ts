@@ -2,7 +2,7 @@ import type { Count } from '../../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type { ConsumerFacts } from '../../config/consumer/info';
-import type { ConfigText, HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison, ConfigText } from '../../config/schema/compare-config';
 import type { ConnectionFacts } from '../../replies/servers';
 import type { MessageSummary, StreamPosition } from './asset-commands';
 
@@ -62,8 +62,8 @@ export type PreflightResult =
       readonly own: boolean;
     }
   /** `content`: `null` where nothing of that name is there. */
-  | { readonly kind: 'streamAgainst'; readonly comparison: HeldConfig; readonly content?: StreamContent | null }
-  | { readonly kind: 'consumerAgainst'; readonly comparison: HeldConfig; readonly facts: ConsumerFacts | null }
+  | { readonly kind: 'streamAgainst'; readonly comparison: ConfigComparison; readonly content?: StreamContent | null }
+  | { readonly kind: 'consumerAgainst'; readonly comparison: ConfigComparison; readonly facts: ConsumerFacts | null }
   /** `first`: the first message since its start time; `null`: none is so late. */
   | { readonly kind: 'consumer'; readonly facts: ConsumerFacts; readonly first?: Count | null }
   /** `CONSUMER.INFO`: the stream has no such consumer (10014). */

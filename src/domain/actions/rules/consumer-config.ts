@@ -1,6 +1,6 @@
 import { consumerKey, consumerName } from '../../base/ids';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 import type { Action, PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
 import { nameInConfig } from '../commands/config-name';
@@ -64,14 +64,14 @@ function keyOf({ stream, config }: ConsumerCreateCommand) {
   return consumerKey(stream, consumerName(nameInConfig(config, 'name', 'durable_name')));
 }
 
-function comparisonIn({ preflight = noPreflightResult }: PermitContext): HeldConfig | null {
+function comparisonIn({ preflight = noPreflightResult }: PermitContext): ConfigComparison | null {
   return preflight.kind === 'consumerAgainst' ? preflight.comparison : null;
 }
 
 function createRefusal(
   model: ClusterModel,
   { stream }: ConsumerCreateCommand,
-  comparison: HeldConfig | null,
+  comparison: ConfigComparison | null,
   context: PermitContext,
 ): RefusalReason | null {
   const reason = configRefusal(model, stream, context);
@@ -82,7 +82,7 @@ function createRefusal(
   return comparison.name === '' ? 'nameMissing' : null;
 }
 
-function updateRefusal({ present }: ConsumerUpdateCommand, comparison: HeldConfig | null): RefusalReason | null {
+function updateRefusal({ present }: ConsumerUpdateCommand, comparison: ConfigComparison | null): RefusalReason | null {
   if (comparison === null) return 'configUnread';
   if (comparison.present === null) return 'consumerGone';
   if (isOutdated(present, comparison)) return 'changedMeanwhile';

@@ -35,7 +35,7 @@ const facts: ConsumerFacts = {
   paused: false,
   pauseUntil: null,
   pauseLeft: null,
-  toldAt: serverMs(1_000),
+  reportedAt: serverMs(1_000),
   deliverPolicy: 'all',
   startSequence: 0,
   isPush: false,

@@ -3,7 +3,7 @@ import { natsCommand } from '../../base/shell';
 import type { ServerMs } from '../../base/time';
 import type { Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConsumerFacts, ConsumerSpot, PriorityGroup } from '../../config/consumer/info';
+import type { ConsumerFacts, ConsumerProgress, PriorityGroup } from '../../config/consumer/info';
 import { allServersSupport, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command } from '../commands/command';
 import type { PreflightResult } from '../commands/preflight';
@@ -73,7 +73,7 @@ export const consumerPause: Action<Pause> = {
       effect: {
         kind: 'consumerPauses',
         pausedUntil: facts?.paused === true ? facts.pauseUntil : null,
-        left: until === null || facts === null || facts.toldAt === null ? null : until - facts.toldAt,
+        left: until === null || facts === null || facts.reportedAt === null ? null : until - facts.reportedAt,
         pending: facts?.pending ?? null,
       },
       request: {
@@ -194,10 +194,7 @@ function refusalSince(
   return facts === null ? 'consumerUnread' : judge(facts);
 }
 
-function pauseRefusal(
-  until: ServerMs | null,
-  { paused, pauseUntil, toldAt: reportedAt }: ConsumerFacts,
-): RefusalReason | null {
+function pauseRefusal(until: ServerMs | null, { paused, pauseUntil, reportedAt }: ConsumerFacts): RefusalReason | null {
   if (until === null) return paused ? null : 'unchanged';
   if (reportedAt !== null && until <= reportedAt) return 'untilPassed';
   return until === pauseUntil ? 'unchanged' : null;
@@ -238,7 +235,7 @@ function targetOf({ sequence }: Reset, { ackFloor }: ConsumerFacts) {
  * Now and then (3 of 500 on 2.15.1) deliveries that were under way are stored over those that a reset had set to nothing,
  * and stay until a client gets more. Nothing is pending then, though nothing was acknowledged: no client can do that.
  */
-function isOverwritten(now: ConsumerFacts, before: ConsumerSpot): boolean {
+function isOverwritten(now: ConsumerFacts, before: ConsumerProgress): boolean {
   const isFloorBelow = compare(now.ackFloor.consumerSeq, now.delivered.consumerSeq) < 0;
   return compare(before.ackPending, 0) > 0 && compare(now.ackPending, 0) === 0 && isFloorBelow;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../base/ids';
-import type { HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { AssetCommand } from '../commands/asset-commands';
 import { nameInConfig } from '../commands/config-name';
@@ -20,7 +20,7 @@ const context: PermitContext = {
   maxAge: defaultMaxAge,
   apiPrefix: (id) => [id, '$JS', 'API'],
 };
-const held: HeldConfig = {
+const held: ConfigComparison = {
   present: '{"name":"S"}',
   created: 'then',
   body: '{"name":"S","max_msgs":5}',
@@ -36,11 +36,11 @@ const held: HeldConfig = {
   messages: 0,
   candidates: [],
 };
-const streamHeld = (change: Partial<HeldConfig> = {}): PreflightResult => ({
+const streamHeld = (change: Partial<ConfigComparison> = {}): PreflightResult => ({
   kind: 'streamAgainst',
   comparison: { ...held, ...change },
 });
-const consumerHeld = (change: Partial<HeldConfig> = {}): PreflightResult => ({
+const consumerHeld = (change: Partial<ConfigComparison> = {}): PreflightResult => ({
   kind: 'consumerAgainst',
   comparison: { ...held, ...change },
   facts: null,

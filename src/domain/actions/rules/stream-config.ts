@@ -1,6 +1,6 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 import {
   allServersSupport,
   commonRefusal,
@@ -74,12 +74,12 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
 };
 
 /** Is what is there another configuration than the one that the command was made of? */
-export function isOutdated(basedOn: string | undefined, comparison: HeldConfig): boolean {
+export function isOutdated(basedOn: string | undefined, comparison: ConfigComparison): boolean {
   return basedOn !== undefined && basedOn !== comparison.present;
 }
 
 /** What was there, as one text: it and nothing else is to be there when the request is sent. */
-export function currentConfigText(comparison: HeldConfig | null): string {
+export function currentConfigText(comparison: ConfigComparison | null): string {
   return comparison === null || comparison.present === null ? '' : `${comparison.created}\n${comparison.present}`;
 }
 
@@ -109,7 +109,7 @@ export function newStreamKey({ domain, account, config }: NewStream): StreamKey 
 export function newStreamParts(
   model: ClusterModel,
   command: NewStream,
-  comparison: HeldConfig | null,
+  comparison: ConfigComparison | null,
   context: PermitContext,
 ): Pick<AssetParts, 'reason' | 'basis' | 'effect'> {
   const leadership = model.metas.get(command.domain)?.leadership;
@@ -130,7 +130,7 @@ export function newStreamParts(
 }
 
 /** What the configuration was held against. */
-export function comparisonIn({ preflight = noPreflightResult }: PermitContext): HeldConfig | null {
+export function comparisonIn({ preflight = noPreflightResult }: PermitContext): ConfigComparison | null {
   return preflight.kind === 'streamAgainst' ? preflight.comparison : null;
 }
 
@@ -138,7 +138,7 @@ export function comparisonIn({ preflight = noPreflightResult }: PermitContext): 
 function createRefusal(
   model: ClusterModel,
   { account, domain }: NewStream,
-  comparison: HeldConfig | null,
+  comparison: ConfigComparison | null,
   context: PermitContext,
 ): RefusalReason | null {
   const common = commonRefusal(model, context);
@@ -154,7 +154,7 @@ function createRefusal(
 function updateRefusal(
   model: ClusterModel,
   { stream: key, present }: StreamUpdateCommand,
-  comparison: HeldConfig | null,
+  comparison: ConfigComparison | null,
   context: PermitContext,
 ): RefusalReason | null {
   const reason = configRefusal(model, key, context);
@@ -173,7 +173,7 @@ function updateRefusal(
   return replicasRefusal(model, stream, comparison.replicasNow, comparison.replicas);
 }
 
-function changesEffect(comparison: HeldConfig | null): Effect {
+function changesEffect(comparison: ConfigComparison | null): Effect {
   return {
     kind: 'streamChanges',
     changes: comparison?.changes ?? [],

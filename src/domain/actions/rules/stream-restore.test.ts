@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import type { HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
 import type { PreflightResult, StreamContent } from '../commands/preflight';
@@ -17,7 +17,7 @@ const context: PermitContext = {
   maxAge: defaultMaxAge,
   apiPrefix: (id) => [id, '$JS', 'API'],
 };
-const held: HeldConfig = {
+const held: ConfigComparison = {
   ...{
     present: null,
     created: '',
@@ -42,7 +42,7 @@ const content: StreamContent = {
   },
   ...{ sealed: false, denyDelete: false, denyPurge: false },
 };
-const looked = (change: Partial<HeldConfig> = {}, found: StreamContent | null = null): PreflightResult => ({
+const looked = (change: Partial<ConfigComparison> = {}, found: StreamContent | null = null): PreflightResult => ({
   kind: 'streamAgainst',
   comparison: { ...held, ...change },
   content: found,

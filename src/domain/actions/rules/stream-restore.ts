@@ -2,7 +2,7 @@ import { natsCommand } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import { isAtLeast } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { HeldConfig } from '../../config/schema/hold';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 import { cliWithFallback, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import { nameInConfig } from '../commands/config-name';
@@ -71,7 +71,7 @@ const orphanCheckDelay: DurationMs = 45_000;
 /** The `nats` tool restores under the same name alone, out of a folder. */
 function cliOf(
   { config, original }: StreamRestoreCommand,
-  comparison: HeldConfig | null,
+  comparison: ConfigComparison | null,
 ): Pick<Plan, 'cli' | 'olderCli'> {
   if (comparison === null || nameInConfig(config, 'name') !== original) return { cli: '' };
   const restore = (call: string) =>
@@ -80,7 +80,7 @@ function cliOf(
 }
 
 /** A sealed stream comes back sealed: servers take that of a restore alone. */
-function restorable(comparison: HeldConfig | null): HeldConfig | null {
+function restorable(comparison: ConfigComparison | null): ConfigComparison | null {
   return (
     comparison && { ...comparison, problems: comparison.problems.filter(({ rule }) => rule !== 'sealedAtCreation') }
   );

@@ -18,7 +18,7 @@ import { anyConsumer } from '../../../testing/asset-config/random-consumer';
 import type { AccountName } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { jsonText } from '../schema/json-text';
-import { tooNew } from '../schema/release';
+import { unsupportedFields } from '../schema/release';
 import type { Limits } from '../stream/context';
 import { isRefused } from '../stream/validate';
 import { streamRequest } from '../stream/wire';
@@ -57,7 +57,7 @@ function isStricter({ rule, fields }: ConsumerProblem, line: Line): boolean {
 
 describeLines('2.11')('what is said of a consumer before it is sent agrees with a server of %s', (line) => {
   const known = parseVersion(`${line}.0`);
-  const isKnown = (config: ConsumerConfig | null) => tooNew(consumerFields, config, known).length === 0;
+  const isKnown = (config: ConsumerConfig | null) => unsupportedFields(consumerFields, config, known).length === 0;
   // What a line does not know is dropped or refused by its name: see the round trip.
   const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
   let world: World;

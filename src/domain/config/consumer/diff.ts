@@ -1,4 +1,4 @@
-import { changesBetween, type FieldChange, type Mark } from '../schema/diff';
+import { changesBetween, type ChangeMark, type FieldChange } from '../schema/diff';
 import { consumerFields, isPush, type ConsumerConfig, type ConsumerField } from './fields';
 
 export type ConsumerChange = FieldChange<typeof consumerFields, ConsumerField>;
@@ -8,7 +8,7 @@ export function consumerChanges(before: ConsumerConfig, after: ConsumerConfig): 
   return changesBetween(consumerFields, before, after, (field) => markOf(field, before, after));
 }
 
-function markOf(field: ConsumerField, before: ConsumerConfig, after: ConsumerConfig): Mark {
+function markOf(field: ConsumerField, before: ConsumerConfig, after: ConsumerConfig): ChangeMark {
   const { edit } = consumerFields[field];
   if (edit.kind === 'free') return { kind: 'free' };
   const moves = edit.why === 'whileUnbound' && isPush(before) === isPush(after);

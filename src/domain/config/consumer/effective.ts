@@ -1,7 +1,7 @@
 import type { Count, Limit } from '../../base/count';
 import type { DurationNs } from '../../base/time';
 import { minute, second } from '../schema/duration';
-import { limitsFor, lowered } from '../stream/context';
+import { cappedBy, limitsFor } from '../stream/context';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 
@@ -13,7 +13,7 @@ export function effectiveConsumer(
   const name = nameOfConsumer(config);
   const flows = config.ackPolicy === 'flow_control';
   const ofAccount = limits && limitsFor(limits, Number(config.replicas || stream.replicas));
-  const standardPending = lowered(1_000, serverLimits?.maxAckPending ?? 0, ofAccount?.maxAckPending ?? 0);
+  const defaultAckPending = cappedBy(1_000, serverLimits?.maxAckPending ?? 0, ofAccount?.maxAckPending ?? 0);
   return {
     ...config,
     name,
@@ -23,7 +23,7 @@ export function effectiveConsumer(
     maxRequestExpires: atLeastZero(config.maxRequestExpires),
     maxRequestMaxBytes: atLeastZero(config.maxRequestMaxBytes),
     ackWait: ackWait(config),
-    maxAckPending: maxAckPending(config, stream.consumerLimits?.maxAckPending ?? 0, standardPending),
+    maxAckPending: maxAckPending(config, stream.consumerLimits?.maxAckPending ?? 0, defaultAckPending),
     inactiveThreshold: atLeastZero(config.inactiveThreshold) || (stream.consumerLimits?.inactiveThreshold ?? 0),
     flowControl: config.flowControl || flows,
     heartbeat: flows ? second : atLeastZero(config.heartbeat),
@@ -43,9 +43,9 @@ function ackWait({ ackWait: own, ackPolicy, backoff }: ConsumerConfig): Duration
   return own === 0 && (ackPolicy === 'explicit' || ackPolicy === 'all') ? 30 * second : own;
 }
 
-function maxAckPending({ maxAckPending: own, ackPolicy }: ConsumerConfig, ofStream: Count, standard: Count): Limit {
+function maxAckPending({ maxAckPending: own, ackPolicy }: ConsumerConfig, ofStream: Count, defaultValue: Count): Limit {
   if (own === 'unlimited') return own;
   if (own < -1) return 'unlimited';
   const chosen = own === 0 ? ofStream : own;
-  return chosen !== 0 || ackPolicy === 'none' ? chosen : standard;
+  return chosen !== 0 || ackPolicy === 'none' ? chosen : defaultValue;
 }

@@ -1,6 +1,6 @@
 import { defaults } from '../schema/config';
 import { minute, second } from '../schema/duration';
-import type { ConfigOf, Edit, EditLimit, Fields, PathIn } from '../schema/field';
+import type { ConfigFields, ConfigOf, EditRestriction, EditRule, PathIn } from '../schema/field';
 import {
   choice,
   count,
@@ -21,9 +21,9 @@ import {
  * Every field of nats-server's `ConsumerConfig` up to 2.15, in the order of a form; sources as for `streamFields`.
  */
 
-const free: Edit = { kind: 'free' };
-const fixed = (why: EditLimit): Edit => ({ kind: 'fixed', why });
-const limited = (why: EditLimit): Edit => ({ kind: 'limited', why });
+const free: EditRule = { kind: 'free' };
+const fixed = (why: EditRestriction): EditRule => ({ kind: 'fixed', why });
+const limited = (why: EditRestriction): EditRule => ({ kind: 'limited', why });
 
 const essentials = { group: 'essentials', edit: free, irreversible: false } as const;
 const delivery = { group: 'delivery', edit: fixed('started'), irreversible: false } as const;
@@ -114,7 +114,7 @@ export const consumerFields = {
   /** Of the servers' own, for mirrors and sources. */
   direct: { ...flag('direct'), ...advanced, edit: fixed('identity') },
   sourcing: { ...flag('sourcing', '2.14'), ...advanced, edit: fixed('identity') },
-} satisfies Fields;
+} satisfies ConfigFields;
 
 export type ConsumerField = keyof typeof consumerFields;
 export type ConsumerConfig = ConfigOf<typeof consumerFields>;

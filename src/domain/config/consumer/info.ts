@@ -3,7 +3,7 @@ import type { ServerName } from '../../base/ids';
 import type { DurationMs, ServerMs } from '../../base/time';
 
 /** A consumer's state, as its leader tells it now. */
-export interface ConsumerFacts extends ConsumerSpot {
+export interface ConsumerFacts extends ConsumerProgress {
   /** As told, to the nanosecond: another consumer of the same name is another one. */
   readonly created: string;
   /** `null` without clustering. */
@@ -20,7 +20,7 @@ export interface ConsumerFacts extends ConsumerSpot {
   readonly pauseUntil: ServerMs | null;
   readonly pauseLeft: DurationMs | null;
   /** The server's clock when it told so (2.10+). */
-  readonly toldAt: ServerMs | null;
+  readonly reportedAt: ServerMs | null;
   readonly deliverPolicy: string;
   /** 0: none. */
   readonly startSequence: Count;
@@ -39,7 +39,7 @@ export interface PriorityGroup {
 }
 
 /** How far a consumer is. Consumer sequences count deliveries from 1 on. */
-export interface ConsumerSpot {
+export interface ConsumerProgress {
   readonly delivered: { readonly consumerSeq: Count; readonly streamSeq: Count };
   readonly ackFloor: { readonly consumerSeq: Count; readonly streamSeq: Count };
   readonly ackPending: Count;

@@ -1,5 +1,5 @@
-import type { Exported } from '../schema/export';
-import { inGoText, spellFields, type Names } from '../schema/spell';
+import type { ExportedConfig } from '../schema/export';
+import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
 import { yamlText } from '../schema/yaml';
 import { resourceName } from '../stream/kubernetes';
 import { consumerFields, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
@@ -8,7 +8,7 @@ import { consumerFields, nameOfConsumer, type ConsumerConfig, type ConsumerField
  * The `Consumer` resource of NACK (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29). It knows durable consumers only.
  */
 
-const names: Names<typeof consumerFields> = {
+const names: ExportFieldNames<typeof consumerFields> = {
   description: 'description',
   filterSubject: 'filterSubject',
   filterSubjects: 'filterSubjects',
@@ -52,8 +52,8 @@ const policies = {
 } as const;
 
 /** A resource that the JetStream controller makes the consumer of. */
-export function kubernetesConsumer(stream: string, config: ConsumerConfig): Exported<ConsumerField> {
-  const { written, missing } = spellFields(consumerFields, config, names, inGoText);
+export function kubernetesConsumer(stream: string, config: ConsumerConfig): ExportedConfig<ConsumerField> {
+  const { written, missing } = exportFields(consumerFields, config, names, goDurationJson);
   const { ackPolicy, durableName, priorityPolicy, priorityTimeout, maxAckPending } = config;
   const name = nameOfConsumer(config);
   const spec = Object.fromEntries([

@@ -16,15 +16,15 @@ import { consumerSettings } from './wire';
  */
 
 /** Options for one field; `null`: it has none for this value. */
-type Options = readonly string[] | null;
+type CliOptions = readonly string[] | null;
 
 /** The command that creates the consumer, without a question asked. */
 export function natsConsumerAdd(stream: string, config: ConsumerConfig): NatsCommand<ConsumerField> {
-  const standard = defaults(consumerFields);
+  const defaultConfig = defaults(consumerFields);
   const all: readonly string[] = Object.keys(config);
   const options = all
     .filter((key): key is ConsumerField => key in optionsOf)
-    .filter((field) => !deepEqual(config[field], standard[field]) || 'always' in consumerFields[field])
+    .filter((field) => !deepEqual(config[field], defaultConfig[field]) || 'always' in consumerFields[field])
     .map((field) => ({ field, options: argumentsOnly(optionsOf[field](config)) }));
   const byFile = options.filter((one) => one.options === null).map(({ field }) => field);
   if (byFile.length > 0 || looksLikeOption(stream)) return { text: addByDocument(stream, config), byFile };
@@ -54,13 +54,14 @@ const kindOptions = (config: ConsumerConfig): readonly string[] => [
   ...(config.durableName === '' ? ['--ephemeral'] : []),
 ];
 
-const flag = (name: string) => (): Options => [`--${name}`];
-const whole = (name: string, value: Count): Options => (value < 0 ? null : [`--${name}=${value}`]);
-const lasting = (name: string, value: Count): Options => (value < 0 ? null : [`--${name}=${goDuration(value)}`]);
+const flag = (name: string) => (): CliOptions => [`--${name}`];
+const integerOption = (name: string, value: Count): CliOptions => (value < 0 ? null : [`--${name}=${value}`]);
+const durationOption = (name: string, value: Count): CliOptions =>
+  value < 0 ? null : [`--${name}=${goDuration(value)}`];
 /** Said by another field's options, or by the command itself. */
-const elsewhere = (): Options => [];
+const noOptions = (): CliOptions => [];
 
-const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => Options>> = {
+const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => CliOptions>> = {
   durableName: ({ durableName }) => (looksLikeOption(durableName) ? null : []),
   name: ({ name }) => (looksLikeOption(name) ? null : []),
   description: ({ description }) => [`--description=${description}`],
@@ -68,38 +69,39 @@ const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => Opti
   // One alone would become the other field.
   filterSubjects: ({ filterSubjects: all }) => (all.length === 1 ? null : all.map((one) => `--filter=${one}`)),
   deliverPolicy: deliverOptions,
-  optStartSeq: elsewhere,
-  optStartTime: elsewhere,
+  optStartSeq: noOptions,
+  optStartTime: noOptions,
   // For push consumers the tool's own choice wins over the option.
   replayPolicy: (config) =>
     config.replayPolicy === 'original' && isPush(config) ? null : [`--replay=${config.replayPolicy}`],
   headersOnly: flag('headers-only'),
   ackPolicy: ({ ackPolicy }) => [`--ack=${ackPolicy}`],
-  ackWait: ({ ackWait }) => lasting('wait', ackWait),
+  ackWait: ({ ackWait }) => durationOption('wait', ackWait),
   maxDeliver: ({ maxDeliver, ackPolicy }) =>
-    maxDeliver === 'unlimited' || ackPolicy === 'none' ? null : whole('max-deliver', maxDeliver),
+    maxDeliver === 'unlimited' || ackPolicy === 'none' ? null : integerOption('max-deliver', maxDeliver),
   backoff: () => null,
-  maxAckPending: ({ maxAckPending }) => (maxAckPending === 'unlimited' ? null : whole('max-pending', maxAckPending)),
+  maxAckPending: ({ maxAckPending }) =>
+    maxAckPending === 'unlimited' ? null : integerOption('max-pending', maxAckPending),
   sampleFrequency: ({ sampleFrequency }) => {
     // Kept as it is written: the tool writes a bare number from 1 to 100.
     return /^(?:[1-9]\d?|100)$/.test(sampleFrequency) ? [`--sample=${sampleFrequency}`] : null;
   },
-  maxWaiting: (config) => (isPush(config) ? null : whole('max-waiting', config.maxWaiting)),
-  maxRequestBatch: ({ maxRequestBatch }) => whole('max-pull-batch', maxRequestBatch),
-  maxRequestExpires: ({ maxRequestExpires }) => lasting('max-pull-expire', maxRequestExpires),
-  maxRequestMaxBytes: ({ maxRequestMaxBytes }) => whole('max-pull-bytes', maxRequestMaxBytes),
+  maxWaiting: (config) => (isPush(config) ? null : integerOption('max-waiting', config.maxWaiting)),
+  maxRequestBatch: ({ maxRequestBatch }) => integerOption('max-pull-batch', maxRequestBatch),
+  maxRequestExpires: ({ maxRequestExpires }) => durationOption('max-pull-expire', maxRequestExpires),
+  maxRequestMaxBytes: ({ maxRequestMaxBytes }) => integerOption('max-pull-bytes', maxRequestMaxBytes),
   // Given by `kindOptions`.
   deliverSubject: ({ deliverSubject }) => (deliverSubject.includes('\0') ? null : []),
   deliverGroup: ({ deliverGroup }) => [`--deliver-group=${deliverGroup}`],
-  rateLimit: (config) => (isPush(config) ? whole('bps', config.rateLimit) : null),
+  rateLimit: (config) => (isPush(config) ? integerOption('bps', config.rateLimit) : null),
   flowControl: (config) => (isPush(config) ? ['--flow-control'] : null),
-  heartbeat: (config) => (isPush(config) ? lasting('heartbeat', config.heartbeat) : null),
-  replicas: ({ replicas }) => whole('replicas', replicas),
+  heartbeat: (config) => (isPush(config) ? durationOption('heartbeat', config.heartbeat) : null),
+  replicas: ({ replicas }) => integerOption('replicas', replicas),
   memoryStorage: flag('memory'),
   priorityPolicy: priorityOptions,
   priorityGroups: ({ priorityPolicy }) => (priorityPolicy === 'none' ? null : []),
   priorityTimeout: ({ priorityPolicy }) => (priorityPolicy === 'pinned_client' ? [] : null),
-  inactiveThreshold: ({ inactiveThreshold }) => lasting('inactive-threshold', inactiveThreshold),
+  inactiveThreshold: ({ inactiveThreshold }) => durationOption('inactive-threshold', inactiveThreshold),
   pauseUntil: ({ pauseUntil }) => {
     const [, date, time] = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)Z$/.exec(pauseUntil ?? '') ?? [];
     return date === undefined || time === undefined ? null : [`--pause=${date} ${time}`];
@@ -110,7 +112,7 @@ const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => Opti
 };
 
 /** A moment can only be given as so long ago. */
-function deliverOptions({ deliverPolicy: policy, optStartSeq, optStartTime }: ConsumerConfig): Options {
+function deliverOptions({ deliverPolicy: policy, optStartSeq, optStartTime }: ConsumerConfig): CliOptions {
   switch (policy) {
     case 'by_start_time':
       return null;
@@ -126,7 +128,7 @@ function deliverOptions({ deliverPolicy: policy, optStartSeq, optStartTime }: Co
 }
 
 /** The groups of an overflow policy get lost in the tool. */
-function priorityOptions({ priorityPolicy, priorityGroups: groups, priorityTimeout }: ConsumerConfig): Options {
+function priorityOptions({ priorityPolicy, priorityGroups: groups, priorityTimeout }: ConsumerConfig): CliOptions {
   switch (priorityPolicy) {
     case 'pinned_client':
       return [

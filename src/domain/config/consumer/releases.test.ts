@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { consumerSamples, moreConsumerSamples } from '../../../testing/asset-config/consumer-samples';
 import { parseVersion } from '../../base/version';
-import type { Since } from '../schema/field';
+import type { SinceRelease } from '../schema/field';
 import { streamConfig } from '../stream/fields';
 import { consumerConfig, consumerFields, type ConsumerConfig } from './fields';
 import { natsConsumerAdd } from './nats-command';
@@ -9,7 +9,7 @@ import { consumerTemplates } from './templates';
 import { validateConsumer } from './validate';
 
 /** The last version of the line before. */
-const before: Readonly<Record<Exclude<Since, '2.9'>, string>> = {
+const before: Readonly<Record<Exclude<SinceRelease, '2.9'>, string>> = {
   '2.10': '2.9.25',
   '2.11': '2.10.29',
   '2.12': '2.11.12',

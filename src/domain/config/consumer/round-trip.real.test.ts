@@ -5,7 +5,7 @@ import { consumerSamples, moreConsumerSamples } from '../../../testing/asset-con
 import { worldLimits } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { draftsOf, readDrafts } from '../form/draft';
-import { knows } from '../schema/release';
+import { supportsRelease } from '../schema/release';
 import { effectiveStream } from '../stream/effective';
 import { streamConfig } from '../stream/fields';
 import { streamRequest } from '../stream/wire';
@@ -52,7 +52,7 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
     ...fields.map((field) => ({ title: field, field, since: consumerFields[field].since, ...consumerSamples[field] })),
     ...Object.entries(moreConsumerSamples)
       .map(([title, sample]) => ({ title, field: null, ...sample }))
-      .filter(({ since }) => knows(known, since)),
+      .filter(({ since }) => supportsRelease(known, since)),
   ];
   // Names of their own: a copy may know the one before for a moment more.
   it.each(samples.map((sample, index) => ({ ...sample, name: `RT${index}` })))('$title', async (sample) => {
@@ -60,7 +60,7 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
     const config = consumerConfig({ durableName: name, ackPolicy: 'explicit', ...set, name });
     await create(config);
     try {
-      if (field !== null && !knows(known, since)) {
+      if (field !== null && !supportsRelease(known, since)) {
         expect((await told(name))[field]).toEqual(consumerFields[field].default);
         return;
       }
@@ -77,7 +77,7 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
   it.each(Object.entries(consumerTemplates))('the template %s', async (_, template) => {
     const config = template.make('T');
     await create(config);
-    if (knows(known, template.since)) await expect.poll(() => told('T'), applied).toEqual(effective(config));
+    if (supportsRelease(known, template.since)) await expect.poll(() => told('T'), applied).toEqual(effective(config));
     await world.remove('APP', 'CONSUMER', 'HOME.T');
   });
 });

@@ -1,6 +1,6 @@
 import { compare } from '../../base/count';
 import { deepEqual } from '../../base/equality';
-import { codeOfUnknownField, knows, tooNew } from '../schema/release';
+import { codeOfUnknownField, supportsRelease, unsupportedFields } from '../schema/release';
 import { isServerMetadata } from '../schema/server-metadata';
 import {
   isAssetName,
@@ -14,47 +14,51 @@ import { exceeds, isLimit, limitsFor } from '../stream/context';
 import type { ConsumerContext } from './context';
 import { effectiveConsumer } from './effective';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerPath } from './fields';
-import type { ConsumerFindings } from './rules';
+import type { ConsumerProblemCollector } from './rules';
 
 /** Names, texts, numbers beyond the wire, and what is newer than the servers. */
-export function checkIdentity(config: ConsumerConfig, context: ConsumerContext, find: ConsumerFindings): void {
+export function checkIdentity(
+  config: ConsumerConfig,
+  context: ConsumerContext,
+  problems: ConsumerProblemCollector,
+): void {
   const { name, durableName } = config;
-  if (durableName !== '') checkName(durableName, 'durableName', find);
-  if (name !== '' && name !== durableName) checkName(name, 'name', find);
+  if (durableName !== '') checkName(durableName, 'durableName', problems);
+  if (name !== '' && name !== durableName) checkName(name, 'name', problems);
   const differ = name !== '' && durableName !== '' && name !== durableName;
-  find.when(differ, 'namesDiffer', ['name', 'durableName']);
-  if (context.edited === null) checkUse(config, context, find);
+  problems.when(differ, 'namesDiffer', ['name', 'durableName']);
+  if (context.edited === null) checkUse(config, context, problems);
   else {
     const before = nameOfConsumer(context.edited);
-    find.when(before !== nameOfConsumer(config), 'nameChanged', 'name', { before });
+    problems.when(before !== nameOfConsumer(config), 'nameChanged', 'name', { before });
   }
   const bytes = utf8Bytes(config.description);
-  find.when(bytes > maxDescriptionBytes, 'descriptionTooLong', 'description', { bytes, most: maxDescriptionBytes });
+  problems.when(bytes > maxDescriptionBytes, 'descriptionTooLong', 'description', { bytes, most: maxDescriptionBytes });
   const entries = Object.entries(config.metadata);
   const size = entries.reduce((sum, [key, value]) => sum + utf8Bytes(key) + utf8Bytes(value), 0);
-  find.when(size > maxMetadataBytes, 'metadataTooLarge', 'metadata', { bytes: size, most: maxMetadataBytes });
+  problems.when(size > maxMetadataBytes, 'metadataTooLarge', 'metadata', { bytes: size, most: maxMetadataBytes });
   const reserved = entries.map(([key]) => key).filter(isServerMetadata);
-  find.when(reserved.length > 0, 'metadataReserved', 'metadata', { keys: reserved });
-  checkRanges(config, find);
-  if (!knows(context.version, '2.12')) checkNegative(config, find);
-  for (const { path, since } of tooNew(consumerFields, config, context.version))
-    if (isConsumerPath(path)) find.add('notSupported', path, { since }, codeOfUnknownField(context.version));
+  problems.when(reserved.length > 0, 'metadataReserved', 'metadata', { keys: reserved });
+  checkRanges(config, problems);
+  if (!supportsRelease(context.version, '2.12')) checkNegative(config, problems);
+  for (const { path, since } of unsupportedFields(consumerFields, config, context.version))
+    if (isConsumerPath(path)) problems.add('notSupported', path, { since }, codeOfUnknownField(context.version));
 }
 
-function checkName(name: string, field: 'name' | 'durableName', find: ConsumerFindings): void {
-  if (/[\\/]/.test(name)) find.add('nameHasPathSeparator', field);
-  else if (!isAssetName(name)) find.add('nameHasSeparator', field);
-  else if (!isSendable(name)) find.add('nameNotSendable', field);
+function checkName(name: string, field: 'name' | 'durableName', problems: ConsumerProblemCollector): void {
+  if (/[\\/]/.test(name)) problems.add('nameHasPathSeparator', field);
+  else if (!isAssetName(name)) problems.add('nameHasSeparator', field);
+  else if (!isSendable(name)) problems.add('nameNotSendable', field);
   const bytes = utf8Bytes(name);
-  find.when(bytes > maxNameBytes, 'nameTooLong', field, { bytes, most: maxNameBytes });
+  problems.when(bytes > maxNameBytes, 'nameTooLong', field, { bytes, most: maxNameBytes });
 }
 
-function checkUse(config: ConsumerConfig, context: ConsumerContext, find: ConsumerFindings): void {
+function checkUse(config: ConsumerConfig, context: ConsumerContext, problems: ConsumerProblemCollector): void {
   const own = nameOfConsumer(config);
   const used = context.consumers.find(({ name }) => name === own);
   if (used === undefined) return;
   const same = deepEqual(effectiveConsumer(config, context), effectiveConsumer(used.config, context));
-  find.add(same ? 'sameConsumerExists' : 'nameInUse', config.durableName === '' ? 'name' : 'durableName');
+  problems.add(same ? 'sameConsumerExists' : 'nameInUse', config.durableName === '' ? 'name' : 'durableName');
 }
 
 function isConsumerPath(path: string): path is ConsumerPath {
@@ -77,53 +81,60 @@ const signed = [
   'priorityTimeout',
 ] as const;
 
-function checkRanges(config: ConsumerConfig, find: ConsumerFindings): void {
+function checkRanges(config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   const steps = config.backoff.map((step, index) => [`backoff.${index}`, step] as const);
   for (const [path, value] of [...signed.map((field) => [field, config[field]] as const), ...steps]) {
     if (value !== 'unlimited' && (BigInt(value) > int64 || BigInt(value) < -int64 - 1n))
-      find.add('outOfRange', path, { least: -int64 - 1n, most: int64 });
+      problems.add('outOfRange', path, { least: -int64 - 1n, most: int64 });
   }
   for (const field of ['optStartSeq', 'rateLimit'] as const) {
     const value = BigInt(config[field]);
-    find.when(value < 0n || value > uint64, 'outOfRange', field, { least: 0, most: uint64 });
+    problems.when(value < 0n || value > uint64, 'outOfRange', field, { least: 0, most: uint64 });
   }
   for (const field of ['maxDeliver', 'maxAckPending'] as const) {
     const value = config[field];
-    find.when(value !== 'unlimited' && value < -1, 'limitBelowMinusOne', field);
+    problems.when(value !== 'unlimited' && value < -1, 'limitBelowMinusOne', field);
   }
 }
 
 /** From 2.12 on a negative number is as good as none; before, it is refused. */
-function checkNegative(config: ConsumerConfig, find: ConsumerFindings): void {
+function checkNegative(config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   const ofPull = isPush(config) ? [] : (['maxRequestBatch', 'maxRequestExpires'] as const);
-  for (const field of ['maxWaiting', ...ofPull] as const) find.when(config[field] < 0, 'negativeNotTaken', field);
+  for (const field of ['maxWaiting', ...ofPull] as const) problems.when(config[field] < 0, 'negativeNotTaken', field);
   const { backoff, maxDeliver } = config;
   const fewer = backoff.length > 0 && maxDeliver !== 'unlimited' && compare(maxDeliver, 0) < 0;
-  find.when(fewer, 'backoffLongerThanDeliveries', ['maxDeliver', 'backoff'], { steps: backoff.length });
+  problems.when(fewer, 'backoffLongerThanDeliveries', ['maxDeliver', 'backoff'], { steps: backoff.length });
 }
 
 /** Copies, and how many consumers there may be. */
-export function checkRoom(config: ConsumerConfig, context: ConsumerContext, find: ConsumerFindings): void {
+export function checkCapacity(
+  config: ConsumerConfig,
+  context: ConsumerContext,
+  problems: ConsumerProblemCollector,
+): void {
   const { stream, limits, serverLimits, edited, consumers } = context;
   const { replicas } = config;
-  const most = stream.replicas || 1;
-  find.when(replicas < 0, 'replicasNegative', 'replicas');
-  if (compare(replicas, most) > 0) find.add('replicasBeyondStream', 'replicas', { most });
+  const maxReplicas = stream.replicas || 1;
+  problems.when(replicas < 0, 'replicasNegative', 'replicas');
+  if (compare(replicas, maxReplicas) > 0) problems.add('replicasBeyondStream', 'replicas', { most: maxReplicas });
   else if (stream.retention !== 'limits' && replicas > 0)
-    find.when(compare(replicas, most) !== 0, 'replicasUnlikeStream', 'replicas', { most, retention: stream.retention });
+    problems.when(compare(replicas, maxReplicas) !== 0, 'replicasUnlikeStream', 'replicas', {
+      most: maxReplicas,
+      retention: stream.retention,
+    });
   if (edited !== null || consumers.some(({ name }) => name === nameOfConsumer(config))) return;
-  const copiesOf = (one: ConsumerConfig) => Number(one.replicas || most);
-  const own = limits === null ? null : limitsFor(limits, copiesOf(config));
+  const replicasOf = (one: ConsumerConfig) => Number(one.replicas || maxReplicas);
+  const own = limits === null ? null : limitsFor(limits, replicasOf(config));
   // A limit for a number of copies counts the consumers that have as many.
   const counted =
-    limits?.kind === 'tiered' ? consumers.filter((one) => copiesOf(one.config) === copiesOf(config)) : consumers;
+    limits?.kind === 'tiered' ? consumers.filter((one) => replicasOf(one.config) === replicasOf(config)) : consumers;
   const isFree = own !== null && !isLimit(stream.maxConsumers) && !isLimit(own.maxConsumers);
   for (const [limit, count] of [
     [isFree ? (serverLimits?.maxConsumers ?? 0) : stream.maxConsumers, consumers.length],
     [own?.maxConsumers ?? 'unlimited', counted.length],
   ] as const) {
     if (!exceeds(count + 1, limit)) continue;
-    find.add('tooManyConsumers', consumerNameField(config), { most: limit });
+    problems.add('tooManyConsumers', consumerNameField(config), { most: limit });
     return;
   }
 }

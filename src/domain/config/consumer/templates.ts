@@ -1,10 +1,10 @@
 import { durationNs, minute, second } from '../schema/duration';
-import type { Since } from '../schema/field';
+import type { SinceRelease } from '../schema/field';
 import { consumerConfig, type ConsumerConfig } from './fields';
 
 /** A proven set of settings for one purpose: a beginning, all of which may be changed. */
 export interface ConsumerTemplate {
-  readonly since: Since;
+  readonly since: SinceRelease;
   readonly make: (name: string) => ConsumerConfig;
 }
 

@@ -1,7 +1,7 @@
 import { wholeSeconds } from '../schema/duration';
-import type { Exported } from '../schema/export';
+import type { ExportedConfig } from '../schema/export';
+import { exportFields, type ExportFieldNames } from '../schema/export-values';
 import { hclText } from '../schema/hcl';
-import { spellFields, type Names } from '../schema/spell';
 import type { Json } from '../schema/write';
 import { resourceLabel } from '../stream/terraform';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
@@ -11,7 +11,7 @@ import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type Consu
  * durations in whole seconds.
  */
 
-const names: Names<typeof consumerFields> = {
+const names: ExportFieldNames<typeof consumerFields> = {
   description: 'description',
   filterSubject: 'filter_subject',
   filterSubjects: 'filter_subjects',
@@ -51,9 +51,9 @@ const starts = {
 } as const;
 
 /** A resource that Terraform makes the consumer of. */
-export function terraformConsumer(stream: string, config: ConsumerConfig): Exported<ConsumerField> {
+export function terraformConsumer(stream: string, config: ConsumerConfig): ExportedConfig<ConsumerField> {
   const refused = refusedBy(config);
-  const { written, missing } = spellFields(consumerFields, { ...config, ...refused }, names, wholeSeconds);
+  const { written, missing } = exportFields(consumerFields, { ...config, ...refused }, names, wholeSeconds);
   const { deliverPolicy: policy, maxAckPending, sampleFrequency } = config;
   const name = nameOfConsumer(config);
   const own: [string, Json][] = [

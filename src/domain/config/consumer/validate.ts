@@ -1,9 +1,9 @@
 import type { ConsumerContext } from './context';
 import { effectiveConsumer } from './effective';
 import type { ConsumerConfig } from './fields';
-import { ConsumerFindings, type ConsumerProblem } from './rules';
+import { ConsumerProblemCollector, type ConsumerProblem } from './rules';
 import { checkAcks, checkPriority, checkWorkQueue } from './rules-acks';
-import { checkIdentity, checkRoom } from './rules-basic';
+import { checkCapacity, checkIdentity } from './rules-basic';
 import { checkDelivery, checkFilters } from './rules-delivery';
 import { checkEdit } from './rules-edit';
 
@@ -12,15 +12,15 @@ import { checkEdit } from './rules-edit';
  * nats-server 2.15.1 (`checkConsumerCfg`, `checkNewConsumerConfig`, `jsClusteredConsumerRequest`).
  */
 export function validateConsumer(config: ConsumerConfig, context: ConsumerContext): readonly ConsumerProblem[] {
-  const find = new ConsumerFindings();
+  const problems = new ConsumerProblemCollector();
   const effective = effectiveConsumer(config, context);
-  checkIdentity(config, context, find);
-  checkRoom(effective, context, find);
-  checkAcks(config, effective, find);
-  checkDelivery(effective, context, find);
-  checkFilters(effective, context, find);
-  checkPriority(effective, find);
-  checkWorkQueue(effective, context, find);
-  checkEdit(effective, context, find);
-  return find.found;
+  checkIdentity(config, context, problems);
+  checkCapacity(effective, context, problems);
+  checkAcks(config, effective, problems);
+  checkDelivery(effective, context, problems);
+  checkFilters(effective, context, problems);
+  checkPriority(effective, problems);
+  checkWorkQueue(effective, context, problems);
+  checkEdit(effective, context, problems);
+  return problems.found;
 }

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record';
-import { readConfig, type Reading, type Unknown } from '../schema/read';
+import { readConfig, type ParsedConfig, type UnknownField } from '../schema/read';
 import { writeConfig, type JsonObject } from '../schema/write';
 import { consumerFields, type ConsumerConfig } from './fields';
 
@@ -7,12 +7,12 @@ import { consumerFields, type ConsumerConfig } from './fields';
  * Reads a consumer's configuration as a server tells it, or from what `nats consumer add --config` takes: a configuration,
  * or the whole output of `nats consumer info --json`, which holds one.
  */
-export function readConsumerConfig(json: unknown): Reading<ConsumerConfig> {
+export function readConsumerConfig(json: unknown): ParsedConfig<ConsumerConfig> {
   return readConfig(consumerFields, isRecord(json) && isRecord(json['config']) ? json['config'] : json);
 }
 
 /** The configuration within the body of CONSUMER.CREATE; an update, too, holds all fields. */
-export function consumerSettings(config: ConsumerConfig, unknown: readonly Unknown[] = []): JsonObject {
+export function consumerSettings(config: ConsumerConfig, unknown: readonly UnknownField[] = []): JsonObject {
   return writeConfig(consumerFields, config, unknown);
 }
 
@@ -21,7 +21,7 @@ export function consumerRequest(
   stream: string,
   config: ConsumerConfig,
   action: 'create' | 'update',
-  unknown: readonly Unknown[] = [],
+  unknown: readonly UnknownField[] = [],
 ): JsonObject {
   return { stream_name: stream, config: consumerSettings(config, unknown), action };
 }

@@ -5,7 +5,7 @@ import { consumerConfig, consumerFields } from '../consumer/fields';
 import { consumerTemplates } from '../consumer/templates';
 import { streamConfig, streamFields } from '../stream/fields';
 import { streamTemplates } from '../stream/templates';
-import { adoptDrafts, blankDrafts, draftsOf, readDrafts } from './draft';
+import { blankDrafts, draftsOf, readDrafts, restoreDrafts } from './draft';
 
 const origin = { name: 'A', replicas: 3, origins: ['B'] };
 
@@ -57,7 +57,7 @@ describe('a configuration as it is typed', () => {
 
   it('survives a store of texts', () => {
     const drafts = draftsOf(streamFields, streamTemplates.aggregate.make(origin));
-    expect(adoptDrafts(streamFields, JSON.parse(JSON.stringify(drafts)), blankDrafts(streamFields))).toEqual(drafts);
+    expect(restoreDrafts(streamFields, JSON.parse(JSON.stringify(drafts)), blankDrafts(streamFields))).toEqual(drafts);
   });
 });
 
@@ -114,12 +114,12 @@ describe('drafts out of a store', () => {
   it.each([null, 7, 'text', [], { name: 7, sources: 'x', metadata: {}, mirror: 4, denyDelete: 'yes' }])(
     '%j is no danger',
     (stored) => {
-      expect(adoptDrafts(streamFields, stored, blankDrafts(streamFields))).toEqual(blankDrafts(streamFields));
+      expect(restoreDrafts(streamFields, stored, blankDrafts(streamFields))).toEqual(blankDrafts(streamFields));
     },
   );
 
   it('a part of another release keeps what is known of it', () => {
-    const adopted = adoptDrafts(streamFields, { mirror: { name: 'A', later: 1 } }, blankDrafts(streamFields));
+    const adopted = restoreDrafts(streamFields, { mirror: { name: 'A', later: 1 } }, blankDrafts(streamFields));
     expect(adopted['mirror']).toEqual({ ...blankDrafts(streamFields.mirror.fields), name: 'A' });
   });
 });

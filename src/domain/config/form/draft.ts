@@ -3,7 +3,15 @@ import type { Result } from '../../../lib/result';
 import type { Count } from '../../base/count';
 import { assertConfig } from '../schema/config';
 import type { ConfigOf, Shape, Shapes } from '../schema/field';
-import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseMoment, type UnitFault } from './units';
+import {
+  bytesText,
+  durationText,
+  parseBytes,
+  parseCount,
+  parseDuration,
+  parseTimestamp,
+  type UnitFault,
+} from './units';
 
 /**
  * A field while it is typed: texts, as numbers are typed with their units; lists as lines; switches; parts as objects.
@@ -65,20 +73,20 @@ export function draftOf(shape: Shape, value: unknown): Draft {
 /** Typed for "no limit" where an empty field says something else. */
 const unlimitedWord = 'unlimited';
 
-function limitText(standard: unknown, value: unknown, write: (value: Count) => string): string {
-  if (value === standard || value === undefined) return '';
+function limitText(defaultValue: unknown, value: unknown, write: (value: Count) => string): string {
+  if (value === defaultValue || value === undefined) return '';
   return value === 'unlimited' ? unlimitedWord : isCount(value) ? write(value) : '';
 }
 
 /** What was typed as a configuration. Never throws: drafts may come out of a store, and be of another release of this page. */
 export function readDrafts<F extends Shapes>(fields: F, drafts: unknown): ReadDrafts<ConfigOf<F>> {
-  const reader = new Reader();
+  const reader = new DraftReader();
   const config: unknown = reader.fields(fields, drafts, '');
   assertConfig(fields, config);
   return { config, faults: reader.faults };
 }
 
-class Reader {
+class DraftReader {
   readonly faults: DraftFault[] = [];
 
   fields(fields: Shapes, drafts: unknown, prefix: string): Readonly<Record<string, unknown>> {
@@ -106,7 +114,7 @@ class Reader {
       case 'duration':
         return this.#parsed(draft, parseDuration, shape.default, path);
       case 'time':
-        return this.#parsed(draft, parseMoment, shape.default, path);
+        return this.#parsed(draft, parseTimestamp, shape.default, path);
       case 'limit':
         return isUnlimited(draft) ? 'unlimited' : this.#parsed(draft, parseCount, shape.default, path);
       case 'byteLimit':
@@ -122,12 +130,17 @@ class Reader {
     }
   }
 
-  #parsed<T>(draft: unknown, parse: (text: string) => Result<T, UnitFault>, standard: T | null, path: string): unknown {
-    if (typeof draft !== 'string' || draft.trim() === '') return standard;
+  #parsed<T>(
+    draft: unknown,
+    parse: (text: string) => Result<T, UnitFault>,
+    defaultValue: T | null,
+    path: string,
+  ): unknown {
+    if (typeof draft !== 'string' || draft.trim() === '') return defaultValue;
     const read = parse(draft);
     if (read.ok) return read.value;
     this.faults.push({ path, fault: read.error });
-    return standard;
+    return defaultValue;
   }
 
   #entries(draft: unknown, path: string): Readonly<Record<string, string>> {
@@ -167,15 +180,15 @@ const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? val
 const isCount = (value: unknown): value is Count => typeof value === 'number' || typeof value === 'bigint';
 
 /** Drafts out of a store: each field that is of its kind, the others as in `otherwise`. */
-export function adoptDrafts(fields: Shapes, stored: unknown, otherwise: Drafts): Drafts {
+export function restoreDrafts(fields: Shapes, stored: unknown, otherwise: Drafts): Drafts {
   const from = isRecord(stored) ? stored : {};
   return Object.fromEntries(
-    Object.entries(fields).map(([key, shape]) => [key, adopted(shape, from[key]) ?? otherwise[key] ?? null]),
+    Object.entries(fields).map(([key, shape]) => [key, restoreDraft(shape, from[key]) ?? otherwise[key] ?? null]),
   );
 }
 
 /** `undefined`: not of the field's kind. */
-function adopted(shape: Shape, draft: unknown): Draft | undefined {
+function restoreDraft(shape: Shape, draft: unknown): Draft | undefined {
   switch (shape.kind) {
     case 'flag':
       return typeof draft === 'boolean' ? draft : undefined;
@@ -185,10 +198,10 @@ function adopted(shape: Shape, draft: unknown): Draft | undefined {
         : undefined;
     case 'part':
       if (draft === null) return null;
-      return isRecord(draft) ? adoptDrafts(shape.fields, draft, blankDrafts(shape.fields)) : undefined;
+      return isRecord(draft) ? restoreDrafts(shape.fields, draft, blankDrafts(shape.fields)) : undefined;
     case 'parts':
       return Array.isArray(draft)
-        ? draft.map((item) => adoptDrafts(shape.fields, item, blankDrafts(shape.fields)))
+        ? draft.map((item) => restoreDrafts(shape.fields, item, blankDrafts(shape.fields)))
         : undefined;
     case 'name':
     case 'text':

@@ -4,12 +4,20 @@ import { fc, test, tries } from '../../../testing/property';
 import { minute } from '../schema/duration';
 import { streamConfig, streamFields, type StreamConfig } from '../stream/fields';
 import { draftsOf, type Drafts } from './draft';
-import { beginEdit, carryOver, choose, conflictsOf, editedConfig, typedFields, type Edit } from './edit';
+import {
+  beginEdit,
+  conflictsOf,
+  editedConfig,
+  rebaseEdit,
+  resolveConflict,
+  typedFields,
+  type ConfigEdit,
+} from './edit';
 
-type StreamEdit = Edit<typeof streamFields>;
+type StreamEdit = ConfigEdit<typeof streamFields>;
 const opened = streamConfig({ name: 'S', subjects: ['a'], maxAge: 60 * minute, metadata: { ' odd ': 'x' } });
 const type = (edit: StreamEdit, drafts: Drafts): StreamEdit => ({ ...edit, drafts: { ...edit.drafts, ...drafts } });
-const carried = (edit: StreamEdit, present: StreamConfig) => carryOver(streamFields, edit, present);
+const carried = (edit: StreamEdit, present: StreamConfig) => rebaseEdit(streamFields, edit, present);
 const wanted = (edit: StreamEdit) => editedConfig(streamFields, edit).config;
 const begun = beginEdit(streamFields, opened);
 
@@ -64,13 +72,13 @@ describe('a conflict', () => {
     ['typed', 120 * minute],
     ['present', 5 * minute],
   ] as const)('is settled by a choice: %s', (side, maxAge) => {
-    const settled = choose(streamFields, edit, present, { field: 'maxAge', side });
+    const settled = resolveConflict(streamFields, edit, present, { field: 'maxAge', side });
     expect(conflictsOf(streamFields, settled, present)).toEqual([]);
     expect(wanted(settled)).toEqual({ ...present, maxAge });
   });
 
   it('comes again when the chosen value is changed again', () => {
-    const settled = choose(streamFields, edit, present, { field: 'maxAge', side: 'typed' });
+    const settled = resolveConflict(streamFields, edit, present, { field: 'maxAge', side: 'typed' });
     expect(conflictsOf(streamFields, settled, { ...present, maxAge: minute })).toHaveLength(1);
   });
 });

@@ -1,8 +1,8 @@
 import { deepEqual } from '../../base/equality';
 import { assertConfig } from '../schema/config';
-import type { ConfigOf, Fields } from '../schema/field';
+import type { ConfigFields, ConfigOf } from '../schema/field';
 import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts } from './draft';
-import { isConflict, mergeValue, type Merged } from './merge';
+import { isConflict, mergeValue, type MergeResult } from './merge';
 
 /*
  * An edit of what is there. Others change it meanwhile: only the fields that were typed are the edit, and they are carried
@@ -10,7 +10,7 @@ import { isConflict, mergeValue, type Merged } from './merge';
  */
 
 /** What is typed, and what it began with. */
-export interface Edit<F extends Fields> {
+export interface ConfigEdit<F extends ConfigFields> {
   /** As it was when the form was opened: by it is told what others changed since. */
   readonly opened: ConfigOf<F>;
   /** What each field is typed over: what is there, but for a field that conflicts until somebody chooses. */
@@ -19,27 +19,30 @@ export interface Edit<F extends Fields> {
 }
 
 /** A field that was changed on both sides, in ways that do not go together. */
-export interface Conflict {
+export interface EditConflict {
   readonly field: string;
   readonly before: unknown;
   /** What the field becomes by each choice. What does go together is in both. */
-  readonly choices: Merged;
+  readonly choices: MergeResult;
 }
 
-export function beginEdit<F extends Fields>(fields: F, present: ConfigOf<F>): Edit<F> {
+export function beginEdit<F extends ConfigFields>(fields: F, present: ConfigOf<F>): ConfigEdit<F> {
   return { opened: present, base: present, drafts: draftsOf(fields, present) };
 }
 
 /** The fields that were typed, as they are typed. */
-export function typedFields<F extends Fields>(fields: F, { base, drafts }: Omit<Edit<F>, 'opened'>): Drafts {
+export function typedFields<F extends ConfigFields>(
+  fields: F,
+  { base, drafts }: Omit<ConfigEdit<F>, 'opened'>,
+): Drafts {
   const untouched = draftsOf(fields, base);
   return Object.fromEntries(Object.entries(drafts).filter(([field, draft]) => !deepEqual(draft, untouched[field])));
 }
 
 /** The configuration that is wanted: a field that was not typed is exactly what it was. */
-export function editedConfig<F extends Fields>(
+export function editedConfig<F extends ConfigFields>(
   fields: F,
-  edit: Omit<Edit<F>, 'opened'>,
+  edit: Omit<ConfigEdit<F>, 'opened'>,
 ): { readonly config: ConfigOf<F>; readonly faults: readonly DraftFault[] } {
   const typed = typedFields(fields, edit);
   const read = readDrafts(fields, edit.drafts);
@@ -51,7 +54,11 @@ export function editedConfig<F extends Fields>(
 }
 
 /** The same edit of what is there now. What conflicts, or cannot be read, stays as it is typed. */
-export function carryOver<F extends Fields>(fields: F, edit: Edit<F>, present: ConfigOf<F>): Edit<F> {
+export function rebaseEdit<F extends ConfigFields>(
+  fields: F,
+  edit: ConfigEdit<F>,
+  present: ConfigOf<F>,
+): ConfigEdit<F> {
   const changed = mergedFields(fields, edit, present).filter(({ merged }) => !isConflict(merged));
   const draftFor = ({ shape, draft, sides, merged: { typed } }: MergedField): Draft =>
     deepEqual(typed, sides.typed) && !deepEqual(typed, sides.present) ? draft : draftOf(shape, typed);
@@ -62,19 +69,23 @@ export function carryOver<F extends Fields>(fields: F, edit: Edit<F>, present: C
   );
 }
 
-export function conflictsOf<F extends Fields>(fields: F, edit: Edit<F>, present: ConfigOf<F>): readonly Conflict[] {
+export function conflictsOf<F extends ConfigFields>(
+  fields: F,
+  edit: ConfigEdit<F>,
+  present: ConfigOf<F>,
+): readonly EditConflict[] {
   return mergedFields(fields, edit, present)
     .filter(({ merged }) => isConflict(merged))
     .map(({ field, sides, merged }) => ({ field, before: sides.before, choices: merged }));
 }
 
 /** Settles a conflict. */
-export function choose<F extends Fields>(
+export function resolveConflict<F extends ConfigFields>(
   fields: F,
-  edit: Edit<F>,
+  edit: ConfigEdit<F>,
   present: ConfigOf<F>,
-  choice: { readonly field: string; readonly side: keyof Merged },
-): Edit<F> {
+  choice: { readonly field: string; readonly side: keyof MergeResult },
+): ConfigEdit<F> {
   const chosen = mergedFields(fields, edit, present).filter(({ field }) => field === choice.field);
   return withFields(
     fields,
@@ -90,7 +101,7 @@ export function choose<F extends Fields>(
 type MergedField = ReturnType<typeof mergedFields>[number];
 
 /** All fields but those of which the text cannot be read. */
-function mergedFields<F extends Fields>(fields: F, edit: Edit<F>, present: ConfigOf<F>) {
+function mergedFields<F extends ConfigFields>(fields: F, edit: ConfigEdit<F>, present: ConfigOf<F>) {
   const { config, faults } = editedConfig(fields, edit);
   const unread = new Set(faults.map(({ path }) => fieldOf(path)));
   const valuesOf = (of: ConfigOf<F>) => new Map<string, unknown>(Object.entries(of));
@@ -103,11 +114,11 @@ function mergedFields<F extends Fields>(fields: F, edit: Edit<F>, present: Confi
     });
 }
 
-function withFields<F extends Fields>(
+function withFields<F extends ConfigFields>(
   fields: F,
-  { opened, base, drafts }: Edit<F>,
+  { opened, base, drafts }: ConfigEdit<F>,
   changed: readonly { readonly field: string; readonly base: unknown; readonly draft: Draft }[],
-): Edit<F> {
+): ConfigEdit<F> {
   const next: unknown = { ...base, ...Object.fromEntries(changed.map((one) => [one.field, one.base])) };
   assertConfig(fields, next);
   return {

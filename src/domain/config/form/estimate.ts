@@ -1,7 +1,7 @@
 import { approximate, type Count, type Limit } from '../../base/count';
 
 /** What a stream is going to take, at a rate and a size that somebody states. */
-export interface Estimate {
+export interface StorageEstimate {
   /** Bytes a day of one copy. */
   readonly bytesPerDay: number;
   /** Bytes of one copy once its limits hold it; `null`: no limit of the whole does. */
@@ -30,10 +30,10 @@ const secondsOfDay = 86_400;
  * `rate`: messages a second; `size`: bytes of one with its subject and headers. Interest and work queues drop messages
  * sooner than their limits do.
  */
-export function estimate(
+export function estimateStorage(
   { maxAge, maxBytes, maxMsgs, maxMsgsPerSubject }: StreamLimits,
   { rate, size }: { readonly rate: number; readonly size: number },
-): Estimate {
+): StorageEstimate {
   const each = size + recordBytes;
   const perSecond = rate * each;
   const limits = [

@@ -85,7 +85,7 @@ class Scanner {
   }
 
   #blank(): void {
-    this.#take(blank);
+    this.#take(whitespace);
   }
 
   #take(pattern: RegExp): boolean {
@@ -102,7 +102,7 @@ class Scanner {
   }
 }
 
-const blank = /[ \t\n\r]*/uy;
+const whitespace = /[ \t\n\r]*/uy;
 const string = /"(?:[^"\\\p{Cc}]|[\u007f-\u009f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/uy;
 const literal =
   /"(?:[^"\\\p{Cc}]|[\u007f-\u009f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/uy;

@@ -3,10 +3,10 @@ import { anyConfig } from '../../../testing/asset-config/any-config';
 import { fc, test, tries } from '../../../testing/property';
 import { defaults } from '../schema/config';
 import { streamFields } from '../stream/fields';
-import { isConflict, mergeValue, type Merged, type Sides } from './merge';
+import { isConflict, mergeValue, type MergeResult, type MergeSides } from './merge';
 
-const both = (value: unknown): Merged => ({ typed: value, present: value });
-const subjects = (sides: Sides) => mergeValue(streamFields.subjects, sides);
+const both = (value: unknown): MergeResult => ({ typed: value, present: value });
+const subjects = (sides: MergeSides) => mergeValue(streamFields.subjects, sides);
 
 describe('a list of subjects', () => {
   it('keeps what each side added, and loses what each took away', () => {
@@ -31,7 +31,7 @@ describe('a list of subjects', () => {
 });
 
 describe('metadata', () => {
-  const merge = (sides: Sides) => mergeValue(streamFields.metadata, sides);
+  const merge = (sides: MergeSides) => mergeValue(streamFields.metadata, sides);
 
   it('are merged name by name', () => {
     const sides = { before: { a: '1', b: '1' }, typed: { a: '2', b: '1' }, present: { a: '1', c: '3' } };
@@ -51,7 +51,7 @@ describe('metadata', () => {
 
 describe('sources', () => {
   const source = (name: string, change: object = {}) => ({ ...defaults(streamFields.sources.fields), name, ...change });
-  const merge = (sides: Sides) => mergeValue(streamFields.sources, sides);
+  const merge = (sides: MergeSides) => mergeValue(streamFields.sources, sides);
 
   it('are merged one by one, by the stream that they are', () => {
     const before = [source('A'), source('B')];

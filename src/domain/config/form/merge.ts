@@ -1,10 +1,10 @@
 import { isRecord } from '../../../lib/is-record';
 import { deepEqual } from '../../base/equality';
 import type { Shape } from '../schema/field';
-import { identities } from './identity';
+import { sourceIdentities } from './source-identity';
 
 /** One value, changed on two sides. */
-export interface Sides {
+export interface MergeSides {
   /** What both began with. */
   readonly before: unknown;
   readonly typed: unknown;
@@ -16,19 +16,19 @@ export interface Sides {
  * What becomes of it. Both values are alike where the changes go together. Where they do not, each holds all changes of both
  * sides, and in what conflicts that of its own side.
  */
-export interface Merged {
+export interface MergeResult {
   readonly typed: unknown;
   readonly present: unknown;
 }
 
-const both = (value: unknown): Merged => ({ typed: value, present: value });
+const both = (value: unknown): MergeResult => ({ typed: value, present: value });
 
-export function isConflict({ typed, present }: Merged): boolean {
+export function isConflict({ typed, present }: MergeResult): boolean {
   return !deepEqual(typed, present);
 }
 
 /** Merges a value of a configuration: as a whole, or part by part where parts mean something on their own. */
-export function mergeValue(shape: Shape, sides: Sides): Merged {
+export function mergeValue(shape: Shape, sides: MergeSides): MergeResult {
   const whole = mergeWhole(sides);
   if (!isConflict(whole)) return whole;
   switch (shape.kind) {
@@ -37,7 +37,7 @@ export function mergeValue(shape: Shape, sides: Sides): Merged {
       return mergeLists(sides, (lists) => lists.map((list) => list.map(String))) ?? whole;
     case 'parts':
       // Transforms apply one after the other: what one side makes of them is no part of what the other does.
-      return shape.part === 'source' ? (mergeLists(sides, identities) ?? whole) : whole;
+      return shape.part === 'source' ? (mergeLists(sides, sourceIdentities) ?? whole) : whole;
     case 'entries':
       return mergeRecords(sides, mergeWhole);
     case 'part':
@@ -61,15 +61,15 @@ export function mergeValue(shape: Shape, sides: Sides): Merged {
 }
 
 /** `undefined`, here and below: it is not there. */
-function mergeWhole({ before, typed, present }: Sides): Merged {
+function mergeWhole({ before, typed, present }: MergeSides): MergeResult {
   if (deepEqual(typed, before)) return both(present);
   return deepEqual(present, before) ? both(typed) : { typed, present };
 }
 
 type Entries = ReadonlyMap<string, unknown>;
-type Three<T> = Readonly<Record<keyof Sides, T>>;
+type Three<T> = Readonly<Record<keyof MergeSides, T>>;
 
-function mergeRecords({ before, typed, present }: Sides, merge: (sides: Sides) => Merged): Merged {
+function mergeRecords({ before, typed, present }: MergeSides, merge: (sides: MergeSides) => MergeResult): MergeResult {
   const entries = (value: unknown): Entries => new Map(Object.entries(isRecord(value) ? value : {}));
   const merged = mergeEntries({ before: entries(before), typed: entries(typed), present: entries(present) }, merge);
   return { typed: Object.fromEntries(merged.typed), present: Object.fromEntries(merged.present) };
@@ -77,9 +77,9 @@ function mergeRecords({ before, typed, present }: Sides, merge: (sides: Sides) =
 
 /** Lists whose items are told apart by names. `null`: a name is there twice, so that nobody can tell which item was changed. */
 function mergeLists(
-  { before, typed, present }: Sides,
+  { before, typed, present }: MergeSides,
   namesOf: (lists: readonly (readonly unknown[])[]) => readonly (readonly string[])[],
-): Merged | null {
+): MergeResult | null {
   const lists = [before, typed, present].map((value): readonly unknown[] => (Array.isArray(value) ? value : []));
   const names = namesOf(lists);
   const [a, b, c] = lists.map(
@@ -93,7 +93,7 @@ function mergeLists(
 
 function mergeEntries(
   { before, typed, present }: Three<Entries>,
-  merge: (sides: Sides) => Merged,
+  merge: (sides: MergeSides) => MergeResult,
 ): { readonly typed: Entries; readonly present: Entries } {
   // Their order means nothing to a server: it stays as it is, unless it is what was changed.
   const [first, then] = isReordered(before, typed) ? [typed, present] : [present, typed];
@@ -102,7 +102,7 @@ function mergeEntries(
     const sides = { before: before.get(name), typed: typed.get(name), present: present.get(name) };
     return [name, merge(sides)] as const;
   });
-  const chosen = (side: keyof Merged) =>
+  const chosen = (side: keyof MergeResult) =>
     new Map(merged.flatMap(([name, value]) => (value[side] === undefined ? [] : [[name, value[side]] as const])));
   return { typed: chosen('typed'), present: chosen('present') };
 }

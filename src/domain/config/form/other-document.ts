@@ -23,7 +23,7 @@ const texts: readonly (readonly [OtherDocument, RegExp])[] = [
 ];
 
 /** What a text is that is not JSON; `null`: nothing that is known. */
-export function otherText(text: string): OtherDocument | null {
+export function detectOtherDocument(text: string): OtherDocument | null {
   return texts.find(([, pattern]) => pattern.test(text))?.[0] ?? null;
 }
 
@@ -38,7 +38,7 @@ type NoConfig =
  * The configuration within what is written around it: by `nats stream info --json`, in `backup.json`, in answers of the API
  * copied whole, and in lists that hold one.
  */
-export function configIn(json: unknown): Result<JsonRecord, NoConfig> {
+export function extractConfig(json: unknown): Result<JsonRecord, NoConfig> {
   if (Array.isArray(json)) return onlyOneOf(json);
   if (!isRecord(json)) return err({ kind: 'notObject' });
   if (isRecord(json['error'])) return err({ kind: 'refusal' });
@@ -51,5 +51,5 @@ export function configIn(json: unknown): Result<JsonRecord, NoConfig> {
 function onlyOneOf(list: readonly unknown[]): Result<JsonRecord, NoConfig> {
   const [first, ...others] = list;
   if (!isRecord(first)) return err({ kind: 'other', what: 'names' });
-  return others.length === 0 ? configIn(first) : err({ kind: 'other', what: 'several' });
+  return others.length === 0 ? extractConfig(first) : err({ kind: 'other', what: 'several' });
 }

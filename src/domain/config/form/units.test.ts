@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
 import { count } from '../../base/count';
-import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseMoment } from './units';
+import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseTimestamp } from './units';
 
 const value = <T>(read: { ok: true; value: T } | { ok: false; error: string }): T | string =>
   read.ok ? read.value : read.error;
@@ -121,13 +121,13 @@ describe('moments as they are typed', () => {
     ['2026-01-31', '2026-01-31T00:00:00Z'],
     ['2026-01-31 14:00 +02:00', '2026-01-31T14:00:00+02:00'],
   ])('%s', (text, moment) => {
-    expect(value(parseMoment(text))).toBe(moment);
+    expect(value(parseTimestamp(text))).toBe(moment);
   });
 
   it.each(['tomorrow', '2026-02-30', '2026-13-01', '2026-01-01 24:00', '2026-01-01 25:00', ''])(
     '%s is refused',
     (text) => {
-      expect(value(parseMoment(text))).toBe('notTime');
+      expect(value(parseTimestamp(text))).toBe('notTime');
     },
   );
 });

@@ -136,7 +136,7 @@ function inUnits(value: Count, units: readonly (readonly [string, bigint])[]): s
 }
 
 /** A moment: RFC 3339 as it is; without a zone, or without seconds, as people write it, it is of UTC. */
-export function parseMoment(text: string): Result<string, UnitFault> {
+export function parseTimestamp(text: string): Result<string, UnitFault> {
   const plain = text.trim();
   const parts = /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d(?:\.\d{1,9})?)?)?\s*(Z|[+-]\d\d:\d\d)?$/i.exec(plain);
   if (!parts) return err('notTime');

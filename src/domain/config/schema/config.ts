@@ -18,10 +18,10 @@ export function assertConfig<F extends Shapes>(fields: F, value: unknown): asser
 export function isConfig<F extends Shapes>(fields: F, value: unknown): value is ConfigOf<F> {
   if (!isRecord(value)) return false;
   const known = Object.entries<Shape>(fields);
-  return known.length === Object.keys(value).length && known.every(([key, shape]) => fits(shape, value[key]));
+  return known.length === Object.keys(value).length && known.every(([key, shape]) => matchesShape(shape, value[key]));
 }
 
-function fits(shape: Shape, value: unknown): boolean {
+function matchesShape(shape: Shape, value: unknown): boolean {
   switch (shape.kind) {
     case 'name':
     case 'text':

@@ -3,10 +3,10 @@ import { anyConfig } from '../../../testing/asset-config/any-config';
 import { test } from '../../../testing/property';
 import { deepEqual } from '../../base/equality';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../stream/fields';
-import { changesBetween, type Mark } from './diff';
+import { changesBetween, type ChangeMark } from './diff';
 
 describe('two configurations', () => {
-  const free: Mark = { kind: 'free' };
+  const free: ChangeMark = { kind: 'free' };
   const changed = (before: StreamConfig, after: StreamConfig) =>
     changesBetween(streamFields, before, after, () => free);
 
@@ -32,7 +32,8 @@ describe('two configurations', () => {
   );
 
   it('are marked by who knows the field', () => {
-    const mark = (field: StreamField): Mark => (field === 'name' ? { kind: 'cannotChange', why: 'identity' } : free);
+    const mark = (field: StreamField): ChangeMark =>
+      field === 'name' ? { kind: 'cannotChange', why: 'identity' } : free;
     const found = changesBetween(streamFields, streamConfig({}), streamConfig({ name: 'S', replicas: 3 }), mark);
     expect(found.map((one) => [one.field, one.mark.kind])).toEqual([
       ['name', 'cannotChange'],

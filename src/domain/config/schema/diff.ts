@@ -1,17 +1,17 @@
 import { deepEqual } from '../../base/equality';
-import type { ConfigOf, Edit, Fields } from './field';
+import type { ConfigFields, ConfigOf, EditRule } from './field';
 
 /** What becomes of a change when it is sent. */
-export type Mark =
+export type ChangeMark =
   | { readonly kind: 'free' }
   /** The server refuses it; or, as `noEffect`, takes it and does nothing. */
-  | { readonly kind: 'cannotChange'; readonly why: WhyNot }
+  | { readonly kind: 'cannotChange'; readonly why: ImmutableReason }
   /** It is taken, and no later change takes back what it does. */
-  | { readonly kind: 'cannotUndo'; readonly why: WhyFinal };
+  | { readonly kind: 'cannotUndo'; readonly why: IrreversibleReason };
 
-type WhyNot = Exclude<Edit, { readonly kind: 'free' }>['why'];
+type ImmutableReason = Exclude<EditRule, { readonly kind: 'free' }>['why'];
 
-type WhyFinal =
+type IrreversibleReason =
   /** Cannot be turned off again. */
   | 'staysOn'
   /** Messages beyond the new limit are deleted at once. */
@@ -24,15 +24,15 @@ export interface FieldChange<F, Key extends keyof F = keyof F> {
   readonly field: Key;
   readonly before: ConfigOf<F>[Key];
   readonly after: ConfigOf<F>[Key];
-  readonly mark: Mark;
+  readonly mark: ChangeMark;
 }
 
 /** The fields in which two configurations differ, in the catalogue's order. */
-export function changesBetween<F extends Fields>(
+export function changesBetween<F extends ConfigFields>(
   fields: F,
   before: ConfigOf<F>,
   after: ConfigOf<F>,
-  markOf: (field: keyof F) => Mark,
+  markOf: (field: keyof F) => ChangeMark,
 ): readonly FieldChange<F>[] {
   const keys: readonly (keyof F)[] = Object.keys(fields);
   return keys

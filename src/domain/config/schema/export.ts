@@ -1,5 +1,5 @@
 /** A configuration in the form of another tool. */
-export interface Exported<Field extends string> {
+export interface ExportedConfig<Field extends string> {
   readonly text: string;
   /** Fields that are set and that the tool has no form for: what it makes is another configuration. */
   readonly missing: readonly Field[];

@@ -2,13 +2,13 @@ import type { Count, Limit } from '../../base/count';
 import type { DurationNs } from '../../base/time';
 
 /** The release line of nats-server in which a field, or a word for it, first works. */
-export type Since = '2.9' | '2.10' | '2.11' | '2.12' | '2.12.5' | '2.14' | '2.15';
+export type SinceRelease = '2.9' | '2.10' | '2.11' | '2.12' | '2.12.5' | '2.14' | '2.15';
 
 /**
  * What a field holds and how it is written. `default` is what a server takes where the field is left out; lists, parts and
  * flags are then empty, absent and off. Durations are nanoseconds, bytes are bytes; `limit` is -1 where there is none.
  */
-export type Shape = { readonly wire: string; readonly since: Since } & (
+export type Shape = { readonly wire: string; readonly since: SinceRelease } & (
   | { readonly kind: 'name' | 'text' | 'subject'; readonly default: string }
   | { readonly kind: 'subjects' | 'texts'; readonly default: readonly string[] }
   | { readonly kind: 'count'; readonly default: number }
@@ -21,7 +21,7 @@ export type Shape = { readonly wire: string; readonly since: Since } & (
   /** Names and texts of the user's own. */
   | { readonly kind: 'entries'; readonly default: Readonly<Record<string, string>> }
   /** One of some words, each with the release that brought it. */
-  | { readonly kind: 'choice'; readonly options: Readonly<Record<string, Since>>; readonly default: string }
+  | { readonly kind: 'choice'; readonly options: Readonly<Record<string, SinceRelease>>; readonly default: string }
   | { readonly kind: 'part'; readonly part: PartName; readonly fields: Shapes; readonly default: null }
   | { readonly kind: 'parts'; readonly part: PartName; readonly fields: Shapes; readonly default: readonly never[] }
 );
@@ -38,7 +38,7 @@ export type PartName =
   | 'republish'
   | 'consumerLimits';
 
-export type Group =
+export type FieldGroup =
   | 'essentials'
   | 'limits'
   | 'placement'
@@ -54,7 +54,7 @@ export type Group =
   | 'advanced';
 
 /** Why a field cannot be changed at will once the stream or consumer is there. */
-export type EditLimit =
+export type EditRestriction =
   /** It is what the asset is known by, or how it is stored: another one has to be made. */
   | 'identity'
   | 'stored'
@@ -75,15 +75,15 @@ export type EditLimit =
   /** By a request of its own (`CONSUMER.PAUSE`). */
   | 'otherRequest';
 
-export type Edit =
-  | { readonly kind: 'free'; readonly since?: Since }
-  | { readonly kind: 'fixed'; readonly why: EditLimit }
-  | { readonly kind: 'limited'; readonly why: EditLimit; readonly since?: Since };
+export type EditRule =
+  | { readonly kind: 'free'; readonly since?: SinceRelease }
+  | { readonly kind: 'fixed'; readonly why: EditRestriction }
+  | { readonly kind: 'limited'; readonly why: EditRestriction; readonly since?: SinceRelease };
 
 /** Where a field stands in the form and what may become of it later. */
-interface Place {
-  readonly group: Group;
-  readonly edit: Edit;
+interface FieldTraits {
+  readonly group: FieldGroup;
+  readonly edit: EditRule;
   /** What it does, once set, no later change takes back. */
   readonly irreversible: boolean;
   /** Written even when it is at its default, since clients and people read the absence differently. */
@@ -92,8 +92,8 @@ interface Place {
   readonly serverDefault?: number;
 }
 
-export type Field = Shape & Place;
-export type Fields = Readonly<Record<string, Field>>;
+export type Field = Shape & FieldTraits;
+export type ConfigFields = Readonly<Record<string, Field>>;
 
 /** The value that a shape describes. */
 type ValueOf<S> = S extends { readonly kind: 'name' | 'text' | 'subject' }

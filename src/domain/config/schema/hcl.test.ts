@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { anyJson, anyText } from '../../../testing/asset-config/any-config';
 import { readHcl } from '../../../testing/asset-config/hcl-reader';
 import { fc, test } from '../../../testing/property';
-import { hclText, type Block } from './hcl';
+import { hclText, type HclBlock } from './hcl';
 
 const kind = fc.constantFrom('resource', 'source', 'subject_transform', 'max_age');
 const anyHead = fc.tuple(kind, fc.array(anyText, { maxLength: 2 })).map(([first, labels]) => [first, ...labels]);
 const attributes = fc.uniqueArray(fc.tuple(kind, anyJson), { selector: ([name]) => name, maxLength: 4 });
-const blockOf = (blocks: fc.Arbitrary<readonly Block[]>) => fc.record({ head: anyHead, attributes, blocks });
+const blockOf = (blocks: fc.Arbitrary<readonly HclBlock[]>) => fc.record({ head: anyHead, attributes, blocks });
 const leaf = blockOf(fc.constant([]));
 const anyBlock = blockOf(fc.array(blockOf(fc.array(leaf, { maxLength: 2 })), { maxLength: 2 }));
 
@@ -55,7 +55,7 @@ describe('a text', () => {
 });
 
 it('the names of attributes are of one width, and a block stands below an empty line', () => {
-  const block: Block = {
+  const block: HclBlock = {
     head: ['resource', 'jetstream_stream', 'S'],
     attributes: [
       ['name', 'S'],

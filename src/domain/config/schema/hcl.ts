@@ -2,14 +2,14 @@ import { printable } from '../../../lib/plain-json';
 import { isList, isObject, type Json } from './write';
 
 /** A block of Terraform's language: attributes, and blocks within it. */
-export interface Block {
+export interface HclBlock {
   readonly head: readonly string[];
   readonly attributes: readonly (readonly [string, Json])[];
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly HclBlock[];
 }
 
 /** The kind of a block stands plain, its labels in quotation marks. */
-export function hclText({ head, attributes, blocks }: Block, indent = ''): string {
+export function hclText({ head, attributes, blocks }: HclBlock, indent = ''): string {
   const [kind = '', ...labels] = head;
   const inner = `${indent}  `;
   const width = Math.max(0, ...attributes.map(([name]) => name.length));

@@ -18,17 +18,17 @@ export function jsonText(json: Json, indent = ''): string {
 }
 
 /** Characters of a pasted configuration, and bytes of a file, that are still read. */
-export const maxText = 1024 * 1024;
+export const maxConfigTextLength = 1024 * 1024;
 const textOrBracket = /"(?:[^"\\]|\\.)*"|[{}[\]]/g;
 const textOrNumber = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 
 /** Parses what a person pastes or opens. Integers beyond 2^53 come as `bigint`, never rounded. */
 export function parseJsonText(text: string): Result<unknown, 'tooLong' | 'tooDeep' | 'notJson'> {
-  if (text.length > maxText) return err('tooLong');
+  if (text.length > maxConfigTextLength) return err('tooLong');
   // Parsers, and whoever handles what they return, call themselves for each level.
   if (isTooDeep(text)) return err('tooDeep');
   try {
-    const mark = markFor(text);
+    const mark = integerMarkerFor(text);
     const marked = text.replace(textOrNumber, (part) =>
       /^-?\d{16,}$/.test(part) && !Number.isSafeInteger(Number(part)) ? `"${mark}${part}"` : part,
     );
@@ -53,7 +53,7 @@ function isTooDeep(text: string): boolean {
 }
 
 /** What no text within the message begins with, so that no text passes for an integer. Throws where it is not JSON. */
-function markFor(text: string): string {
+function integerMarkerFor(text: string): string {
   const texts: string[] = [];
   JSON.parse(text, (_key, value: unknown) => {
     if (typeof value === 'string') texts.push(value);

@@ -4,7 +4,7 @@ import { fc, test } from '../../../testing/property';
 import { consumerFields } from '../consumer/fields';
 import { streamConfig, streamFields } from '../stream/fields';
 import { jsonText, parseJsonText } from './json-text';
-import { isTime, readConfig, type JsonPath, type Misread } from './read';
+import { isTime, readConfig, type InvalidField, type JsonPath } from './read';
 import { isServerMetadata } from './server-metadata';
 import { count, durations, entries, flag, limit, part, parts, subject, subjects, text, time } from './shape';
 import { isObject, writeConfig, type Json, type JsonObject } from './write';
@@ -94,7 +94,7 @@ describe('each form of a field', () => {
   };
   const read = (json: unknown) => readConfig(fields, json);
 
-  it.each<[keyof typeof fields, unknown, string, Misread['why']]>([
+  it.each<[keyof typeof fields, unknown, string, InvalidField['why']]>([
     ['text', 5, 'text', 'notText'],
     ['text', ['a'], 'text', 'notText'],
     ['subject', { a: 1 }, 'subject', 'notText'],

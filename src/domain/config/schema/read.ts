@@ -9,35 +9,35 @@ import { isServerMetadata } from './server-metadata';
 export type JsonPath = readonly (string | number)[];
 
 /** A field that this console does not know, for example of a newer server. Kept, since an edit that left it out would reset it. */
-export interface Unknown {
+export interface UnknownField {
   readonly path: JsonPath;
   readonly value: unknown;
 }
 
 /** A field that is known and holds something else than it should; it was read as left out. */
-export interface Misread {
+export interface InvalidField {
   readonly path: JsonPath;
   readonly why: 'notText' | 'notInteger' | 'notFlag' | 'notList' | 'notObject' | 'notTime' | 'unknownWord';
 }
 
 /** What was read. Sending `config` alone would lose what `unknown` holds. */
-export interface Reading<Config> {
+export interface ParsedConfig<Config> {
   readonly config: Config;
-  readonly unknown: readonly Unknown[];
-  readonly misread: readonly Misread[];
+  readonly unknown: readonly UnknownField[];
+  readonly misread: readonly InvalidField[];
 }
 
 /** Reads a configuration as a server or a file holds it. Absent, `null` and Go's zero value are the same. */
-export function readConfig<F extends Shapes>(fields: F, json: unknown): Reading<ConfigOf<F>> {
-  const reader = new Reader();
+export function readConfig<F extends Shapes>(fields: F, json: unknown): ParsedConfig<ConfigOf<F>> {
+  const reader = new ConfigReader();
   const config: unknown = reader.object(fields, json, []);
   assertConfig(fields, config);
   return { config, unknown: reader.unknown, misread: reader.misread };
 }
 
-class Reader {
-  readonly unknown: Unknown[] = [];
-  readonly misread: Misread[] = [];
+class ConfigReader {
+  readonly unknown: UnknownField[] = [];
+  readonly misread: InvalidField[] = [];
 
   object(fields: Shapes, json: unknown, path: JsonPath): Readonly<Record<string, unknown>> {
     const from = isRecord(json) ? json : {};
@@ -122,18 +122,18 @@ class Reader {
   }
 
   /** Zero is "left out"; what is below -1 stays, to be told. */
-  #limit(value: unknown, standard: Limit): Limit | undefined {
+  #limit(value: unknown, fallback: Limit): Limit | undefined {
     const read = this.#integer(value);
     if (read === undefined) return undefined;
-    return read === 0 ? standard : read === -1 ? 'unlimited' : read;
+    return read === 0 ? fallback : read === -1 ? 'unlimited' : read;
   }
 
-  #refuse(shape: Shape, path: JsonPath, why: Misread['why']): unknown {
+  #refuse(shape: Shape, path: JsonPath, why: InvalidField['why']): unknown {
     this.misread.push({ path, why });
     return shape.default;
   }
 
-  #skip(path: JsonPath, why: Misread['why']): undefined {
+  #skip(path: JsonPath, why: InvalidField['why']): undefined {
     this.misread.push({ path, why });
     return undefined;
   }

@@ -1,9 +1,9 @@
 import { isRecord } from '../../../lib/is-record';
 import { deepEqual } from '../../base/equality';
 import { compareVersions, type Version } from '../../base/version';
-import type { Shapes, Since } from './field';
+import type { Shapes, SinceRelease } from './field';
 
-const releases: Readonly<Record<Since, Version>> = {
+const releases: Readonly<Record<SinceRelease, Version>> = {
   '2.9': release(9),
   '2.10': release(10),
   '2.11': release(11),
@@ -18,7 +18,7 @@ function release(minor: number, patch = 0): Version {
 }
 
 /** `null`, no version known, is taken for the newest: the server has the last word. */
-export function knows(version: Version | null, since: Since): boolean {
+export function supportsRelease(version: Version | null, since: SinceRelease): boolean {
   return version === null || compareVersions({ ...version, pre: '' }, releases[since]) >= 0;
 }
 
@@ -34,31 +34,36 @@ export function hasFix(
 
 /** Servers refuse fields that they do not know from 2.12 on; older ones drop them without a word. */
 export function codeOfUnknownField(version: Version | null): number | null {
-  return knows(version, '2.12') ? 10025 : null;
+  return supportsRelease(version, '2.12') ? 10025 : null;
 }
 
 /** A field, or a word in it, that is set and newer than the servers. */
-export interface TooNew {
+export interface UnsupportedField {
   readonly path: string;
-  readonly since: Since;
+  readonly since: SinceRelease;
 }
 
 /** All that is set in a configuration and that a server of `version` does not know. */
-export function tooNew(fields: Shapes, config: unknown, version: Version | null, prefix = ''): readonly TooNew[] {
+export function unsupportedFields(
+  fields: Shapes,
+  config: unknown,
+  version: Version | null,
+  prefix = '',
+): readonly UnsupportedField[] {
   if (version === null || !isRecord(config)) return [];
-  const found: TooNew[] = [];
+  const found: UnsupportedField[] = [];
   for (const [key, shape] of Object.entries(fields)) {
     const value = config[key];
     const path = `${prefix}${key}`;
     if (deepEqual(value, shape.default)) continue;
-    if (!knows(version, shape.since)) found.push({ path, since: shape.since });
+    if (!supportsRelease(version, shape.since)) found.push({ path, since: shape.since });
     else if (shape.kind === 'choice' && typeof value === 'string') {
       const since = shape.options[value];
-      if (since !== undefined && !knows(version, since)) found.push({ path, since });
-    } else if (shape.kind === 'part') found.push(...tooNew(shape.fields, value, version, `${path}.`));
+      if (since !== undefined && !supportsRelease(version, since)) found.push({ path, since });
+    } else if (shape.kind === 'part') found.push(...unsupportedFields(shape.fields, value, version, `${path}.`));
     else if (shape.kind === 'parts' && Array.isArray(value))
       for (const [index, item] of value.entries())
-        found.push(...tooNew(shape.fields, item, version, `${path}.${index}.`));
+        found.push(...unsupportedFields(shape.fields, item, version, `${path}.${index}.`));
   }
   return found;
 }

@@ -3,6 +3,6 @@
  * user's and is kept, also one that begins with `_nats.`:
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_versioning.go#L29-L33
  */
-const written: ReadonlySet<string> = new Set(['_nats.req.level', '_nats.ver', '_nats.level']);
+const serverMetadataKeys: ReadonlySet<string> = new Set(['_nats.req.level', '_nats.ver', '_nats.level']);
 
-export const isServerMetadata = (key: string): boolean => written.has(key);
+export const isServerMetadata = (key: string): boolean => serverMetadataKeys.has(key);

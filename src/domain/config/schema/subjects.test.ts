@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
-import { isLiteral, isReserved, isSubject, isSubset, overlapBetween, subjectsOverlap } from './subjects';
+import { isLiteral, isReservedSubject, isSubject, isSubset, overlapBetween, subjectsOverlap } from './subjects';
 import { mappingFault, transformFault } from './transform';
 
 const token = fc.constantFrom('a', 'b', 'c', '*');
@@ -49,10 +49,12 @@ describe('a subject', () => {
 });
 
 it('subjects of the servers themselves are reserved, whatever comes after', () => {
-  expect(['$JS.ACK.x', '$JS.FC.x.y', '$JS.leaf.API.INFO', '_R_.x', '_GR_.x', '$GR.x'].filter(isReserved)).toHaveLength(
-    6,
+  expect(
+    ['$JS.ACK.x', '$JS.FC.x.y', '$JS.leaf.API.INFO', '_R_.x', '_GR_.x', '$GR.x'].filter(isReservedSubject),
+  ).toHaveLength(6);
+  expect(['$JS', '$JS.x', '$JS.leaf.x', '$JSX.API', '_R.x', 'API.x', '$KV.ACK.x'].filter(isReservedSubject)).toEqual(
+    [],
   );
-  expect(['$JS', '$JS.x', '$JS.leaf.x', '$JSX.API', '_R.x', 'API.x', '$KV.ACK.x'].filter(isReserved)).toEqual([]);
 });
 
 describe('a transform', () => {

@@ -46,7 +46,7 @@ export function isPublishSubject(subject: string): boolean {
  * `isReservedDestination`: subjects that servers themselves answer or act on.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/client.go#L4449-L4479
  */
-export function isReserved(subject: string): boolean {
+export function isReservedSubject(subject: string): boolean {
   const [first = '', second = '', third] = subject.split('.');
   if (['_R_', '_GR_', '$GR'].includes(first)) return true;
   return first === '$JS' && (['API', 'ACK', 'FC', 'SNAPSHOT', 'EVENT'].includes(second) || third === 'API');

@@ -1,5 +1,5 @@
 import type { Version } from '../../base/version';
-import { knows } from './release';
+import { supportsRelease } from './release';
 
 /*
  * Subject transforms as nats-server checks them (2.15: `subject_transform.go`, `ValidateMapping`, `NewSubjectTransform`).
@@ -11,9 +11,9 @@ export type TransformFault =
   /** Source and destination end differently (`>`), or the destination has a wildcard of its own. */
   | { readonly kind: 'wildcardsDiffer'; readonly token: string };
 
-const callOf = /^\{\{[\t\n\f\r ]*([A-Za-z]+)[\t\n\f\r ]*\(([^\n]*)\)[\t\n\f\r ]*\}\}$/;
+const callPattern = /^\{\{[\t\n\f\r ]*([A-Za-z]+)[\t\n\f\r ]*\(([^\n]*)\)[\t\n\f\r ]*\}\}$/;
 /** Each of its words may begin with a capital, and has no other. */
-const spelled =
+const functionNamePattern =
   /^(?:[pP]artition|[wW]ildcard|[rR]andom|[lL]eft|[rR]ight|[sS]plit|(?:[sS]plit|[sS]lice)[fF]rom(?:[lL]eft|[rR]ight))$/;
 const isCall = (token: string) => token.length > 4 && token.startsWith('{{') && token.endsWith('}}');
 
@@ -31,14 +31,17 @@ const functions: Readonly<Record<string, { readonly arguments: number; readonly 
 };
 
 /** Refused in mappings before 2.15, though the transform itself knows them. */
-const youngInMappings = new Set(['left', 'right']);
+const mappingFunctionsSince215 = new Set(['left', 'right']);
 
 /** A mapping of a stream, a mirror or a source. `null`: none. An empty destination leaves subjects as they are. */
 export function mappingFault(source: string, destination: string, version: Version | null): TransformFault | null {
   if (destination === '') return null;
   for (const token of destination.split('.')) {
     const name = isCall(token) ? nameOf(token) : undefined;
-    if (name === null || (name !== undefined && youngInMappings.has(name) && !knows(version, '2.15')))
+    if (
+      name === null ||
+      (name !== undefined && mappingFunctionsSince215.has(name) && !supportsRelease(version, '2.15'))
+    )
       return { kind: 'unknownFunction', token };
     if (name === undefined && /[\t\n\f\r ]/.test(token)) return { kind: 'badDestination', token };
   }
@@ -69,8 +72,8 @@ function hasGoodTokens(tokens: readonly string[]): boolean {
 }
 
 function nameOf(token: string): string | null {
-  const name = callOf.exec(token)?.[1] ?? '';
-  return spelled.test(name) ? name.toLowerCase() : null;
+  const name = callPattern.exec(token)?.[1] ?? '';
+  return functionNamePattern.test(name) ? name.toLowerCase() : null;
 }
 
 function tokenFault(token: string, wildcards: number, plainSource: boolean): TransformFault | null {
@@ -82,18 +85,18 @@ function tokenFault(token: string, wildcards: number, plainSource: boolean): Tra
   return used.indexes.some((index) => index > wildcards) ? { kind: 'noSuchWildcard', token } : null;
 }
 
-interface Used {
+interface WildcardUse {
   readonly name: string;
   readonly indexes: readonly number[];
 }
 
 /** `null`: the token is a plain one. */
-function wildcardsUsed(token: string): Used | 'unknownFunction' | 'badArguments' | null {
+function wildcardsUsed(token: string): WildcardUse | 'unknownFunction' | 'badArguments' | null {
   if (/^\$[+-]?\d+$/.test(token)) return { name: 'wildcard', indexes: [Number(token.slice(1))] };
   if (!isCall(token)) return null;
   const name = nameOf(token);
   if (name === null) return 'unknownFunction';
-  const given = (callOf.exec(token)?.[2] ?? '').split(/,\s*/);
+  const given = (callPattern.exec(token)?.[2] ?? '').split(/,\s*/);
   if (name === 'partition') {
     const [partitions, ...indexes] = given.map(integer);
     if (partitions === undefined || partitions === null) return 'badArguments';

@@ -1,7 +1,7 @@
 import { isRecord } from '../../../lib/is-record';
 import { deepEqual } from '../../base/equality';
 import type { ConfigOf, Shape, Shapes } from './field';
-import type { JsonPath, Unknown } from './read';
+import type { JsonPath, UnknownField } from './read';
 import { isServerMetadata } from './server-metadata';
 
 /** JSON before it is text. Integers beyond 2^53 are a `bigint`: `jsonText` writes them. */
@@ -17,10 +17,10 @@ export type JsonObject = Readonly<Record<string, Json>>;
 export function writeConfig<F extends Shapes>(
   fields: F,
   config: ConfigOf<F>,
-  unknown: readonly Unknown[] = [],
+  unknown: readonly UnknownField[] = [],
 ): JsonObject {
   let written: Json = writeFields(fields, config);
-  for (const { path, value } of unknown) written = putBack(written, path, value);
+  for (const { path, value } of unknown) written = restoreUnknown(written, path, value);
   return isObject(written) ? written : {};
 }
 
@@ -37,12 +37,12 @@ function writeValue(shape: Shape, value: unknown): Json {
   if (shape.kind === 'part') return isRecord(value) ? writeFields(shape.fields, value) : null;
   if (shape.kind === 'parts')
     return list(value).map((item) => (isRecord(item) ? writeFields(shape.fields, item) : null));
-  if (shape.kind === 'entries') return isRecord(value) ? Object.fromEntries(own(value)) : null;
+  if (shape.kind === 'entries') return isRecord(value) ? Object.fromEntries(userMetadata(value)) : null;
   const limited = shape.kind === 'limit' || shape.kind === 'byteLimit';
   return limited && value === 'unlimited' ? -1 : plain(value);
 }
 
-function own(entries: Readonly<Record<string, unknown>>): readonly (readonly [string, Json])[] {
+function userMetadata(entries: Readonly<Record<string, unknown>>): readonly (readonly [string, Json])[] {
   return Object.entries(entries).flatMap(([key, value]) =>
     isServerMetadata(key) ? [] : [[key, plain(value)] as const],
   );
@@ -59,14 +59,14 @@ function plain(value: unknown): Json {
 const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 /** Only where the object that held it is still there: a removed mirror takes its unknown fields with it. */
-function putBack(json: Json, path: JsonPath, value: unknown): Json {
+function restoreUnknown(json: Json, path: JsonPath, value: unknown): Json {
   const [step, ...rest] = path;
   if (step === undefined) return merged(plain(value), json);
   if (typeof step === 'number') {
-    return isList(json) ? json.map((item, index) => (index === step ? putBack(item, rest, value) : item)) : json;
+    return isList(json) ? json.map((item, index) => (index === step ? restoreUnknown(item, rest, value) : item)) : json;
   }
   if (!isObject(json) || (rest.length > 0 && json[step] === undefined)) return json;
-  return { ...json, [step]: putBack(json[step] ?? null, rest, value) };
+  return { ...json, [step]: restoreUnknown(json[step] ?? null, rest, value) };
 }
 
 /** What is known of a part wins over what was kept of it as a whole. */

@@ -16,8 +16,8 @@ import {
 } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { jsonText } from '../schema/json-text';
-import { tooNew } from '../schema/release';
-import type { Limits, Room } from './context';
+import { unsupportedFields } from '../schema/release';
+import type { Limits, PlacementScope } from './context';
 import { streamFields, type StreamConfig } from './fields';
 import type { StreamProblem } from './rules';
 import { isRefused, validateStream } from './validate';
@@ -45,12 +45,12 @@ const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
 
 describeLines('2.14')('what is said of a stream before it is sent agrees with a server of %s', (line) => {
   const known = parseVersion(`${line}.0`);
-  const isKnown = (config: StreamConfig | null) => tooNew(streamFields, config, known).length === 0;
+  const isKnown = (config: StreamConfig | null) => unsupportedFields(streamFields, config, known).length === 0;
   // What a line does not know is dropped or refused by its name: see the round trip.
   const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
   let world: World;
   let limits: Readonly<Record<AccountName, Limits>>;
-  let room: Room;
+  let room: PlacementScope;
   const results: { tried: StreamTry; errors: readonly StreamProblem[]; answer: Answer }[] = [];
 
   beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { defaults } from '../schema/config';
-import type { ConfigOf, Edit, Fields } from '../schema/field';
+import type { ConfigFields, ConfigOf, EditRule } from '../schema/field';
 import { byteLimit, choice, count, duration, entries, flag, name, part, text, texts } from '../schema/shape';
 import type { BucketKind } from './bucket-names';
 import { streamConfig, type StreamConfig } from './fields';
@@ -9,7 +9,7 @@ import { streamConfig, type StreamConfig } from './fields';
  * streams by name and layout alone, so that every client recognises them.
  */
 
-const free: Edit = { kind: 'free' };
+const free: EditRule = { kind: 'free' };
 const essentials = { group: 'essentials', edit: free, irreversible: false } as const;
 const limits = { group: 'limits', edit: free, irreversible: false } as const;
 const placed = { group: 'placement', edit: free, irreversible: false } as const;
@@ -38,16 +38,16 @@ export const keyValueFields = {
   maxValueSize: { ...byteLimit('max_value_size'), ...limits },
   markerTtl: { ...duration('limit_marker_ttl', '2.11'), ...limits },
   ...others,
-} satisfies Fields;
+} satisfies ConfigFields;
 
 /** What an object store is asked for. */
-export const objectFields = { ...common, ...others } satisfies Fields;
+export const objectFields = { ...common, ...others } satisfies ConfigFields;
 
 export type KeyValueConfig = ConfigOf<typeof keyValueFields>;
 export type ObjectConfig = ConfigOf<typeof objectFields>;
 
 /** Revisions of a key that clients allow at most. */
-export const mostHistory = 64;
+export const maxKeyHistory = 64;
 
 /** Clients also send the duplicate window that servers fill in anyway, and fail where a server allows less. */
 export function keyValueStream(config: KeyValueConfig): StreamConfig {
@@ -89,11 +89,11 @@ function shared({ description, storage, replicas, ttl, maxBytes, compression, pl
 /** The field of a bucket that a field of its stream comes from; what has none is the name's matter. */
 export function bucketPath(path: string): string {
   const [field = '', ...rest] = path.split('.');
-  const own = origins[field] ?? (Object.hasOwn(keyValueFields, field) ? field : 'name');
+  const own = bucketFieldByStreamField[field] ?? (Object.hasOwn(keyValueFields, field) ? field : 'name');
   return own === field ? [own, ...rest].join('.') : own;
 }
 
-const origins: Readonly<Record<string, string>> = {
+const bucketFieldByStreamField: Readonly<Record<string, string>> = {
   maxMsgsPerSubject: 'history',
   maxMsgSize: 'maxValueSize',
   maxAge: 'ttl',
@@ -115,7 +115,7 @@ export function bucketProblems(config: {
   const { name: bucket, history = 1 } = config;
   return [
     ...(/^[-\w]+$/.test(bucket) ? [] : [{ rule: 'bucketName' as const, field: 'name' }]),
-    ...(history >= 1 && history <= mostHistory ? [] : [{ rule: 'historyRange' as const, field: 'history' }]),
+    ...(history >= 1 && history <= maxKeyHistory ? [] : [{ rule: 'historyRange' as const, field: 'history' }]),
   ];
 }
 

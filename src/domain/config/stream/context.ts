@@ -5,7 +5,7 @@ import type { Version } from '../../base/version';
 import type { PlacementContext } from '../../cluster/placement/constraints';
 import type { ServerLimits } from '../../replies/jsz';
 import type { StreamConfig } from './fields';
-import type { Stored } from './stored';
+import type { StoredData } from './stored-data';
 
 /** A stream that the account has, as far as it was read. */
 export interface ExistingStream {
@@ -33,7 +33,7 @@ export type Limits =
   | { readonly kind: 'tiered'; readonly tiers: ReadonlyMap<number, AccountLimits> };
 
 /** The servers that a stream may be put on. */
-export interface Room {
+export interface PlacementScope {
   readonly fit: PlacementContext;
   readonly domain: DomainName;
   /** Where whoever sends the request is connected, which is tried first. `null`: not known. */
@@ -41,7 +41,7 @@ export interface Room {
 }
 
 /** The stream that is to be changed. */
-export interface Edited {
+export interface EditedStream {
   readonly config: StreamConfig;
   /** Servers with a copy of it. */
   readonly members: readonly ServerName[];
@@ -51,7 +51,7 @@ export interface Edited {
     readonly maxAckPending: Limit;
   }[];
   /** Left out: not known. */
-  readonly stored?: Stored;
+  readonly stored?: StoredData;
 }
 
 /** What is known when a stream is made or changed. Each part that is not known (`null`) leaves its rules out. */
@@ -61,13 +61,13 @@ export interface StreamContext {
   /** All streams of the account. */
   readonly streams: readonly ExistingStream[];
   readonly limits: Limits | null;
-  readonly room: Room | null;
+  readonly room: PlacementScope | null;
   /** `null`: it is to be created. */
-  readonly edited: Edited | null;
+  readonly edited: EditedStream | null;
 }
 
 /** The limits that servers set themselves, by the word of the meta leader, which decides. `null`: not known. */
-export function serverLimits({ fit, domain }: Pick<Room, 'fit' | 'domain'>): ServerLimits | null {
+export function serverLimits({ fit, domain }: Pick<PlacementScope, 'fit' | 'domain'>): ServerLimits | null {
   return fit.options.get(domain)?.limits ?? null;
 }
 
@@ -81,11 +81,11 @@ export function exceeds(value: Limit, limit: Limit): boolean {
 }
 
 /** A default, as limits lower it. */
-export function lowered(standard: Count, ...limits: readonly Limit[]): Count {
-  return limits.reduce<Count>((least, one) => (isLimit(one) && exceeds(least, one) ? one : least), standard);
+export function cappedBy(defaultValue: Count, ...limits: readonly Limit[]): Count {
+  return limits.reduce<Count>((least, one) => (isLimit(one) && exceeds(least, one) ? one : least), defaultValue);
 }
 
-export function finderOf({ streams }: Pick<StreamContext, 'streams'>) {
+export function streamFinder({ streams }: Pick<StreamContext, 'streams'>) {
   return (name: string): StreamConfig | null => streams.find((stream) => stream.name === name)?.config ?? null;
 }
 

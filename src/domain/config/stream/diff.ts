@@ -1,29 +1,29 @@
 import { compare, type Limit } from '../../base/count';
 import type { Version } from '../../base/version';
-import { changesBetween, type FieldChange, type Mark } from '../schema/diff';
-import { knows } from '../schema/release';
+import { changesBetween, type ChangeMark, type FieldChange } from '../schema/diff';
+import { supportsRelease } from '../schema/release';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
-import { lostBy, type Stored } from './stored';
+import { messagesDeletedBy, type StoredData } from './stored-data';
 
 export type StreamChange = FieldChange<typeof streamFields, StreamField>;
 
-const free: Mark = { kind: 'free' };
-const deletes: Mark = { kind: 'cannotUndo', why: 'deletesMessages' };
+const free: ChangeMark = { kind: 'free' };
+const deletes: ChangeMark = { kind: 'cannotUndo', why: 'deletesMessages' };
 
 /** What an edit changes, and which of it cannot be done, or not be undone. `stored`: `null` where it is not known. */
 export function streamChanges(
   before: StreamConfig,
   after: StreamConfig,
   version: Version | null,
-  stored: Stored | null = null,
+  stored: StoredData | null = null,
 ): readonly StreamChange[] {
   return changesBetween(streamFields, before, after, (field) => {
     const mark = markOf(field, before, after, version);
-    return mark === deletes && stored !== null && lostBy(field, after, stored) === 0 ? free : mark;
+    return mark === deletes && stored !== null && messagesDeletedBy(field, after, stored) === 0 ? free : mark;
   });
 }
 
-function markOf(field: StreamField, before: StreamConfig, after: StreamConfig, version: Version | null): Mark {
+function markOf(field: StreamField, before: StreamConfig, after: StreamConfig, version: Version | null): ChangeMark {
   const { edit } = streamFields[field];
   if (edit.kind === 'fixed') return { kind: 'cannotChange', why: edit.why };
   if (edit.kind === 'limited') return limitedMark(field, edit, before, after, version);
@@ -36,9 +36,9 @@ function limitedMark(
   before: StreamConfig,
   after: StreamConfig,
   version: Version | null,
-): Mark {
-  const cannot: Mark = { kind: 'cannotChange', why: edit.why };
-  const known = edit.since === undefined || knows(version, edit.since);
+): ChangeMark {
+  const cannot: ChangeMark = { kind: 'cannotChange', why: edit.why };
+  const known = edit.since === undefined || supportsRelease(version, edit.since);
   switch (edit.why) {
     case 'onlyOn':
       return before[field] === true ? cannot : { kind: 'cannotUndo', why: 'staysOn' };

@@ -6,7 +6,7 @@ import { limitsOf } from '../../../testing/server-limits';
 import { parseVersion } from '../../base/version';
 import type { ServerLimits } from '../../replies/jsz';
 import { hour, minute, second } from '../schema/duration';
-import { asToolsTakeIt, effectiveStream } from './effective';
+import { effectiveStream, normalizeForTools } from './effective';
 import { streamConfig, streamFields, type StreamConfig } from './fields';
 
 type Given = Partial<StreamConfig>;
@@ -28,7 +28,7 @@ test.prop([anyConfig(streamFields)])('what a server has made of a configuration 
   const once = effectiveStream(given, { version: null, find: () => null, serverLimits: null });
   const again = effectiveStream(once, { version: null, find: () => null, serverLimits: null });
   expect(again).toEqual(once);
-  expect(asToolsTakeIt(once)).toEqual(once);
+  expect(normalizeForTools(once)).toEqual(once);
 });
 
 test.prop([anyConfig(streamFields)])('it never changes what a stream is', (given) => {

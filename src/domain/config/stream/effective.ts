@@ -3,8 +3,8 @@ import type { DurationNs } from '../../base/time';
 import type { Version } from '../../base/version';
 import type { ServerLimits } from '../../replies/jsz';
 import { minute } from '../schema/duration';
-import { knows } from '../schema/release';
-import { finderOf, lowered, serverLimits, type StreamContext } from './context';
+import { supportsRelease } from '../schema/release';
+import { cappedBy, serverLimits, streamFinder, type StreamContext } from './context';
 import type { StreamConfig } from './fields';
 
 /** What of the cluster changes what a server makes of a configuration. */
@@ -27,15 +27,15 @@ export function effectiveStream(config: StreamConfig, context: EffectiveContext)
   const subjects = named ? [config.name] : config.subjects;
   const rollsUp = config.subjectDeleteMarkerTtl > 0 || config.allowMsgSchedules;
   const turnedOn = rollsUp && !config.allowRollup;
-  const origin = mirror !== null && mirror.external === null ? context.find(mirror.name) : null;
-  return sealedAs({
-    ...asToolsTakeIt(config),
+  const upstream = mirror !== null && mirror.external === null ? context.find(mirror.name) : null;
+  return applySeal({
+    ...normalizeForTools(config),
     subjects,
     duplicateWindow: duplicateWindow(config, context),
     allowMsgTtl: config.allowMsgTtl || config.subjectDeleteMarkerTtl > 0,
     allowRollup: config.allowRollup || rollsUp,
     denyPurge: config.denyPurge && !turnedOn,
-    mirrorDirect: origin?.allowDirect ?? config.mirrorDirect,
+    mirrorDirect: upstream?.allowDirect ?? config.mirrorDirect,
     placement: isEmpty(config.placement) ? null : config.placement,
     consumerLimits: limitsNothing(config.consumerLimits) ? null : config.consumerLimits,
     republish: republish({ ...config, subjects }),
@@ -49,11 +49,11 @@ export function effectiveIn(
 ): StreamConfig {
   const { version, room } = context;
   const limits = room === null ? null : serverLimits(room);
-  return effectiveStream(config, { version, find: finderOf(context), serverLimits: limits });
+  return effectiveStream(config, { version, find: streamFinder(context), serverLimits: limits });
 }
 
 /** What servers take for something else, and other tools refuse: limits below -1, and no copies at all. */
-export function asToolsTakeIt(config: StreamConfig): StreamConfig {
+export function normalizeForTools(config: StreamConfig): StreamConfig {
   return {
     ...config,
     replicas: config.replicas === 0 ? 1 : config.replicas,
@@ -75,9 +75,9 @@ function duplicateWindow(
   { version, serverLimits }: EffectiveContext,
 ): DurationNs {
   if (duplicateWindow !== 0 || mirror !== null) return duplicateWindow;
-  if (sources.length > 0 && knows(version, '2.14')) return 0;
-  const most = lowered(2 * minute, serverLimits?.duplicateWindow ?? 0);
-  return maxAge !== 0 && compare(maxAge, most) < 0 ? maxAge : most;
+  if (sources.length > 0 && supportsRelease(version, '2.14')) return 0;
+  const maxWindow = cappedBy(2 * minute, serverLimits?.duplicateWindow ?? 0);
+  return maxAge !== 0 && compare(maxAge, maxWindow) < 0 ? maxAge : maxWindow;
 }
 
 function isEmpty(placement: StreamConfig['placement']): boolean {
@@ -100,7 +100,7 @@ function republish({ republish: given, subjectTransform, subjects }: StreamConfi
 }
 
 /** Sealing changes other fields with it. */
-function sealedAs(config: StreamConfig): StreamConfig {
+function applySeal(config: StreamConfig): StreamConfig {
   if (!config.sealed) return config;
   return { ...config, maxAge: 0, discard: 'new', denyDelete: true, denyPurge: true, allowRollup: false };
 }

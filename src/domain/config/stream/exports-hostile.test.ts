@@ -7,7 +7,7 @@ import { isInteger } from '../schema/config';
 import { goDuration, wholeSeconds } from '../schema/duration';
 import { parseJsonText } from '../schema/json-text';
 import { isObject, type Json, type JsonObject } from '../schema/write';
-import { asToolsTakeIt } from './effective';
+import { normalizeForTools } from './effective';
 import { streamConfig, streamFields } from './fields';
 import { kubernetesStream, resourceName } from './kubernetes';
 import { natsStreamAdd, natsStreamEdit } from './nats-command';
@@ -25,7 +25,7 @@ describe('whatever a stream holds', () => {
     const { metadata, spec, ...head } = objectOf(readYaml(kubernetesStream(given).text));
     expect(head).toEqual({ apiVersion: 'jetstream.nats.io/v1beta2', kind: 'Stream' });
     expect(metadata).toEqual({ name: resourceName(given.name) });
-    const { maxMsgs, maxBytes } = asToolsTakeIt(given);
+    const { maxMsgs, maxBytes } = normalizeForTools(given);
     expect(spec).toMatchObject({ name: given.name, storage: given.storage, retention: given.retention });
     expect(objectOf(spec)['description']).toBe(orNothing(given.description, ''));
     expect(objectOf(spec)['subjects']).toEqual(given.subjects.length === 0 ? undefined : given.subjects);
@@ -64,7 +64,7 @@ describe('whatever a stream holds', () => {
     const [, document = ''] = /<<'END_*'\n([^]*)\nEND_*$/.exec(natsStreamEdit(given)) ?? [];
     const parsed = parseJsonText(document);
     expect(parsed.ok && readStreamConfig(parsed.value)).toEqual({
-      config: asToolsTakeIt(given),
+      config: normalizeForTools(given),
       unknown: [],
       misread: [],
     });

@@ -3,9 +3,9 @@ import type { Count, Limit } from '../../base/count';
 import type { DurationNs } from '../../base/time';
 import { consumerFields, type ConsumerConfig } from '../consumer/fields';
 import { isConfig } from '../schema/config';
-import type { Fields } from '../schema/field';
+import type { ConfigFields } from '../schema/field';
 import { streamConfig, streamFields, type StreamConfig, type StreamPath } from './fields';
-import type { Source } from './source-fields';
+import type { StreamSourceConfig } from './source-fields';
 
 it('the types are those of the catalogue', () => {
   expectTypeOf<StreamConfig['retention']>().toEqualTypeOf<'limits' | 'interest' | 'workqueue'>();
@@ -15,17 +15,20 @@ it('the types are those of the catalogue', () => {
   expectTypeOf<StreamConfig['subjects']>().toEqualTypeOf<readonly string[]>();
   expectTypeOf<StreamConfig['metadata']>().toEqualTypeOf<Readonly<Record<string, string>>>();
   expectTypeOf<StreamConfig['sealed']>().toEqualTypeOf<boolean>();
-  expectTypeOf<StreamConfig['mirror']>().toEqualTypeOf<Source | null>();
-  expectTypeOf<StreamConfig['sources']>().toEqualTypeOf<readonly Source[]>();
-  expectTypeOf<Source['optStartTime']>().toEqualTypeOf<string | null>();
-  expectTypeOf<Source['external']>().toEqualTypeOf<{ readonly api: string; readonly deliver: string } | null>();
+  expectTypeOf<StreamConfig['mirror']>().toEqualTypeOf<StreamSourceConfig | null>();
+  expectTypeOf<StreamConfig['sources']>().toEqualTypeOf<readonly StreamSourceConfig[]>();
+  expectTypeOf<StreamSourceConfig['optStartTime']>().toEqualTypeOf<string | null>();
+  expectTypeOf<StreamSourceConfig['external']>().toEqualTypeOf<{
+    readonly api: string;
+    readonly deliver: string;
+  } | null>();
   expectTypeOf<ConsumerConfig['ackPolicy']>().toEqualTypeOf<'none' | 'all' | 'explicit' | 'flow_control'>();
   expectTypeOf<ConsumerConfig['backoff']>().toEqualTypeOf<readonly DurationNs[]>();
   expectTypeOf<'sources.1.name'>().toExtend<StreamPath>();
   expectTypeOf<'nonsense'>().not.toExtend<StreamPath>();
 });
 
-describe.each<[string, Fields]>([
+describe.each<[string, ConfigFields]>([
   ['streams', streamFields],
   ['consumers', consumerFields],
 ])('the catalogue of %s', (_, fields) => {

@@ -1,6 +1,6 @@
 import { defaults } from '../schema/config';
 import { minute } from '../schema/duration';
-import type { ConfigOf, Edit, EditLimit, Fields, PathIn, Since } from '../schema/field';
+import type { ConfigFields, ConfigOf, EditRestriction, EditRule, PathIn, SinceRelease } from '../schema/field';
 import {
   byteLimit,
   choice,
@@ -24,9 +24,9 @@ import { sourceFields, transformFields } from './source-fields';
  * changed are those of `checkStreamCfg` and `configUpdateCheck`; each was created, read back and edited on 2.10.27 and 2.15.1.
  */
 
-const free: Edit = { kind: 'free' };
-const fixed = (why: EditLimit): Edit => ({ kind: 'fixed', why });
-const limited = (why: EditLimit, since?: Since): Edit =>
+const free: EditRule = { kind: 'free' };
+const fixed = (why: EditRestriction): EditRule => ({ kind: 'fixed', why });
+const limited = (why: EditRestriction, since?: SinceRelease): EditRule =>
   since === undefined ? { kind: 'limited', why } : { kind: 'limited', why, since };
 
 const placementFields = { cluster: text('cluster'), tags: texts('tags'), preferred: text('preferred', '2.11') };
@@ -120,7 +120,7 @@ export const streamFields = {
     edit: fixed('stored'),
   },
   metadata: { ...entries('metadata', '2.10'), ...advanced },
-} satisfies Fields;
+} satisfies ConfigFields;
 
 export type StreamField = keyof typeof streamFields;
 /** A stream's configuration; what is left out of a request is at its default here. */

@@ -1,16 +1,16 @@
-import type { Exported } from '../schema/export';
-import { inGoText, spellFields, type Names } from '../schema/spell';
+import type { ExportedConfig } from '../schema/export';
+import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
 import type { Json, JsonObject } from '../schema/write';
 import { yamlText } from '../schema/yaml';
-import { asToolsTakeIt } from './effective';
+import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
-import type { Source } from './source-fields';
+import type { StreamSourceConfig } from './source-fields';
 
 /*
  * The `Stream` resource of NACK (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29).
  */
 
-const names: Names<typeof streamFields> = {
+const names: ExportFieldNames<typeof streamFields> = {
   name: 'name',
   description: 'description',
   subjects: 'subjects',
@@ -46,9 +46,9 @@ const names: Names<typeof streamFields> = {
 };
 
 /** A resource that the JetStream controller makes the stream of. */
-export function kubernetesStream(given: StreamConfig): Exported<StreamField> {
-  const config = asToolsTakeIt(given);
-  const { written, missing } = spellFields(streamFields, config, names, inGoText);
+export function kubernetesStream(given: StreamConfig): ExportedConfig<StreamField> {
+  const config = normalizeForTools(given);
+  const { written, missing } = exportFields(streamFields, config, names, goDurationJson);
   const parts = partsOf(config);
   const spec: JsonObject = Object.fromEntries([...written, ...parts.written]);
   return {
@@ -67,7 +67,10 @@ function partsOf({ placement, mirror, sources, subjectTransform, republish, cons
   const missing: StreamField[] = [];
   if (consumerLimits) {
     const { inactiveThreshold: idle, maxAckPending } = consumerLimits;
-    written.push(['consumerLimits', { ...(idle === 0 ? {} : { inactiveThreshold: inGoText(idle) }), maxAckPending }]);
+    written.push([
+      'consumerLimits',
+      { ...(idle === 0 ? {} : { inactiveThreshold: goDurationJson(idle) }), maxAckPending },
+    ]);
   }
   if (placement) {
     written.push(['placement', { cluster: placement.cluster, tags: placement.tags }]);
@@ -94,7 +97,7 @@ function sourceSpec({
   filterSubject,
   external,
   subjectTransforms,
-}: Source): JsonObject {
+}: StreamSourceConfig): JsonObject {
   const transforms = subjectTransforms.map(({ source, destination }) => ({ source, dest: destination }));
   return {
     name,

@@ -7,9 +7,9 @@ import type { NatsCommand } from '../schema/export';
 import { jsonText } from '../schema/json-text';
 import { writeConfig } from '../schema/write';
 import { bucketOf } from './bucket-names';
-import { asToolsTakeIt } from './effective';
+import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
-import { sourceFields, type Source } from './source-fields';
+import { sourceFields, type StreamSourceConfig } from './source-fields';
 import { streamRequest } from './wire';
 
 /*
@@ -19,14 +19,14 @@ import { streamRequest } from './wire';
  */
 
 /** Options for one field; `null`: it has none for this value. */
-type Options = readonly string[] | null;
+type CliOptions = readonly string[] | null;
 
 /** The command that creates the stream, without a question asked. */
 export function natsStreamAdd(given: StreamConfig): NatsCommand<StreamField> {
-  const config = asToolsTakeIt(given);
-  const standard = defaults(streamFields);
+  const config = normalizeForTools(given);
+  const defaultConfig = defaults(streamFields);
   const fields: readonly StreamField[] = fieldsWithOptions(config).filter(
-    (field) => !deepEqual(config[field], standard[field]) || field in always,
+    (field) => !deepEqual(config[field], defaultConfig[field]) || field in always,
   );
   const options = fields.map((field) => ({ field, options: argumentsOnly(optionsOf[field](config)) }));
   const byFile = options.filter((one) => one.options === null).map(({ field }) => field);
@@ -52,7 +52,7 @@ function byDocument(
   const file = descriptor === 0 ? '/dev/stdin' : `/dev/fd/${descriptor}`;
   return withHereDocument(
     [...words, '--config', file, ...rest],
-    jsonText(streamRequest(asToolsTakeIt(config))),
+    jsonText(streamRequest(normalizeForTools(config))),
     descriptor,
   );
 }
@@ -65,25 +65,27 @@ function fieldsWithOptions(config: StreamConfig): readonly StreamField[] {
 /** Asked for, or set to something of the tool's own, unless they are given. */
 const always = { subjects: true, allowDirect: true, sources: true } as const;
 
-const flag = (name: string) => (): Options => [`--${name}`];
-const whole = (name: string, value: Count | Limit): Options => [`--${name}=${value === 'unlimited' ? -1 : value}`];
-const lasting = (name: string, value: Count): Options => [`--${name}=${goDuration(value)}`];
+const flag = (name: string) => (): CliOptions => [`--${name}`];
+const integerOption = (name: string, value: Count | Limit): CliOptions => [
+  `--${name}=${value === 'unlimited' ? -1 : value}`,
+];
+const durationOption = (name: string, value: Count): CliOptions => [`--${name}=${goDuration(value)}`];
 
-const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => Options>> = {
+const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => CliOptions>> = {
   name: ({ name }) => (looksLikeOption(name) ? null : []),
   description: ({ description }) => [`--description=${description}`],
   subjects: subjectOptions,
   retention: ({ retention }) => [`--retention=${retention === 'workqueue' ? 'work' : retention}`],
   storage: ({ storage }) => [`--storage=${storage}`],
-  replicas: ({ replicas }) => whole('replicas', replicas),
-  maxAge: ({ maxAge }) => lasting('max-age', maxAge),
+  replicas: ({ replicas }) => integerOption('replicas', replicas),
+  maxAge: ({ maxAge }) => durationOption('max-age', maxAge),
   maxBytes: ({ maxBytes }) => byteOption('max-bytes', maxBytes),
-  maxMsgs: ({ maxMsgs }) => whole('max-msgs', maxMsgs),
-  maxMsgsPerSubject: ({ maxMsgsPerSubject }) => whole('max-msgs-per-subject', maxMsgsPerSubject),
+  maxMsgs: ({ maxMsgs }) => integerOption('max-msgs', maxMsgs),
+  maxMsgsPerSubject: ({ maxMsgsPerSubject }) => integerOption('max-msgs-per-subject', maxMsgsPerSubject),
   maxMsgSize: ({ maxMsgSize }) => byteOption('max-msg-size', maxMsgSize),
   discard: ({ discard }) => [`--discard=${discard}`],
   discardNewPerSubject: flag('discard-per-subject'),
-  maxConsumers: ({ maxConsumers }) => whole('max-consumers', maxConsumers),
+  maxConsumers: ({ maxConsumers }) => integerOption('max-consumers', maxConsumers),
   consumerLimits: ({ consumerLimits: limits }) => [
     ...(limits && limits.inactiveThreshold !== 0
       ? [`--limit-consumer-inactive=${goDuration(limits.inactiveThreshold)}`]
@@ -116,11 +118,11 @@ const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => Options>
   denyDelete: flag('deny-delete'),
   denyPurge: flag('deny-purge'),
   sealed: () => null,
-  duplicateWindow: ({ duplicateWindow }) => lasting('dupe-window', duplicateWindow),
+  duplicateWindow: ({ duplicateWindow }) => durationOption('dupe-window', duplicateWindow),
   noAck: flag('no-ack'),
   allowRollup: flag('allow-rollup'),
   allowMsgTtl: flag('allow-msg-ttl'),
-  subjectDeleteMarkerTtl: ({ subjectDeleteMarkerTtl: ttl }) => lasting('subject-del-markers-ttl', ttl),
+  subjectDeleteMarkerTtl: ({ subjectDeleteMarkerTtl: ttl }) => durationOption('subject-del-markers-ttl', ttl),
   allowMsgCounter: flag('allow-counter'),
   allowAtomicPublish: flag('allow-batch'),
   allowBatchPublish: flag('allow-fast'),
@@ -129,26 +131,26 @@ const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => Options>
   allowDirect: ({ allowDirect }) => [allowDirect ? '--allow-direct' : '--no-allow-direct'],
   mirrorDirect: flag('allow-mirror-direct'),
   compression: ({ compression }) => [`--compression=${compression}`],
-  firstSeq: ({ firstSeq }) => whole('first-sequence', firstSeq),
+  firstSeq: ({ firstSeq }) => integerOption('first-sequence', firstSeq),
   persistMode: ({ persistMode }) => [`--persist-mode=${persistMode}`],
   metadata: ({ metadata }) => metadataOptions(metadata),
 };
 
 /** The tool asks for subjects where none are given, and takes a comma or a blank for the end of one. */
-function subjectOptions({ name, subjects, mirror, sources }: StreamConfig): Options {
+function subjectOptions({ name, subjects, mirror, sources }: StreamConfig): CliOptions {
   if (subjects.some((one) => one === '' || /[,\s]/.test(one))) return null;
   if (subjects.length === 0) return mirror === null && sources.length === 0 ? [`--subjects=${name}`] : [];
   return subjects.map((one) => `--subjects=${one}`);
 }
 
 /** The tool takes keys up to the first colon or equals sign. */
-export function metadataOptions(metadata: Readonly<Record<string, string>>): Options {
+export function metadataOptions(metadata: Readonly<Record<string, string>>): CliOptions {
   const entries = Object.entries(metadata);
   if (entries.some(([key]) => key === '' || /[:=]/.test(key))) return null;
   return entries.map(([key, value]) => `--metadata=${key}=${value}`);
 }
 
-const sourceOption = (name: string, source: Source): readonly string[] => [
+const sourceOption = (name: string, source: StreamSourceConfig): readonly string[] => [
   `--${name}=${jsonText(writeConfig(sourceFields, source)).replace(/\n\s*/g, '')}`,
 ];
 
@@ -161,7 +163,7 @@ const unitsOfBytes = [
 ] as const;
 
 /** The tool reads 32 bits before the unit. */
-function byteOption(name: string, value: Limit): Options {
+function byteOption(name: string, value: Limit): CliOptions {
   if (value === 'unlimited') return [`--${name}=-1`];
   const bytes = BigInt(value);
   const unit = unitsOfBytes.find(([, size]) => bytes % size === 0n && bytes / size <= 2_147_483_647n);

@@ -6,7 +6,7 @@ import { worldStreams } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { draftsOf, readDrafts } from '../form/draft';
 import type { Field } from '../schema/field';
-import { codeOfUnknownField, knows } from '../schema/release';
+import { codeOfUnknownField, supportsRelease } from '../schema/release';
 import { effectiveStream } from './effective';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields';
 import { streamTemplates } from './templates';
@@ -44,13 +44,13 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
     ...fields.map((field) => ({ title: field, field, since: streamFields[field].since, ...streamSamples[field] })),
     ...Object.entries(moreStreamSamples)
       .map(([title, sample]) => ({ title, field: null, ...sample }))
-      .filter(({ since }) => knows(first, since)),
+      .filter(({ since }) => supportsRelease(first, since)),
   ];
   // Names of their own: a copy may know the one before for a moment more.
   it.each(samples.map((sample, index) => ({ ...sample, name: `RT${index}` })))('$title', async (sample) => {
     const { name, field, since, set, edit } = sample;
     const config = streamConfig({ name, subjects: ['RT.>'], ...set });
-    const refusal = knows(known, since) ? null : codeOfUnknownField(known);
+    const refusal = supportsRelease(known, since) ? null : codeOfUnknownField(known);
     if (refusal !== null) {
       const answer = await world.api('APP', `STREAM.CREATE.${name}`, streamRequest(typed(config)));
       expect(answer.error?.code).toBe(refusal);
@@ -58,7 +58,7 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
     }
     await world.make('APP', 'STREAM', name, streamRequest(typed(config)));
     try {
-      if (field !== null && !knows(known, since)) {
+      if (field !== null && !supportsRelease(known, since)) {
         // An older server says nothing of a field that it does not know: it is not in what it tells.
         expect((await told(name))[field]).toEqual(streamFields[field].default);
         return;
@@ -76,14 +76,14 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
 
   function mayChange(key: string): boolean {
     const { edit }: Field = streamFields[key as StreamField];
-    return edit.kind === 'fixed' || edit.since === undefined || knows(known, edit.since);
+    return edit.kind === 'fixed' || edit.since === undefined || supportsRelease(known, edit.since);
   }
 
   it.each(Object.entries(streamTemplates))('the template %s', async (_, template) => {
     const config = template.make({ name: 'T', replicas: 3, origins: ['ORIGIN'] });
     await world.make('APP', 'STREAM', config.name, streamRequest(typed(config)));
     const found = () => told(config.name);
-    if (knows(known, template.since)) await expect.poll(found, applied).toEqual(effective(config));
+    if (supportsRelease(known, template.since)) await expect.poll(found, applied).toEqual(effective(config));
     else await found();
     await world.remove('APP', 'STREAM', config.name);
   });

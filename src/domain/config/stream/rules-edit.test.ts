@@ -5,16 +5,16 @@ import { streamSamples } from '../../../testing/asset-config/stream-samples';
 import { consumerName } from '../../base/ids';
 import { parseVersion } from '../../base/version';
 import { hour, minute, second } from '../schema/duration';
-import type { Edited } from './context';
+import type { EditedStream } from './context';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from './fields';
 
 type Given = Partial<StreamConfig>;
-const edited = (before: Given, consumers: Edited['consumers'] = []): Edited => ({
+const edited = (before: Given, consumers: EditedStream['consumers'] = []): EditedStream => ({
   config: streamConfig({ name: 'S', subjects: ['s.>'], duplicateWindow: 2 * minute, ...before }),
   members: [],
   consumers,
 });
-const change = (before: Given, after: Given, version = '2.15.1', consumers: Edited['consumers'] = []) =>
+const change = (before: Given, after: Given, version = '2.15.1', consumers: EditedStream['consumers'] = []) =>
   errorsOf(
     { duplicateWindow: 2 * minute, ...after },
     { version: parseVersion(version), edited: edited(before, consumers) },

@@ -2,60 +2,70 @@ import { isSubject, isSubset, overlapBetween, subjectsOverlap } from '../schema/
 import { mappingFault, transformFault, type TransformFault } from '../schema/transform';
 import type { StreamContext } from './context';
 import type { StreamConfig } from './fields';
-import type { StreamFindings } from './findings';
+import type { StreamProblemCollector } from './problem-collector';
 
 /** The subjects that a stream takes in, and what it makes of them. `config` is as the server will have it. */
-export function checkSubjects(config: StreamConfig, context: StreamContext, find: StreamFindings): void {
+export function checkSubjects(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   for (const [index, subject] of config.subjects.entries()) {
     const path = `subjects.${index}` as const;
-    if (!isSubject(subject)) find.add('subjectInvalid', path, { subject });
+    if (!isSubject(subject)) problems.add('subjectInvalid', path, { subject });
     else {
-      checkReserved(subject, config, path, find);
-      checkOthers(subject, config.subjects.slice(0, index), path, find);
+      checkReserved(subject, config, path, problems);
+      checkOthers(subject, config.subjects.slice(0, index), path, problems);
     }
   }
-  checkOtherStreams(config, context, find);
-  checkTransform(config, context, find);
-  checkRepublish(config, find);
+  checkOtherStreams(config, context, problems);
+  checkTransform(config, context, problems);
+  checkRepublish(config, problems);
 }
 
 function checkOthers(
   subject: string,
   before: readonly string[],
   path: `subjects.${number}`,
-  find: StreamFindings,
+  problems: StreamProblemCollector,
 ): void {
   if (before.includes(subject)) {
-    find.add('subjectTwice', path, { subject });
+    problems.add('subjectTwice', path, { subject });
     return;
   }
   const other = before.find((one) => isSubject(one) && subjectsOverlap(one, subject));
-  if (other !== undefined) find.add('subjectsOverlapEachOther', path, { subject, other });
+  if (other !== undefined) problems.add('subjectsOverlapEachOther', path, { subject, other });
 }
 
 /** Subjects of the servers' own: what they hear there must not be answered. */
-function checkReserved(subject: string, config: StreamConfig, path: `subjects.${number}`, find: StreamFindings): void {
+function checkReserved(
+  subject: string,
+  config: StreamConfig,
+  path: `subjects.${number}`,
+  problems: StreamProblemCollector,
+): void {
   if (subject === '>') {
-    find.when(!config.noAck, 'allSubjectsNeedNoAck', [path, 'noAck']);
-    find.when(config.replicas > 1, 'allSubjectsNeedOneReplica', [path, 'replicas']);
+    problems.when(!config.noAck, 'allSubjectsNeedNoAck', [path, 'noAck']);
+    problems.when(config.replicas > 1, 'allSubjectsNeedOneReplica', [path, 'replicas']);
     return;
   }
   if (config.noAck) return;
   const own = ['$JS.>', '$JSC.>', '$NRG.>'].some((space) => subjectsOverlap(subject, space));
-  if (own && !isSubset(subject, '$JS.EVENT.>')) find.add('subjectOfJetStreamNeedsNoAck', [path, 'noAck'], { subject });
+  if (own && !isSubset(subject, '$JS.EVENT.>'))
+    problems.add('subjectOfJetStreamNeedsNoAck', [path, 'noAck'], { subject });
   if (subjectsOverlap(subject, '$SYS.>') && !isSubset(subject, '$SYS.ACCOUNT.>'))
-    find.add('subjectOfSystemNeedsNoAck', [path, 'noAck'], { subject });
+    problems.add('subjectOfSystemNeedsNoAck', [path, 'noAck'], { subject });
 }
 
 /** One subject, one stream: also through wildcards. */
-function checkOtherStreams(config: StreamConfig, { streams, edited }: StreamContext, find: StreamFindings): void {
+function checkOtherStreams(
+  config: StreamConfig,
+  { streams, edited }: StreamContext,
+  problems: StreamProblemCollector,
+): void {
   const self = edited?.config.name ?? config.name;
   for (const { name, config: other } of streams) {
     if (name === self) continue;
     const overlap = overlapBetween(config.subjects, other.subjects);
     if (overlap === null) continue;
     const index = config.subjects.indexOf(overlap.own);
-    find.add('subjectsOverlapStream', `subjects.${index}`, {
+    problems.add('subjectsOverlapStream', `subjects.${index}`, {
       subject: overlap.own,
       stream: name,
       other: overlap.other,
@@ -63,21 +73,25 @@ function checkOtherStreams(config: StreamConfig, { streams, edited }: StreamCont
   }
 }
 
-function checkTransform({ subjectTransform }: StreamConfig, { version }: StreamContext, find: StreamFindings): void {
+function checkTransform(
+  { subjectTransform }: StreamConfig,
+  { version }: StreamContext,
+  problems: StreamProblemCollector,
+): void {
   if (subjectTransform === null) return;
   const { source, destination } = subjectTransform;
-  if (source !== '' && !isSubject(source)) find.add('transformSource', 'subjectTransform.source', { source });
+  if (source !== '' && !isSubject(source)) problems.add('transformSource', 'subjectTransform.source', { source });
   const fault = mappingFault(source, destination, version);
-  if (fault) find.add('transformDestination', 'subjectTransform.destination', faultParameters(fault));
+  if (fault) problems.add('transformDestination', 'subjectTransform.destination', faultParameters(fault));
 }
 
 export const faultParameters = ({ kind, token }: TransformFault) => ({ fault: kind, token });
 
-function checkRepublish({ republish, subjects }: StreamConfig, find: StreamFindings): void {
+function checkRepublish({ republish, subjects }: StreamConfig, problems: StreamProblemCollector): void {
   if (republish === null) return;
   const { source, destination } = republish;
   const taken = subjects.find((subject) => subjectsOverlap(destination, subject));
-  if (taken !== undefined) find.add('republishCycle', ['republish.destination', 'subjects'], { subject: taken });
+  if (taken !== undefined) problems.add('republishCycle', ['republish.destination', 'subjects'], { subject: taken });
   const fault = transformFault(source, destination);
-  if (fault) find.add('republishInvalid', ['republish.destination', 'republish.source'], faultParameters(fault));
+  if (fault) problems.add('republishInvalid', ['republish.destination', 'republish.source'], faultParameters(fault));
 }

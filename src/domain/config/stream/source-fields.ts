@@ -26,4 +26,4 @@ export const sourceFields = {
 };
 
 export type Transform = ConfigOf<typeof transformFields>;
-export type Source = ConfigOf<typeof sourceFields>;
+export type StreamSourceConfig = ConfigOf<typeof sourceFields>;

@@ -1,6 +1,6 @@
 import { defaults } from '../schema/config';
 import { day, durationNs } from '../schema/duration';
-import type { Since } from '../schema/field';
+import type { SinceRelease } from '../schema/field';
 import { streamConfig, type StreamConfig } from './fields';
 import { sourceFields } from './source-fields';
 
@@ -15,7 +15,7 @@ interface TemplateInput {
 
 /** A proven set of settings for one purpose: a beginning, all of which may be changed. */
 export interface Template {
-  readonly since: Since;
+  readonly since: SinceRelease;
   /** How many streams it copies from. */
   readonly origins: 'none' | 'one' | 'some';
   readonly make: (input: TemplateInput) => StreamConfig;

@@ -1,18 +1,18 @@
 import { wholeSeconds } from '../schema/duration';
-import type { Exported } from '../schema/export';
-import { hclText, type Block } from '../schema/hcl';
-import { spellFields, type Names } from '../schema/spell';
+import type { ExportedConfig } from '../schema/export';
+import { exportFields, type ExportFieldNames } from '../schema/export-values';
+import { hclText, type HclBlock } from '../schema/hcl';
 import type { Json } from '../schema/write';
-import { asToolsTakeIt } from './effective';
+import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
-import type { Source, Transform } from './source-fields';
+import type { StreamSourceConfig, Transform } from './source-fields';
 
 /*
  * The resource `jetstream_stream` of Terraform's provider `nats-io/jetstream` (main of 2026-07-03). Its durations are whole
  * seconds.
  */
 
-const names: Names<typeof streamFields> = {
+const names: ExportFieldNames<typeof streamFields> = {
   name: 'name',
   description: 'description',
   subjects: 'subjects',
@@ -45,11 +45,11 @@ const names: Names<typeof streamFields> = {
 };
 
 /** A resource that Terraform makes the stream of. */
-export function terraformStream(given: StreamConfig): Exported<StreamField> {
-  const config = asToolsTakeIt(given);
-  const { written, missing } = spellFields(streamFields, config, names, wholeSeconds);
+export function terraformStream(given: StreamConfig): ExportedConfig<StreamField> {
+  const config = normalizeForTools(given);
+  const { written, missing } = exportFields(streamFields, config, names, wholeSeconds);
   const parts = partsOf(config);
-  const block: Block = {
+  const block: HclBlock = {
     head: ['resource', 'jetstream_stream', resourceLabel(config.name)],
     attributes: [...written, ...parts.attributes],
     blocks: parts.blocks,
@@ -63,7 +63,7 @@ function partsOf(config: StreamConfig) {
   const window = duplicateWindow !== 0 || mirror !== null || sources.length > 0 ? wholeSeconds(duplicateWindow) : 120;
   const attributes: (readonly [string, Json])[] = [['allow_direct', config.allowDirect]];
   const missing: StreamField[] = [];
-  const blocks: Block[] = [];
+  const blocks: HclBlock[] = [];
   if (window === null) missing.push('duplicateWindow');
   else attributes.push(['duplicate_window', shorter(window, config)]);
   if (config.noAck) attributes.push(['ack', false]);
@@ -96,7 +96,7 @@ function shorter(window: Json, { duplicateWindow, maxAge }: StreamConfig): Json 
   return duplicateWindow === 0 && age !== null && typeof window === 'number' && age < window ? age : window;
 }
 
-const transformBlock = ({ source, destination }: Transform): Block => ({
+const transformBlock = ({ source, destination }: Transform): HclBlock => ({
   head: ['subject_transform'],
   attributes: [
     ['source', source],
@@ -105,19 +105,19 @@ const transformBlock = ({ source, destination }: Transform): Block => ({
   blocks: [],
 });
 
-function sourceBlock(kind: 'mirror' | 'source', source: Source): Block {
+function sourceBlock(kind: 'mirror' | 'source', source: StreamSourceConfig): HclBlock {
   const { name, optStartSeq, optStartTime, filterSubject, external, consumer, subjectTransforms } = source;
   const attributes: (readonly [string, Json])[] = [['name', name]];
   if (optStartSeq !== 0) attributes.push(['start_seq', optStartSeq]);
   if (optStartTime !== null) attributes.push(['start_time', optStartTime]);
   if (filterSubject !== '') attributes.push(['filter_subject', filterSubject]);
-  const blocks: Block[] = subjectTransforms.map(transformBlock);
+  const blocks: HclBlock[] = subjectTransforms.map(transformBlock);
   if (external) blocks.push(plainBlock('external', { api: external.api, deliver: external.deliver }));
   if (consumer) blocks.push(plainBlock('consumer', { name: consumer.name, deliver_subject: consumer.deliverSubject }));
   return { head: [kind], attributes, blocks };
 }
 
-const plainBlock = (kind: string, values: Readonly<Record<string, string>>): Block => ({
+const plainBlock = (kind: string, values: Readonly<Record<string, string>>): HclBlock => ({
   head: [kind],
   attributes: Object.entries(values).filter(([, value]) => value !== ''),
   blocks: [],

@@ -12,13 +12,13 @@ import { clusterName, domainName } from '../../base/ids';
 import { placementContext } from '../../cluster/placement/constraints';
 import type { JszTotals } from '../../replies/jsz';
 import { minute } from '../schema/duration';
-import type { Room, StreamContext } from './context';
+import type { PlacementScope, StreamContext } from './context';
 import { streamConfig, type StreamConfig } from './fields';
 import { streamRules, type StreamRule } from './rules';
 import { isRefused, validateStream } from './validate';
 
 /** Three servers in three zones, as the tests with real ones have them. */
-function room(totals: Partial<JszTotals> = {}, names = ['n1', 'n2', 'n3']): Room {
+function room(totals: Partial<JszTotals> = {}, names = ['n1', 'n2', 'n3']): PlacementScope {
   const servers = names.map((name, index) =>
     aServer({ name, tags: [`az:${'abc'.charAt(index % 3)}`], leads: name === 'n1', totals }),
   );
@@ -136,7 +136,7 @@ describe('what is worth a thought and no refusal', () => {
 });
 
 describe('where the copies go', () => {
-  const withSilent = (...silent: readonly string[]): Room => {
+  const withSilent = (...silent: readonly string[]): PlacementScope => {
     const { fit, ...rest } = room();
     const servers = [...fit.servers.values()].map((server) =>
       silent.includes(server.name) ? { ...server, presence: { kind: 'neverHeard' as const } } : server,

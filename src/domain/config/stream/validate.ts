@@ -1,12 +1,12 @@
 import type { StreamContext } from './context';
 import { effectiveIn } from './effective';
 import type { StreamConfig } from './fields';
-import { StreamFindings } from './findings';
+import { StreamProblemCollector } from './problem-collector';
 import type { StreamProblem } from './rules';
 import { checkFeatures, checkIdentity, checkLimits } from './rules-basic';
-import { checkCopies } from './rules-copies';
+import { checkCapacity } from './rules-capacity';
 import { checkEdit } from './rules-edit';
-import { checkRoom } from './rules-room';
+import { checkSources } from './rules-sources';
 import { checkSubjects } from './rules-subjects';
 
 /**
@@ -15,16 +15,16 @@ import { checkSubjects } from './rules-subjects';
  * meets. What the context does not tell is not judged, so that the server still has the last word.
  */
 export function validateStream(config: StreamConfig, context: StreamContext): readonly StreamProblem[] {
-  const find = new StreamFindings();
+  const collector = new StreamProblemCollector();
   const effective = effectiveIn(context, config);
-  checkIdentity(config, context, find);
-  checkLimits(config, context, find);
-  checkFeatures(config, context, find);
-  checkCopies(config, context, find);
-  checkSubjects(effective, context, find);
-  checkEdit(effective, context, find);
-  checkRoom(effective, context, find);
-  return find.found;
+  checkIdentity(config, context, collector);
+  checkLimits(config, context, collector);
+  checkFeatures(config, context, collector);
+  checkSources(config, context, collector);
+  checkSubjects(effective, context, collector);
+  checkEdit(effective, context, collector);
+  checkCapacity(effective, context, collector);
+  return collector.found;
 }
 
 /** Would the server take it, as far as we know? */

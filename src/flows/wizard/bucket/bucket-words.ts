@@ -1,4 +1,4 @@
-import { keyValueFields, mostHistory, type BucketRule } from '../../../domain/config/stream/buckets';
+import { keyValueFields, maxKeyHistory, type BucketRule } from '../../../domain/config/stream/buckets';
 import type { Translate } from '../../../ui/translate';
 import type { FormWords } from '../form/words';
 import { streamWords } from '../stream/stream-words';
@@ -13,7 +13,7 @@ export function bucketWords(t: Translate): FormWords {
     label: (field) => (isField(field) ? t(`bucket-fields:label.${field}`) : field),
     help: (field) => (isField(field) ? t(`bucket-fields:help.${field}`) : ''),
     rule: (rule, parameters) =>
-      isRule(rule) ? t(`bucket-fields:rule.${rule}`, { most: mostHistory }) : ofStream.rule(rule, parameters),
+      isRule(rule) ? t(`bucket-fields:rule.${rule}`, { most: maxKeyHistory }) : ofStream.rule(rule, parameters),
   };
 }
 

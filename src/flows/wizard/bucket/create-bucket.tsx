@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { accountId, domainName, streamName } from '../../../domain/base/ids';
-import type { ConfigOf, Fields } from '../../../domain/config/schema/field';
+import type { ConfigFields, ConfigOf } from '../../../domain/config/schema/field';
 import type { BucketKind } from '../../../domain/config/stream/bucket-names';
 import {
   bucketPath,
@@ -67,7 +67,7 @@ export function CreateBucket({ kind }: { readonly kind: BucketKind }) {
 const noKeys = { config: emptyBuckets.keyValue, unknown: [] };
 const noObjects = { config: emptyBuckets.objects, unknown: [] };
 
-interface WizardProps<F extends Fields> {
+interface WizardProps<F extends ConfigFields> {
   readonly kind: BucketKind;
   readonly fields: F;
   readonly beginning: Beginning<F>;
@@ -75,7 +75,7 @@ interface WizardProps<F extends Fields> {
   readonly keys: DraftKeys;
 }
 
-function Wizard<F extends Fields>({ kind, fields, beginning, streamOf, keys }: WizardProps<F>) {
+function Wizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, keys }: WizardProps<F>) {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [search, set] = usePageSearch(bucketSearch);

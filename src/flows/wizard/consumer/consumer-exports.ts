@@ -4,7 +4,7 @@ import { natsConsumerAdd, natsConsumerEdit } from '../../../domain/config/consum
 import { terraformConsumer } from '../../../domain/config/consumer/terraform';
 import { consumerSettings } from '../../../domain/config/consumer/wire';
 import { jsonText } from '../../../domain/config/schema/json-text';
-import type { Unknown } from '../../../domain/config/schema/read';
+import type { UnknownField } from '../../../domain/config/schema/read';
 import { printable } from '../../../lib/plain-json';
 import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
@@ -17,7 +17,7 @@ export function consumerExports(
   words: FormWords,
   stream: string,
   config: ConsumerConfig,
-  unknown: readonly Unknown[],
+  unknown: readonly UnknownField[],
   isEdit: boolean,
 ): Readonly<Record<ExportForm, ExportText>> {
   const named = (fields: readonly string[]) => formatList(fields.map(words.label), 'comma');

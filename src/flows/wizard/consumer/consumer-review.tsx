@@ -6,7 +6,7 @@ import { effectiveConsumer } from '../../../domain/config/consumer/effective';
 import { consumerFields, nameOfConsumer, type ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
-import type { Unknown } from '../../../domain/config/schema/read';
+import type { UnknownField } from '../../../domain/config/schema/read';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
@@ -21,7 +21,7 @@ import { consumerExports } from './consumer-exports';
 interface ConsumerReviewProps {
   readonly stream: StreamKey;
   readonly config: ConsumerConfig;
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
   readonly leaveOut: (() => void) | null;
   readonly context: ConsumerContext;
   readonly command: Command;

@@ -5,7 +5,7 @@ import { effectiveConsumer } from '../../../domain/config/consumer/effective';
 import { consumerConfig, consumerFields, isPush, type ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { validateConsumer } from '../../../domain/config/consumer/validate';
 import { consumerSettings } from '../../../domain/config/consumer/wire';
-import { locksOf } from '../../../domain/config/form/lock';
+import { locksOf } from '../../../domain/config/form/field-locks';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';

@@ -1,7 +1,11 @@
 import { clsx } from 'clsx';
 import { approximate } from '../../../domain/base/count';
 import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
-import { deliveries, tries, type Fate } from '../../../domain/config/form/delivery';
+import {
+  previewDeliveries,
+  redeliverySchedule,
+  type ExampleDelivery,
+} from '../../../domain/config/form/delivery-preview';
 import { Panel } from '../../../ui/panel';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { formatDuration } from '../../../widgets/format';
@@ -9,7 +13,7 @@ import { formatDuration } from '../../../widgets/format';
 /** What a consumer would deliver of a small stream, and what happens to a message that is not acknowledged. */
 export function DeliveryPicture({ config }: { readonly config: ConsumerConfig }) {
   const { t } = useTranslation();
-  const fates = deliveries(config);
+  const fates = previewDeliveries(config);
   return (
     <Panel title={t('consumer-fields:preview.title')}>
       <div className="flex flex-col gap-3">
@@ -30,7 +34,7 @@ export function DeliveryPicture({ config }: { readonly config: ConsumerConfig })
 }
 
 /** One message: its subject above, the place in the order of deliveries below. */
-function Cell({ fate }: { readonly fate: Fate }) {
+function Cell({ fate }: { readonly fate: ExampleDelivery }) {
   const { t } = useTranslation();
   const { example, order } = fate;
   return (
@@ -53,7 +57,7 @@ function Cell({ fate }: { readonly fate: Fate }) {
   );
 }
 
-function fateWords(t: Translate, { example, order, why }: Fate): string {
+function fateWords(t: Translate, { example, order, why }: ExampleDelivery): string {
   const values = { sequence: example.sequence, subject: example.subject, number: order ?? 0 };
   return t(`consumer-fields:preview.fate.${why}`, values);
 }
@@ -61,7 +65,7 @@ function fateWords(t: Translate, { example, order, why }: Fate): string {
 function Acks({ config }: { readonly config: ConsumerConfig }) {
   const { t } = useTranslation();
   const { ackPolicy } = config;
-  const { again, ends, every } = tries(config);
+  const { again, ends, every } = redeliverySchedule(config);
   const isTried = ackPolicy === 'explicit' || ackPolicy === 'all';
   const time = (ns: number | bigint) => formatDuration(approximate(ns) / 1e6);
   return (

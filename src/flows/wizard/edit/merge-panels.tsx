@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Fields, Shape } from '../../../domain/config/schema/field';
+import type { ConfigFields, Shape } from '../../../domain/config/schema/field';
 import { Button } from '../../../ui/button';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
@@ -8,7 +8,7 @@ import type { FormWords } from '../form/words';
 import { valueWords } from '../value-words';
 import type { EditForm } from './use-edit-form';
 
-interface MergeProps<F extends Fields> {
+interface MergeProps<F extends ConfigFields> {
   readonly fields: F;
   readonly words: FormWords;
   readonly wizard: Pick<EditForm<F>, 'conflicts' | 'meanwhile' | 'choose'>;
@@ -17,7 +17,7 @@ interface MergeProps<F extends Fields> {
 }
 
 /** What others did while somebody typed: first what has to be chosen, then the review, beside what they changed. */
-export function Merge<F extends Fields>({ fields, words, wizard, children }: MergeProps<F>) {
+export function Merge<F extends ConfigFields>({ fields, words, wizard, children }: MergeProps<F>) {
   const { t } = useTranslation();
   const { conflicts, choose } = wizard;
   const meanwhile = wizard.meanwhile.filter(({ field }) => !conflicts.some((one) => one.field === field));

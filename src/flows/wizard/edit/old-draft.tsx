@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
-import { oldFields } from '../../../domain/config/form/kept-edit';
-import type { Fields } from '../../../domain/config/schema/field';
+import { legacyDraftFields } from '../../../domain/config/form/saved-edit';
+import type { ConfigFields } from '../../../domain/config/schema/field';
 import { forgetDraft, keptDraft, type DraftKeys } from '../../../state/kept-drafts';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/locale';
@@ -12,7 +12,7 @@ import type { FormWords } from '../form/words';
 import { valueWords } from '../value-words';
 import type { EditForm } from './use-edit-form';
 
-interface OldDraftProps<F extends Fields> {
+interface OldDraftProps<F extends ConfigFields> {
   readonly fields: F;
   readonly words: FormWords;
   readonly keys: DraftKeys;
@@ -20,13 +20,13 @@ interface OldDraftProps<F extends Fields> {
 }
 
 /** A draft of the first release: all fields as they were then, by the name of the cluster. It is offered, never filled in. */
-export function OldDraft<F extends Fields>({ fields, words, keys, wizard }: OldDraftProps<F>) {
+export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }: OldDraftProps<F>) {
   const { t } = useTranslation();
   const [old, setOld] = useState(() => keptDraft(keys.released));
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const { present, take } = wizard;
   const differing = useMemo(
-    () => (old === null ? [] : oldFields(fields, old.drafts, present.config)),
+    () => (old === null ? [] : legacyDraftFields(fields, old.drafts, present.config)),
     [fields, old, present],
   );
   if (old === null || differing.length === 0) return null;

@@ -1,33 +1,33 @@
 import { useMemo, useState } from 'react';
 import { useForm, useWatch, type FieldValues } from 'react-hook-form';
 import { deepEqual, keepIdentity } from '../../../domain/base/equality';
-import { adoptDrafts, draftsOf, type Drafts } from '../../../domain/config/form/draft';
+import { draftsOf, restoreDrafts, type Drafts } from '../../../domain/config/form/draft';
 import {
   beginEdit,
-  carryOver,
-  choose,
   conflictsOf,
   editedConfig,
+  rebaseEdit,
+  resolveConflict,
   typedFields,
-  type Conflict,
-  type Edit,
+  type ConfigEdit,
+  type EditConflict,
 } from '../../../domain/config/form/edit';
-import { keptForm, readKept } from '../../../domain/config/form/kept-edit';
-import type { Merged } from '../../../domain/config/form/merge';
-import { unknownFor } from '../../../domain/config/form/unknown';
+import type { MergeResult } from '../../../domain/config/form/merge';
+import { readSavedEdit, toSavedEdit } from '../../../domain/config/form/saved-edit';
+import { relocateUnknownFields } from '../../../domain/config/form/unknown-fields';
 import { changesBetween, type FieldChange } from '../../../domain/config/schema/diff';
-import type { Fields } from '../../../domain/config/schema/field';
+import type { ConfigFields } from '../../../domain/config/schema/field';
 import { keptDraft, type DraftKeys } from '../../../state/kept-drafts';
 import { useKeeping } from '../use-keeping';
 import type { Beginning, Progress, WizardForm } from '../wizard-form';
 
-export interface EditForm<F extends Fields> extends WizardForm<F> {
+export interface EditForm<F extends ConfigFields> extends WizardForm<F> {
   /** As it was told last. */
   readonly present: Beginning<F>;
   /** What others changed since the form was opened. */
   readonly meanwhile: readonly FieldChange<F>[];
-  readonly conflicts: readonly Conflict[];
-  readonly choose: (field: string, side: keyof Merged) => void;
+  readonly conflicts: readonly EditConflict[];
+  readonly choose: (field: string, side: keyof MergeResult) => void;
   /** Puts drafts of some fields into the form. */
   readonly take: (drafts: Drafts) => void;
   /** What is there now: the edit is carried over to it, unless it was sent. */
@@ -35,7 +35,7 @@ export interface EditForm<F extends Fields> extends WizardForm<F> {
 }
 
 /** What is typed of something that is there, kept for a reload. `isReviewed`: the form is not on screen now. */
-export function useEditForm<F extends Fields>(
+export function useEditForm<F extends ConfigFields>(
   fields: F,
   first: Beginning<F>,
   keys: DraftKeys,
@@ -44,12 +44,12 @@ export function useEditForm<F extends Fields>(
   const [present, setPresent] = useState(first);
   const [kept] = useState(() => keptDraft(keys.own));
   const [begun] = useState(() => {
-    const restored = kept && readKept(fields, kept);
-    return restored === null ? beginEdit(fields, first.config) : carryOver(fields, restored, first.config);
+    const restored = kept && readSavedEdit(fields, kept);
+    return restored === null ? beginEdit(fields, first.config) : rebaseEdit(fields, restored, first.config);
   });
   const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
-  const [{ opened, base }, setGround] = useState<Omit<Edit<F>, 'drafts'>>(begun);
-  const [replaced, setReplaced] = useState<Edit<F> | null>(null);
+  const [{ opened, base }, setGround] = useState<Omit<ConfigEdit<F>, 'drafts'>>(begun);
+  const [replaced, setReplaced] = useState<ConfigEdit<F> | null>(null);
   const [progress, setProgress] = useState<Progress>('typing');
   // Told apart from what it is made of: the library's types would follow drafts without end.
   const defaultValues: FieldValues = begun.drafts;
@@ -57,7 +57,7 @@ export function useEditForm<F extends Fields>(
   const values: unknown = useWatch({ control: form.control });
 
   const edit = useMemo(
-    () => ({ opened, base, drafts: adoptDrafts(fields, values, draftsOf(fields, base)) }),
+    () => ({ opened, base, drafts: restoreDrafts(fields, values, draftsOf(fields, base)) }),
     [fields, opened, base, values],
   );
   const { config, faults } = useMemo(() => editedConfig(fields, edit), [fields, edit]);
@@ -66,22 +66,22 @@ export function useEditForm<F extends Fields>(
   useKeeping(
     useMemo(() => [keys.own], [keys]),
     useMemo(
-      () => (isTouched && !isDone ? { ...keptForm(fields, edit), beside: null } : null),
+      () => (isTouched && !isDone ? { ...toSavedEdit(fields, edit), beside: null } : null),
       [fields, edit, isTouched, isDone],
     ),
     kept,
   );
 
-  const put = (next: Edit<F>) => {
+  const put = (next: ConfigEdit<F>) => {
     form.reset(next.drafts);
     setGround(next);
   };
-  const replace = (next: Edit<F>) => {
+  const replace = (next: ConfigEdit<F>) => {
     setReplaced(isTouched ? edit : null);
     setRestoredAt(null);
     put(next);
   };
-  const unknown = useMemo(() => unknownFor(fields, present, config), [fields, present, config]);
+  const unknown = useMemo(() => relocateUnknownFields(fields, present, config), [fields, present, config]);
   const [wasReviewed, setWasReviewed] = useState(isReviewed);
   if (wasReviewed !== isReviewed) {
     setWasReviewed(isReviewed);
@@ -120,14 +120,14 @@ export function useEditForm<F extends Fields>(
     ),
     conflicts: useMemo(() => conflictsOf(fields, edit, present.config), [fields, edit, present]),
     choose: (field, side) => {
-      const next = choose(fields, edit, present.config, { field, side });
+      const next = resolveConflict(fields, edit, present.config, { field, side });
       if (side === 'typed') put(next);
       else replace(next);
     },
     take: (drafts) => replace({ ...edit, drafts: { ...edit.drafts, ...drafts } }),
     follow: (told) => {
       if (progress !== 'typing') return;
-      const next = carryOver(fields, edit, told.config);
+      const next = rebaseEdit(fields, edit, told.config);
       if (!deepEqual(next, edit)) put(next);
       setPresent(keepIdentity(present, { config: told.config, unknown: told.unknown }));
     },

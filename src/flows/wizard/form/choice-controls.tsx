@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { Shape } from '../../../domain/config/schema/field';
-import { knows } from '../../../domain/config/schema/release';
+import { supportsRelease } from '../../../domain/config/schema/release';
 import { RadioField } from '../../../ui/choice-field';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
@@ -29,7 +29,7 @@ export function ChoiceControl({ place, shape }: { readonly place: Place; readonl
           label: words.option(place.path, option),
           help: joinSentences([
             words.optionHelp(place.path, option),
-            knows(version, since) ? '' : t('wizard:since', { since }),
+            supportsRelease(version, since) ? '' : t('wizard:since', { since }),
           ]),
         }))}
         disabled={notes.isLocked}

@@ -4,7 +4,7 @@ import { FormProvider, useForm, type FieldValues } from 'react-hook-form';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { consumerFields } from '../../../domain/config/consumer/fields';
 import { blankDrafts } from '../../../domain/config/form/draft';
-import type { EditLimit, Fields, Shape, Shapes } from '../../../domain/config/schema/field';
+import type { ConfigFields, EditRestriction, Shape, Shapes } from '../../../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../../../domain/config/stream/buckets';
 import { streamFields } from '../../../domain/config/stream/fields';
 import { speakEnglish } from '../../../testing/words';
@@ -38,7 +38,7 @@ function keysOf(shape: Shape, prefix = ''): readonly string[] {
 }
 
 interface FormProps {
-  readonly fields: Fields;
+  readonly fields: ConfigFields;
   readonly wordsOf: (t: Translate) => FormWords;
   readonly isLocked?: boolean;
 }
@@ -47,7 +47,7 @@ function Form({ fields, wordsOf, isLocked = false }: FormProps) {
   const { t } = useTranslation();
   const form = useForm({ defaultValues: expanded(fields) });
   const names = Object.keys(fields);
-  const locks = new Map<string, EditLimit>(isLocked ? names.map((name) => [name, 'stored']) : []);
+  const locks = new Map<string, EditRestriction>(isLocked ? names.map((name) => [name, 'stored']) : []);
   return (
     <FormProvider {...form}>
       <FormFrameProvider frame={{ fields, words: wordsOf(t), problems: [], locks, version: null, isTouched: false }}>
@@ -57,7 +57,7 @@ function Form({ fields, wordsOf, isLocked = false }: FormProps) {
   );
 }
 
-describe.each<[string, Fields, FormProps['wordsOf']]>([
+describe.each<[string, ConfigFields, FormProps['wordsOf']]>([
   ['stream', streamFields, streamWords],
   ['consumer', consumerFields, consumerWords],
   ['key-value bucket', keyValueFields, bucketWords],

@@ -1,18 +1,18 @@
 import { createContext, use, type ReactNode } from 'react';
 import type { Limit } from '../../../domain/base/count';
 import type { Version } from '../../../domain/base/version';
-import type { EditLimit, Fields } from '../../../domain/config/schema/field';
+import type { ConfigFields, EditRestriction } from '../../../domain/config/schema/field';
 import { invariant } from '../../../lib/invariant';
 import type { ShownProblem } from './problems';
 import type { FormWords } from './words';
 
 /** What every control of a form needs to know. */
 export interface FormFrame {
-  readonly fields: Fields;
+  readonly fields: ConfigFields;
   readonly words: FormWords;
   readonly problems: readonly ShownProblem[];
   /** Fields that cannot be changed, and why. */
-  readonly locks: ReadonlyMap<string, EditLimit>;
+  readonly locks: ReadonlyMap<string, EditRestriction>;
   /** Something was typed: an empty form is not scolded field by field. */
   readonly isTouched: boolean;
   /** The lowest in the cluster; `null`: not known. */

@@ -1,4 +1,4 @@
-import type { Group } from '../../../domain/config/schema/field';
+import type { FieldGroup } from '../../../domain/config/schema/field';
 import { Button } from '../../../ui/button';
 import { EmptyState } from '../../../ui/empty-state';
 import { FilterField } from '../../../ui/filter-field';
@@ -38,7 +38,7 @@ export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupL
           action={<Button onClick={() => setText('')}>{t('wizard:searchClear')}</Button>}
         />
       ) : (
-        groups.map((group: Group) => (
+        groups.map((group: FieldGroup) => (
           <Panel key={group} title={t(`wizard:group.${group}`)}>
             <FieldGrid fields={found.filter(([, shape]) => shape.group === group).map(([field]) => field)} />
           </Panel>

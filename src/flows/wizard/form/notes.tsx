@@ -1,5 +1,5 @@
 import type { Shape } from '../../../domain/config/schema/field';
-import { knows } from '../../../domain/config/schema/release';
+import { supportsRelease } from '../../../domain/config/schema/release';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { useFormFrame } from './frame';
@@ -39,7 +39,7 @@ export function useNotes({ path, shape, help }: Place, whole = false): PlaceNote
       ...(lock === undefined ? [] : [t(`wizard:locked.${lock}`)]),
       ...(help === '' || lock !== undefined ? [] : [help]),
       ...(field?.irreversible === true && lock === undefined ? [t('wizard:final')] : []),
-      ...(knows(version, shape.since) ? [] : [t('wizard:since', { since: shape.since })]),
+      ...(supportsRelease(version, shape.since) ? [] : [t('wizard:since', { since: shape.since })]),
     ],
   };
 }

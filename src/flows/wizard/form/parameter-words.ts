@@ -1,4 +1,4 @@
-import type { Parameter } from '../../../domain/config/schema/problem';
+import type { ProblemParameter } from '../../../domain/config/schema/problem';
 import { formatList, formatNumber } from '../../../ui/locale';
 import type { MessageValues } from '../../../ui/translate';
 import { formatBytes, formatCount } from '../../../widgets/format';
@@ -9,9 +9,9 @@ const most = 6;
 
 /** A problem's parameters as message values. `inBytes`: its numbers are bytes. `counted`: the one that selects the plural form. */
 export function parameterWords(
-  parameters: Readonly<Record<string, Parameter>>,
+  parameters: Readonly<Record<string, ProblemParameter>>,
   inBytes: boolean,
-  counted: Parameter | undefined,
+  counted: ProblemParameter | undefined,
 ): MessageValues {
   return {
     ...Object.fromEntries(Object.entries(parameters).map(([name, value]) => [name, wordsOf(value, inBytes)] as const)),
@@ -19,7 +19,7 @@ export function parameterWords(
   };
 }
 
-function wordsOf(value: Parameter, inBytes: boolean): string {
+function wordsOf(value: ProblemParameter, inBytes: boolean): string {
   if (typeof value === 'number' || typeof value === 'bigint') return inBytes ? formatBytes(value) : formatCount(value);
   if (typeof value === 'string') return shorten(literal(value), 80);
   const rest = value.length - most;

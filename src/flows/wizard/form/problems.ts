@@ -1,6 +1,6 @@
 import type { DraftFault } from '../../../domain/config/form/draft';
 import type { Shapes } from '../../../domain/config/schema/field';
-import type { Parameter } from '../../../domain/config/schema/problem';
+import type { ProblemParameter } from '../../../domain/config/schema/problem';
 import { joinSentences } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import { labelOfPath } from './path';
@@ -25,7 +25,7 @@ interface AnyProblem {
   readonly severity: 'error' | 'warning';
   readonly fields: readonly string[];
   readonly code: number | null;
-  readonly parameters: Readonly<Record<string, Parameter>>;
+  readonly parameters: Readonly<Record<string, ProblemParameter>>;
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   parseBytes,
   parseCount,
   parseDuration,
-  parseMoment,
+  parseTimestamp,
 } from '../../../domain/config/form/units';
 import type { Shape } from '../../../domain/config/schema/field';
 import { formatList, joinFacts } from '../../../ui/locale';
@@ -41,7 +41,7 @@ export function readBack(shape: Shape, typed: string): string | null {
         : null;
     }
     case 'time': {
-      const read = parseMoment(text);
+      const read = parseTimestamp(text);
       return read.ok && read.value !== text ? read.value : null;
     }
     case 'name':

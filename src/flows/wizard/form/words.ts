@@ -1,5 +1,5 @@
 import type { PartName } from '../../../domain/config/schema/field';
-import type { Parameter } from '../../../domain/config/schema/problem';
+import type { ProblemParameter } from '../../../domain/config/schema/problem';
 
 /** The words of one catalogue of fields: of streams, or of consumers. */
 export interface FormWords {
@@ -9,5 +9,5 @@ export interface FormWords {
   readonly optionHelp: (field: string, value: string) => string;
   readonly partLabel: (part: PartName, field: string) => string;
   readonly partHelp: (part: PartName, field: string) => string;
-  readonly rule: (rule: string, parameters: Readonly<Record<string, Parameter>>) => string;
+  readonly rule: (rule: string, parameters: Readonly<Record<string, ProblemParameter>>) => string;
 }

@@ -3,7 +3,7 @@ import type { StreamConfigResult } from '../../../domain/account/queries/queries
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { jsonText } from '../../../domain/config/schema/json-text';
-import type { Edited } from '../../../domain/config/stream/context';
+import type { EditedStream } from '../../../domain/config/stream/context';
 import { streamFields } from '../../../domain/config/stream/fields';
 import { streamRequest } from '../../../domain/config/stream/wire';
 import type { DraftKeys } from '../../../state/kept-drafts';
@@ -57,7 +57,7 @@ function Edit({ stream, detail, keys, title }: EditProps) {
   const { present } = wizard;
   const [stored, setStored] = useState(detail.stored);
   const members = membersOf(model ?? null).join('\n');
-  const edited: Edited = useMemo(
+  const edited: EditedStream = useMemo(
     () => ({
       config: present.config,
       members: membersOf(model ?? null),

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { approximate } from '../../../domain/base/count';
 import { freeBytes } from '../../../domain/cluster/placement/constraints';
-import { estimate, type Estimate } from '../../../domain/config/form/estimate';
+import { estimateStorage, type StorageEstimate } from '../../../domain/config/form/estimate';
 import { parseBytes, parseCount } from '../../../domain/config/form/units';
 import type { StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { fittingServers } from '../../../domain/config/stream/fitting';
+import { previewPlacement } from '../../../domain/config/stream/placement-preview';
 import { TextField } from '../../../ui/field';
 import { KeyValues } from '../../../ui/key-values';
 import { joinFacts } from '../../../ui/locale';
@@ -29,7 +29,7 @@ export function Estimates({ config, context }: EstimatesProps) {
   const [perSecond, bytes] = [parseCount(rate), parseBytes(size)];
   const told =
     perSecond.ok && bytes.ok && perSecond.value >= 0 && bytes.value >= 0
-      ? estimate(config, { rate: approximate(perSecond.value), size: approximate(bytes.value) })
+      ? estimateStorage(config, { rate: approximate(perSecond.value), size: approximate(bytes.value) })
       : null;
   const copies = Math.max(Number(config.replicas), 1);
   const least = leastFree(config, context);
@@ -84,7 +84,7 @@ export function Estimates({ config, context }: EstimatesProps) {
 const bytesText = (value: number) => formatBytes(Math.round(value));
 
 /** The size at which the stream stops growing, which limit stops it, and when. */
-function whenFull(t: Translate, { settled, by, fullAfter, isLimitedPerSubject }: Estimate): string {
+function whenFull(t: Translate, { settled, by, fullAfter, isLimitedPerSubject }: StorageEstimate): string {
   if (settled === null || by === null)
     return t(isLimitedPerSubject ? 'wizard:estimate.growsBySubjects' : 'wizard:estimate.grows');
   const facts = [t('wizard:estimate.perReplica', { size: bytesText(settled) }), t(`wizard:estimate.limitedBy.${by}`)];
@@ -99,7 +99,11 @@ function whenFull(t: Translate, { settled, by, fullAfter, isLimitedPerSubject }:
 }
 
 /** How the estimate compares with the free space of the fullest eligible server. */
-function capacityNote(t: Translate, { settled, bytesPerDay, isLimitedPerSubject }: Estimate, least: number): string {
+function capacityNote(
+  t: Translate,
+  { settled, bytesPerDay, isLimitedPerSubject }: StorageEstimate,
+  least: number,
+): string {
   const free = bytesText(least);
   if (settled !== null && settled > least) return t('wizard:estimate.tooMuch', { free });
   if (settled !== null || isLimitedPerSubject || bytesPerDay <= 0) return t('wizard:estimate.room', { free });
@@ -112,7 +116,7 @@ function capacityNote(t: Translate, { settled, bytesPerDay, isLimitedPerSubject 
 /** Free bytes of the fullest server that could hold a copy; `null`: none has a limit, or none is known. */
 function leastFree(config: StreamConfig, { room }: StreamContext): number | null {
   if (room === null) return null;
-  const free = fittingServers(config, room).candidates.flatMap(({ server, obstacles }) => {
+  const free = previewPlacement(config, room).candidates.flatMap(({ server, obstacles }) => {
     const model = room.fit.servers.get(server);
     const bytes = model === undefined || obstacles.length > 0 ? null : freeBytes(model, config.storage);
     return bytes === null || bytes === 'unlimited' ? [] : [approximate(bytes)];

@@ -1,8 +1,8 @@
 import { deepEqual } from '../../../domain/base/equality';
 import { freeBytes } from '../../../domain/cluster/placement/constraints';
-import type { Room, StreamContext } from '../../../domain/config/stream/context';
+import type { PlacementScope, StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { fittingServers, type Candidate } from '../../../domain/config/stream/fitting';
+import { previewPlacement, type PlacementCandidate } from '../../../domain/config/stream/placement-preview';
 import { joinFacts, joinSentences } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { Panel } from '../../../ui/panel';
@@ -24,7 +24,7 @@ export function PlacementPreview({ config, context }: PlacementPreviewProps) {
   if (room === null) return null;
   const held = edited === null || movesAway(config, edited.config) ? [] : edited.members;
   const needed = Math.max(Number(config.replicas), 1) - held.length;
-  const { cluster, candidates, sure, silent } = fittingServers(config, room, held);
+  const { cluster, candidates, sure, silent } = previewPlacement(config, room, held);
   return (
     <Panel title={t('wizard:placement.title')} padding="none">
       <div className="flex flex-col gap-1 px-3 py-2 text-text-2" data-testid="wizard-placement" data-sure={sure}>
@@ -58,7 +58,15 @@ export function PlacementPreview({ config, context }: PlacementPreviewProps) {
   );
 }
 
-function Row({ candidate, room, config }: { candidate: Candidate; room: Room; config: StreamConfig }) {
+function Row({
+  candidate,
+  room,
+  config,
+}: {
+  candidate: PlacementCandidate;
+  room: PlacementScope;
+  config: StreamConfig;
+}) {
   const { t } = useTranslation();
   const { server, obstacles } = candidate;
   const model = room.fit.servers.get(server);

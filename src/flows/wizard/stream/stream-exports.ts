@@ -1,6 +1,6 @@
 import { jsonText } from '../../../domain/config/schema/json-text';
-import type { Unknown } from '../../../domain/config/schema/read';
-import { asToolsTakeIt } from '../../../domain/config/stream/effective';
+import type { UnknownField } from '../../../domain/config/schema/read';
+import { normalizeForTools } from '../../../domain/config/stream/effective';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { kubernetesStream } from '../../../domain/config/stream/kubernetes';
 import { natsStreamAdd, natsStreamEdit } from '../../../domain/config/stream/nats-command';
@@ -17,7 +17,7 @@ export function streamExports(
   t: Translate,
   words: FormWords,
   config: StreamConfig,
-  unknown: readonly Unknown[],
+  unknown: readonly UnknownField[],
   isEdit: boolean,
 ): Readonly<Record<ExportForm, ExportText>> {
   const named = (fields: readonly string[]) => formatList(fields.map(words.label), 'comma');
@@ -33,7 +33,7 @@ export function streamExports(
           text: add.text,
           note: add.byFile.length === 0 ? '' : t('wizard:review.byFile', { fields: named(add.byFile) }),
         },
-    json: { text: printable(jsonText(streamRequest(asToolsTakeIt(config), unknown))), note: '' },
+    json: { text: printable(jsonText(streamRequest(normalizeForTools(config), unknown))), note: '' },
     kubernetes: { text: kubernetes.text, note: note(kubernetes.missing) },
     terraform: { text: terraform.text, note: note(terraform.missing) },
   };

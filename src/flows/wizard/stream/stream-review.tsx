@@ -2,7 +2,7 @@ import type { Command } from '../../../domain/actions/commands/command';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
 import { jsonText } from '../../../domain/config/schema/json-text';
-import type { Unknown } from '../../../domain/config/schema/read';
+import type { UnknownField } from '../../../domain/config/schema/read';
 import { streamChanges } from '../../../domain/config/stream/diff';
 import { effectiveIn } from '../../../domain/config/stream/effective';
 import { streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
@@ -22,7 +22,7 @@ import type { KnownContext } from './use-stream-context';
 
 interface StreamReviewProps {
   readonly config: StreamConfig;
-  readonly unknown: readonly Unknown[];
+  readonly unknown: readonly UnknownField[];
   readonly leaveOut: (() => void) | null;
   readonly known: KnownContext;
   /** The command with the configuration as it will be sent. */

@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
 import type { Command } from '../../../domain/actions/commands/command';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
-import { locksOf } from '../../../domain/config/form/lock';
-import type { Edited } from '../../../domain/config/stream/context';
+import { locksOf } from '../../../domain/config/form/field-locks';
+import type { EditedStream } from '../../../domain/config/stream/context';
 import { effectiveIn } from '../../../domain/config/stream/effective';
 import { streamConfig, streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
@@ -24,7 +24,7 @@ interface StreamWizardProps {
   readonly domain: DomainName;
   readonly wizard: WizardForm<typeof streamFields>;
   /** `null`: it is to be made. */
-  readonly edited: Edited | null;
+  readonly edited: EditedStream | null;
   readonly step: Step;
   readonly hrefOf: (step: Step) => string;
   readonly onStep: (step: Step) => void;

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
-import type { Edited, Room, StreamContext } from '../../../domain/config/stream/context';
+import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
 import { useStatus } from '../../../state/use-engine-state';
 import { useInside, type Inside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
@@ -24,7 +24,7 @@ export interface KnownContext {
 }
 
 /** What the page and the account tell, for a configuration to be held against. */
-export function useStreamContext(account: AccountId, domain: DomainName, edited: Edited | null): KnownContext {
+export function useStreamContext(account: AccountId, domain: DomainName, edited: EditedStream | null): KnownContext {
   const { t } = useTranslation();
   const servers = useServers();
   const connectedTo = useStatus()?.connectedTo ?? null;
@@ -35,7 +35,7 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
   const limits = useInside('accountLimits', { account, domain }, { every: pause });
   return useMemo(() => {
     const rows = servers.rows;
-    const room: Room = {
+    const room: PlacementScope = {
       fit: placementContext(rows),
       domain,
       cluster: rows.find(({ name }) => name === connectedTo)?.cluster ?? null,

@@ -1,24 +1,31 @@
 import { add, compare, subtract, type Count, type Limit } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ServerModel } from '../../cluster/model/cluster-model';
-import { limitsFor, type AccountLimits, type Edited, type Limits, type Room, type StreamContext } from './context';
+import {
+  limitsFor,
+  type AccountLimits,
+  type EditedStream,
+  type Limits,
+  type PlacementScope,
+  type StreamContext,
+} from './context';
 import type { StreamConfig } from './fields';
-import type { StreamFindings } from './findings';
-import { fittingServers } from './fitting';
+import { previewPlacement } from './placement-preview';
+import type { StreamProblemCollector } from './problem-collector';
 import { maxReplicas } from './rules-basic';
 
 /** Servers and the account's limits. `config` is as the server will have it. */
-export function checkRoom(config: StreamConfig, context: StreamContext, find: StreamFindings): void {
+export function checkCapacity(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const { room, limits, edited } = context;
   if (room !== null) {
-    checkPlacement(config, room, edited, find);
-    if (edited !== null) checkMetaLeader(config, room, edited, find);
+    checkPlacement(config, room, edited, problems);
+    if (edited !== null) checkMetaLeader(config, room, edited, problems);
   }
-  if (limits !== null) checkAccount(config, limits, context, find);
+  if (limits !== null) checkAccount(config, limits, context, problems);
 }
 
 /** How many servers are to be found, and beside which. `null`: the update chooses none. */
-function wanted(config: StreamConfig, edited: Edited | null) {
+function replicasToPlace(config: StreamConfig, edited: EditedStream | null) {
   const replicas = Math.max(1, Number(config.replicas));
   if (edited === null) return { replicas, held: [] };
   const moves = config.placement !== null && !deepEqual(config.placement, edited.config.placement);
@@ -27,27 +34,32 @@ function wanted(config: StreamConfig, edited: Edited | null) {
   return grows ? { replicas: replicas - edited.members.length, held: edited.members } : null;
 }
 
-function checkPlacement(config: StreamConfig, room: Room, edited: Edited | null, find: StreamFindings): void {
-  const choice = wanted(config, edited);
+function checkPlacement(
+  config: StreamConfig,
+  room: PlacementScope,
+  edited: EditedStream | null,
+  problems: StreamProblemCollector,
+): void {
+  const choice = replicasToPlace(config, edited);
   // A number that no cluster could have is another rule's matter.
   if (choice === null || room.fit.servers.size === 0 || config.replicas > maxReplicas) return;
-  const { sure, silent, unknown, cluster, candidates } = fittingServers(config, room, choice.held);
+  const { sure, silent: notResponding, unknown, cluster, candidates } = previewPlacement(config, room, choice.held);
   if (sure >= choice.replicas) return;
   const quorum = Math.floor((choice.replicas + choice.held.length) / 2) + 1;
   const online = sure + choice.held.length;
   const parameters = { replicas: choice.replicas, fitting: sure, cluster: cluster ?? '' };
-  if (sure + silent >= choice.replicas && online >= quorum) {
-    find.add('placementOnSilent', 'replicas', { ...parameters, silent });
+  if (sure + notResponding >= choice.replicas && online >= quorum) {
+    problems.add('placementOnSilent', 'replicas', { ...parameters, silent: notResponding });
     return;
   }
-  if (sure + silent + unknown >= choice.replicas && unknown > 0) {
-    find.add('placementUnknown', 'replicas', { ...parameters, unknown });
+  if (sure + notResponding + unknown >= choice.replicas && unknown > 0) {
+    problems.add('placementUnknown', 'replicas', { ...parameters, unknown });
     return;
   }
   const kinds = new Set(candidates.flatMap(({ obstacles }) => obstacles.map(({ kind }) => kind)));
   const byTags = config.placement !== null && config.placement.tags.length > 0;
   const byRoom = kinds.has('noRoom');
-  find.add(
+  problems.add(
     'placementImpossible',
     [
       'replicas',
@@ -60,7 +72,12 @@ function checkPlacement(config: StreamConfig, room: Room, edited: Edited | null,
 }
 
 /** An update that reserves more is also weighed on the meta leader itself, whether or not it holds a copy (2.10 to 2.15). */
-function checkMetaLeader(config: StreamConfig, room: Room, edited: Edited, find: StreamFindings): void {
+function checkMetaLeader(
+  config: StreamConfig,
+  room: PlacementScope,
+  edited: EditedStream,
+  problems: StreamProblemCollector,
+): void {
   const leader = [...room.fit.servers.values()].find(
     ({ domain, metaRole }) => domain === room.domain && metaRole === 'leader',
   );
@@ -69,7 +86,7 @@ function checkMetaLeader(config: StreamConfig, room: Room, edited: Edited, find:
   const free = unreserved(leader, config.storage);
   if (free === null || compare(more, free) <= 0) return;
   const rule = config.storage === 'memory' ? 'metaLeaderMemory' : 'metaLeaderStorage';
-  find.add(rule, 'maxBytes', { server: leader.name, free, needed: more });
+  problems.add(rule, 'maxBytes', { server: leader.name, free, needed: more });
 }
 
 function unreserved({ totals }: ServerModel, storage: StreamConfig['storage']): Count | null {
@@ -84,33 +101,41 @@ function bytesOf({ maxBytes }: Pick<StreamConfig, 'maxBytes'>): Count {
   return maxBytes === 'unlimited' || maxBytes <= 0 ? 0 : maxBytes;
 }
 
-function checkAccount(config: StreamConfig, limits: Limits, context: StreamContext, find: StreamFindings): void {
+function checkAccount(
+  config: StreamConfig,
+  limits: Limits,
+  context: StreamContext,
+  problems: StreamProblemCollector,
+): void {
   const own = limitsFor(limits, Number(config.replicas));
   if (own === null) {
-    find.add('accountHasNoTier', 'replicas', { replicas: config.replicas });
+    problems.add('accountHasNoTier', 'replicas', { replicas: config.replicas });
     return;
   }
   const alike = context.streams.filter(
     ({ name, config: other }) =>
       name !== config.name && (limits.kind === 'flat' || Number(other.replicas) === Number(config.replicas)),
   );
-  const most = positive(own.maxStreams);
-  if (context.edited === null && most !== null)
-    find.when(compare(alike.length, most) >= 0, 'accountStreams', 'name', { streams: alike.length, most });
+  const maxAllowed = positive(own.maxStreams);
+  if (context.edited === null && maxAllowed !== null)
+    problems.when(compare(alike.length, maxAllowed) >= 0, 'accountStreams', 'name', {
+      streams: alike.length,
+      most: maxAllowed,
+    });
   const consumers = positive(own.maxConsumers);
   if (consumers !== null && config.maxConsumers !== 'unlimited')
-    find.when(compare(config.maxConsumers, consumers) > 0, 'accountConsumers', 'maxConsumers', { most: consumers });
-  if (checkStreamBytes(config, own, find)) checkReservation(config, own, limits, alike, find);
+    problems.when(compare(config.maxConsumers, consumers) > 0, 'accountConsumers', 'maxConsumers', { most: consumers });
+  if (checkStreamBytes(config, own, problems)) checkReservation(config, own, limits, alike, problems);
 }
 
 /** False: the stream alone is too large, or not limited where it has to be. */
-function checkStreamBytes(config: StreamConfig, own: AccountLimits, find: StreamFindings): boolean {
+function checkStreamBytes(config: StreamConfig, own: AccountLimits, problems: StreamProblemCollector): boolean {
   const bytes = bytesOf(config);
-  const most = positive(config.storage === 'memory' ? own.memoryMaxStreamBytes : own.storageMaxStreamBytes);
+  const maxAllowed = positive(config.storage === 'memory' ? own.memoryMaxStreamBytes : own.storageMaxStreamBytes);
   const missing = own.maxBytesRequired && bytes === 0;
-  const beyond = most !== null && compare(bytes, most) > 0;
-  find.when(missing, 'accountNeedsMaxBytes', 'maxBytes');
-  find.when(beyond, 'accountStreamBytes', 'maxBytes', { most: most ?? 0 });
+  const beyond = maxAllowed !== null && compare(bytes, maxAllowed) > 0;
+  problems.when(missing, 'accountNeedsMaxBytes', 'maxBytes');
+  problems.when(beyond, 'accountStreamBytes', 'maxBytes', { most: maxAllowed ?? 0 });
   return !missing && !beyond;
 }
 
@@ -120,10 +145,10 @@ function checkReservation(
   own: AccountLimits,
   limits: Limits,
   alike: StreamContext['streams'],
-  find: StreamFindings,
+  problems: StreamProblemCollector,
 ): void {
-  const most = config.storage === 'memory' ? own.maxMemory : own.maxStorage;
-  if (most === 'unlimited' || most < 0) return;
+  const maxAllowed = config.storage === 'memory' ? own.maxMemory : own.maxStorage;
+  if (maxAllowed === 'unlimited' || maxAllowed < 0) return;
   const times = (one: StreamConfig) => (limits.kind === 'tiered' ? 1 : Math.max(1, Number(one.replicas)));
   const needed = (one: StreamConfig) => BigInt(bytesOf(one)) * BigInt(times(one));
   const reserved = alike
@@ -131,9 +156,9 @@ function checkReservation(
     .reduce<Count>((sum, { config: other }) => add(sum, needed(other)), 0);
   // Without a limit of its own a stream counts as one byte when it is made.
   const mine = bytesOf(config) === 0 ? 1 : needed(config);
-  if (compare(add(reserved, mine), most) <= 0) return;
+  if (compare(add(reserved, mine), maxAllowed) <= 0) return;
   const rule = config.storage === 'memory' ? 'accountMemory' : 'accountStorage';
-  find.add(rule, ['maxBytes', 'replicas'], { reserved, needed: needed(config), most });
+  problems.add(rule, ['maxBytes', 'replicas'], { reserved, needed: needed(config), most: maxAllowed });
 }
 
 /** In an account's limits 0 and less stand for none. */

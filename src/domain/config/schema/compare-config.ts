@@ -2,12 +2,12 @@ import { isRecord } from '../../../lib/is-record';
 import type { Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
-import type { Mark } from './diff';
+import { canonicalTime } from './canonical-time';
+import type { ChangeMark } from './diff';
 import type { ConfigOf, Shape, Shapes } from './field';
 import { jsonText, parseJsonText } from './json-text';
-import { moment } from './moment';
-import type { Problem } from './problem';
-import type { Misread, Reading, Unknown } from './read';
+import type { ValidationProblem } from './problem';
+import type { InvalidField, ParsedConfig, UnknownField } from './read';
 import { isObject, writeConfig, type Json, type JsonObject } from './write';
 
 /**
@@ -32,7 +32,7 @@ export interface ConfigProblem {
 }
 
 /** A configuration that is asked for, held against the one that is there. */
-export interface HeldConfig {
+export interface ConfigComparison {
   /** The one that is there, as text in one order; `null`: nothing of that name. */
   readonly present: ConfigText | null;
   /** When it was made, as told: another one of the same name is another one. */
@@ -65,7 +65,7 @@ export interface HeldConfig {
  */
 
 /** Of what is asked for nothing can be said. */
-export const nothingHeld: HeldConfig = {
+export const emptyComparison: ConfigComparison = {
   present: null,
   created: '',
   body: null,
@@ -83,10 +83,10 @@ export const nothingHeld: HeldConfig = {
 };
 
 /** Reads what is asked for; problems where it is no configuration. */
-export function readAsked<Config>(
+export function readRequestedConfig<Config>(
   text: string,
-  read: (json: unknown) => Reading<Config>,
-): { readonly reading: Reading<Config> | null; readonly problems: readonly ConfigProblem[] } {
+  read: (json: unknown) => ParsedConfig<Config>,
+): { readonly reading: ParsedConfig<Config> | null; readonly problems: readonly ConfigProblem[] } {
   const parsed = parseJsonText(text);
   if (!parsed.ok) return { reading: null, problems: [{ rule: parsed.error, field: '' }] };
   const reading = read(parsed.value);
@@ -94,7 +94,7 @@ export function readAsked<Config>(
 }
 
 /** What holds something else than it should, or a word of a newer server. */
-export function misreadProblems(misread: readonly Misread[]): readonly ConfigProblem[] {
+export function misreadProblems(misread: readonly InvalidField[]): readonly ConfigProblem[] {
   return misread.map(({ path, why }) => ({ rule: why, field: path.join('.') }));
 }
 
@@ -102,18 +102,21 @@ export function misreadProblems(misread: readonly Misread[]): readonly ConfigPro
  * The unknown fields that are asked for, and those that are there: an update that left one out would reset it. Not those in
  * items of lists: only who asks knows where an item went.
  */
-export function keptUnknown(asked: readonly Unknown[], present: readonly Unknown[]): readonly Unknown[] {
-  const given = new Set(asked.map(pathText));
-  const isInItem = ({ path }: Unknown) => path.some((step) => typeof step === 'number');
-  return [...asked, ...present.filter((one) => !given.has(pathText(one)) && !isInItem(one))];
+export function mergeUnknownFields(
+  requested: readonly UnknownField[],
+  present: readonly UnknownField[],
+): readonly UnknownField[] {
+  const given = new Set(requested.map(pathText));
+  const isInItem = ({ path }: UnknownField) => path.some((step) => typeof step === 'number');
+  return [...requested, ...present.filter((one) => !given.has(pathText(one)) && !isInItem(one))];
 }
 
 /** What differs, in the catalogue's order and then what is not in it. `final`: the fields whose change is. */
-export function changesOf<F extends Shapes>(
+export function configChanges<F extends Shapes>(
   fields: F,
-  before: Reading<ConfigOf<F>>,
-  after: Pick<Reading<ConfigOf<F>>, 'config' | 'unknown'>,
-  markOf: (field: keyof F & string) => Mark,
+  before: ParsedConfig<ConfigOf<F>>,
+  after: Pick<ParsedConfig<ConfigOf<F>>, 'config' | 'unknown'>,
+  markOf: (field: keyof F & string) => ChangeMark,
 ): readonly ConfigChange[] {
   const written = { before: writeConfig(fields, before.config), after: writeConfig(fields, after.config) };
   const known = differingKeys(fields, before.config, after.config).map((key): ConfigChange => {
@@ -125,11 +128,11 @@ export function changesOf<F extends Shapes>(
       isFinal: markOf(key).kind === 'cannotUndo',
     };
   });
-  const then = new Map(before.unknown.map((one) => [pathText(one), one.value]));
+  const previousUnknown = new Map(before.unknown.map((one) => [pathText(one), one.value]));
   const unknown = after.unknown
-    .filter((one) => !deepEqual(then.get(pathText(one)), one.value))
+    .filter((one) => !deepEqual(previousUnknown.get(pathText(one)), one.value))
     .map((one): ConfigChange => {
-      const old = then.get(pathText(one));
+      const old = previousUnknown.get(pathText(one));
       const text = (value: unknown) => (value === undefined ? null : oneLine(plain(value)));
       return { field: pathText(one), before: text(old), after: text(one.value), isFinal: false };
     });
@@ -139,20 +142,25 @@ export function changesOf<F extends Shapes>(
 /** Fields in which what is told is not what was asked for. `lenient`: those that depend on what was not read. */
 export function differingFields<F extends Shapes>(
   fields: F,
-  expected: Pick<Reading<ConfigOf<F>>, 'config' | 'unknown'>,
-  told: Reading<ConfigOf<F>>,
+  expected: Pick<ParsedConfig<ConfigOf<F>>, 'config' | 'unknown'>,
+  reported: ParsedConfig<ConfigOf<F>>,
   lenient: readonly (keyof F & string)[],
 ): readonly string[] {
-  const known = differingKeys(fields, expected.config, told.config)
+  const known = differingKeys(fields, expected.config, reported.config)
     .filter((key) => !lenient.includes(key))
     .map((key) => fields[key]?.wire ?? key);
-  const there = new Map(told.unknown.map((one) => [pathText(one), one.value]));
-  const unknown = expected.unknown.filter((one) => !deepEqual(there.get(pathText(one)), one.value)).map(pathText);
+  const reportedUnknown = new Map(reported.unknown.map((one) => [pathText(one), one.value]));
+  const unknown = expected.unknown
+    .filter((one) => !deepEqual(reportedUnknown.get(pathText(one)), one.value))
+    .map(pathText);
   return [...known, ...unknown];
 }
 
 /** What a server would refuse, each with its field in the servers' names. */
-export function refusals(fields: Shapes, problems: readonly Problem<string, string>[]): readonly ConfigProblem[] {
+export function blockingProblems(
+  fields: Shapes,
+  problems: readonly ValidationProblem<string, string>[],
+): readonly ConfigProblem[] {
   return problems
     .filter(({ severity }) => severity === 'error')
     .map(({ rule, fields: [first] }) => ({ rule, field: wirePath(fields, first.split('.')) }));
@@ -178,7 +186,7 @@ function differingKeys<F extends Shapes>(fields: F, a: ConfigOf<F>, b: ConfigOf<
 
 /** Servers write a moment in their own way. */
 function canonical(shape: Shape, value: unknown): unknown {
-  if (shape.kind === 'time') return typeof value === 'string' ? moment(value) : value;
+  if (shape.kind === 'time') return typeof value === 'string' ? canonicalTime(value) : value;
   if (shape.kind === 'part') return canonicalPart(shape.fields, value);
   const isList = shape.kind === 'parts' && Array.isArray(value);
   return isList ? value.map((one) => canonicalPart(shape.fields, one)) : value;
@@ -201,10 +209,10 @@ function oneLine(json: Json): string {
 
 /** An unknown value as JSON, by way of an object that holds it. */
 function plain(value: unknown): Json {
-  const held = writeConfig({}, {}, [{ path: ['value'], value }]);
-  return isObject(held) ? (held['value'] ?? null) : null;
+  const wrapper = writeConfig({}, {}, [{ path: ['value'], value }]);
+  return isObject(wrapper) ? (wrapper['value'] ?? null) : null;
 }
 
-function pathText({ path }: Unknown): string {
+function pathText({ path }: UnknownField): string {
   return path.join('.');
 }

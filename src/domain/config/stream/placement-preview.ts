@@ -6,21 +6,21 @@ import {
   type PlacementConstraints,
   type PlacementObstacle,
 } from '../../cluster/placement/constraints';
-import type { Room } from './context';
+import type { PlacementScope } from './context';
 import type { StreamConfig } from './fields';
 
 /** One server, and what keeps it from a copy. */
-export interface Candidate {
+export interface PlacementCandidate {
   readonly server: ServerName;
   readonly obstacles: readonly PlacementObstacle[];
 }
 
 /** Where the copies of a stream that is to be made, or moved, could go. */
-export interface Fitting {
+export interface PlacementForecast {
   /** The cluster that could hold the most of them; `null`: no server is known. */
   readonly cluster: ClusterName | null;
   /** Every server of that cluster. */
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly PlacementCandidate[];
   /** Copies that could be placed on servers that answer. */
   readonly sure: number;
   /** Further ones on servers that do not answer, which the meta leader counts for some minutes yet. */
@@ -33,23 +33,27 @@ export interface Fitting {
  * The best cluster for a stream as the meta leader would look for one: the cluster that is asked for, or else any, that of
  * whoever asks first. `held` are servers that have a copy and keep it.
  */
-export function fittingServers(config: StreamConfig, room: Room, held: readonly ServerName[] = []): Fitting {
-  const wishes = wishesFor(config, room);
+export function previewPlacement(
+  config: StreamConfig,
+  room: PlacementScope,
+  currentHolders: readonly ServerName[] = [],
+): PlacementForecast {
+  const constraints = constraintsFor(config, room);
   const inDomain = [...room.fit.servers.values()].filter(({ domain }) => domain === room.domain);
-  const asked = wishes.cluster;
+  const asked = constraints.cluster;
   const clusters = asked === null ? [...new Set(inDomain.map(({ cluster }) => cluster))] : [asked];
   const options = clusters
     .sort((a, b) => Number(b === room.cluster) - Number(a === room.cluster))
-    .map((cluster) => fittingIn(cluster, inDomain, { ...wishes, cluster }, room, held));
-  return options.reduce((best, one) => (total(one) > total(best) ? one : best), options[0] ?? nowhere);
+    .map((cluster) => previewInCluster(cluster, inDomain, { ...constraints, cluster }, room, currentHolders));
+  return options.reduce((best, one) => (total(one) > total(best) ? one : best), options[0] ?? emptyPreview);
 }
 
-const nowhere: Fitting = { cluster: null, candidates: [], sure: 0, silent: 0, unknown: 0 };
-const total = ({ sure, silent, unknown }: Fitting) => sure + silent + unknown;
+const emptyPreview: PlacementForecast = { cluster: null, candidates: [], sure: 0, silent: 0, unknown: 0 };
+const total = ({ sure, silent: notResponding, unknown }: PlacementForecast) => sure + notResponding + unknown;
 
-function wishesFor(
+function constraintsFor(
   { placement, storage, maxBytes, replicas }: StreamConfig,
-  { fit, domain }: Room,
+  { fit, domain }: PlacementScope,
 ): PlacementConstraints {
   const all = placement?.tags ?? [];
   const prefix = fit.options.get(domain)?.uniqueTag ?? null;
@@ -68,25 +72,25 @@ function wishesFor(
   };
 }
 
-function fittingIn(
+function previewInCluster(
   cluster: ClusterName | null,
   servers: readonly ServerModel[],
-  wishes: PlacementConstraints,
-  room: Room,
-  held: readonly ServerName[],
-): Fitting {
+  constraints: PlacementConstraints,
+  room: PlacementScope,
+  currentHolders: readonly ServerName[],
+): PlacementForecast {
   const { domain, fit } = room;
   const candidates = servers
-    .filter((server) => server.cluster === cluster && !held.includes(server.name))
-    .map((server) => ({ server, obstacles: obstacles({ domain }, wishes, server, held, fit) }));
+    .filter((server) => server.cluster === cluster && !currentHolders.includes(server.name))
+    .map((server) => ({ server, obstacles: obstacles({ domain }, constraints, server, currentHolders, fit) }));
   const only = (kind: PlacementObstacle['kind']) =>
     candidates.filter(({ obstacles: found }) => found.length > 0 && found.every((one) => one.kind === kind));
   const free = candidates.filter(({ obstacles: found }) => found.length === 0);
   return {
     cluster,
     candidates: candidates.map(({ server, obstacles: found }) => ({ server: server.name, obstacles: found })),
-    sure: differing(free, wishes.uniqueTag),
-    silent: differing([...free, ...only('silent')], wishes.uniqueTag) - differing(free, wishes.uniqueTag),
+    sure: differing(free, constraints.uniqueTag),
+    silent: differing([...free, ...only('silent')], constraints.uniqueTag) - differing(free, constraints.uniqueTag),
     unknown: only('notKnown').length,
   };
 }

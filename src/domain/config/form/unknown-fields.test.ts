@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { streamFields } from '../stream/fields';
 import { readStreamConfig } from '../stream/wire';
-import { unknownFor } from './unknown';
+import { relocateUnknownFields } from './unknown-fields';
 
 const present = readStreamConfig({
   name: 'S',
@@ -13,11 +13,11 @@ const present = readStreamConfig({
 });
 const [a, b] = present.config.sources;
 const inSources = (sources: typeof present.config.sources) =>
-  unknownFor(streamFields, present, { ...present.config, sources });
+  relocateUnknownFields(streamFields, present, { ...present.config, sources });
 
 describe('fields that this console does not know', () => {
   it('stay where they are while nothing moves', () => {
-    expect(unknownFor(streamFields, present, { ...present.config, maxMsgs: 5 })).toEqual(present.unknown);
+    expect(relocateUnknownFields(streamFields, present, { ...present.config, maxMsgs: 5 })).toEqual(present.unknown);
   });
 
   it('go where the source goes that they are of, also when it was changed', () => {

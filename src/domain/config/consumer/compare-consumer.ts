@@ -1,16 +1,16 @@
 import type { StreamName } from '../../base/ids';
 import {
-  changesOf,
+  blockingProblems,
+  configChanges,
   differingFields,
-  keptUnknown,
+  emptyComparison,
+  mergeUnknownFields,
   misreadProblems,
-  nothingHeld,
-  readAsked,
-  refusals,
-  type HeldConfig,
-} from '../schema/hold';
+  readRequestedConfig,
+  type ConfigComparison,
+} from '../schema/compare-config';
 import { jsonText } from '../schema/json-text';
-import type { Reading } from '../schema/read';
+import type { ParsedConfig } from '../schema/read';
 import type { ConsumerContext } from './context';
 import { consumerChanges } from './diff';
 import { effectiveConsumer } from './effective';
@@ -20,32 +20,32 @@ import { validateConsumer } from './validate';
 import { consumerRequest, consumerSettings, readConsumerConfig } from './wire';
 
 /** A consumer that is there, as `CONSUMER.INFO` told it. */
-export interface PresentConsumer extends Reading<ConsumerConfig> {
+export interface CurrentConsumer extends ParsedConfig<ConsumerConfig> {
   readonly created: string;
 }
 
 /** Holds a consumer's configuration that is asked for against the one that is there (`null`: none is). */
-export function holdConsumer(
+export function compareConsumerConfig(
   text: string,
-  present: PresentConsumer | null,
+  present: CurrentConsumer | null,
   stream: StreamName,
-  world: Omit<ConsumerContext, 'edited'>,
-): HeldConfig {
-  const { reading, problems } = readAsked(text, readConsumerConfig);
-  const told = {
+  environment: Omit<ConsumerContext, 'edited'>,
+): ConfigComparison {
+  const { reading, problems } = readRequestedConfig(text, readConsumerConfig);
+  const current = {
     present: present && jsonText(consumerSettings(present.config, present.unknown)),
     created: present?.created ?? '',
   };
-  if (reading === null) return { ...nothingHeld, ...told, problems };
+  if (reading === null) return { ...emptyComparison, ...current, problems };
   // An update leaves the pause as it is, whatever it says.
   const config = present === null ? reading.config : { ...reading.config, pauseUntil: present.config.pauseUntil };
-  const unknown = keptUnknown(reading.unknown, present?.unknown ?? []);
-  const effective = effectiveConsumer(config, world);
+  const unknown = mergeUnknownFields(reading.unknown, present?.unknown ?? []);
+  const effective = effectiveConsumer(config, environment);
   const expected = { config: effective, unknown };
-  const context = { ...world, edited: present?.config ?? null };
+  const context = { ...environment, edited: present?.config ?? null };
   return {
-    ...nothingHeld,
-    ...told,
+    ...emptyComparison,
+    ...current,
     name: nameOfConsumer(config),
     body: jsonText(consumerRequest(stream, config, present === null ? 'create' : 'update', unknown)),
     cli: present === null ? natsConsumerAdd(stream, config).text : natsConsumerEdit(stream, config),
@@ -55,11 +55,14 @@ export function holdConsumer(
     problems: [
       ...problems,
       ...misreadProblems(present?.misread ?? []),
-      ...refusals(consumerFields, validateConsumer(config, context)),
+      ...blockingProblems(consumerFields, validateConsumer(config, context)),
     ],
-    changes: present === null ? [] : changesOf(consumerFields, present, expected, markIn(present.config, effective)),
+    changes:
+      present === null ? [] : configChanges(consumerFields, present, expected, markIn(present.config, effective)),
     differing:
-      present === null ? [] : differingFields(consumerFields, expected, present, lenient(reading.config, world)),
+      present === null
+        ? []
+        : differingFields(consumerFields, expected, present, lenientFields(reading.config, environment)),
   };
 }
 
@@ -69,7 +72,7 @@ function markIn(before: ConsumerConfig, after: ConsumerConfig) {
 }
 
 /** What is left out is as limits say: those of the account are not read, and servers may not tell theirs. */
-function lenient(
+function lenientFields(
   { maxAckPending, maxRequestBatch }: ConsumerConfig,
   { serverLimits }: Pick<ConsumerContext, 'serverLimits'>,
 ): readonly (keyof typeof consumerFields)[] {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { consumerConfig, type ConsumerConfig } from '../consumer/fields';
 import { minute, second } from '../schema/duration';
-import { deliveries, tries } from './delivery';
+import { previewDeliveries, redeliverySchedule } from './delivery-preview';
 
 /** Sequences in the order of their delivery. */
 function delivered(config: Partial<ConsumerConfig>): readonly number[] {
-  return deliveries(consumerConfig(config))
+  return previewDeliveries(consumerConfig(config))
     .filter(({ order }) => order !== null)
     .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .map(({ example }) => example.sequence);
@@ -28,14 +28,14 @@ describe('what a consumer delivers of eight messages and two that come later', (
   });
 
   it('says of each message that is left out why', () => {
-    const why = (config: Partial<ConsumerConfig>) => deliveries(consumerConfig(config)).map((fate) => fate.why);
+    const why = (config: Partial<ConsumerConfig>) => previewDeliveries(consumerConfig(config)).map((fate) => fate.why);
     expect(why({ deliverPolicy: 'last', filterSubject: 'a' }).slice(5, 8)).toEqual(['before', 'filtered', 'delivered']);
     expect(why({ deliverPolicy: 'last_per_subject', filterSubject: '>' })[0]).toBe('notLast');
   });
 });
 
 describe('deliveries of a message that nobody acknowledges', () => {
-  const again = (config: Partial<ConsumerConfig>) => tries(consumerConfig(config));
+  const again = (config: Partial<ConsumerConfig>) => redeliverySchedule(consumerConfig(config));
 
   it('come after the wait, again and again', () => {
     expect(again({ ackWait: 30 * second })).toEqual({

@@ -3,13 +3,13 @@ import { source } from '../../../testing/asset-config/sources';
 import { beside, errorsOf } from '../../../testing/asset-config/stream-errors';
 import type { StreamContext } from './context';
 import type { StreamConfig } from './fields';
-import type { Source } from './source-fields';
+import type { StreamSourceConfig } from './source-fields';
 
 type Given = Partial<StreamConfig>;
-const asMirror = (given: Partial<Source>, more: Given = {}, context: Partial<StreamContext> = {}) =>
+const asMirror = (given: Partial<StreamSourceConfig>, more: Given = {}, context: Partial<StreamContext> = {}) =>
   errorsOf({ subjects: [], mirror: source({ name: 'A', ...given }), ...more }, context);
 /** As the second source, after one that is good. */
-const asSource = (given: Partial<Source>, more: Given = {}, context: Partial<StreamContext> = {}) =>
+const asSource = (given: Partial<StreamSourceConfig>, more: Given = {}, context: Partial<StreamContext> = {}) =>
   errorsOf({ sources: [source({ name: 'FIRST' }), source({ name: 'A', ...given })], ...more }, context);
 
 describe('a mirror has nothing of its own', () => {
@@ -148,10 +148,10 @@ describe('transforms on the way', () => {
 describe('a consumer made beforehand', () => {
   const good = { name: 'C', deliverSubject: 'to.me' };
   const broken = (path: string) => [`mirrorConsumerInvalid mirror.${path}`, `sourceConsumerInvalid sources.1.${path}`];
-  const both = (given: Partial<Source>) =>
+  const both = (given: Partial<StreamSourceConfig>) =>
     [...asMirror(given), ...asSource(given)].map((one) => one.replace(/ (?:mirror|sources\.1)\.consumer$/, ''));
 
-  it.each<[Partial<Source>, readonly string[]]>([
+  it.each<[Partial<StreamSourceConfig>, readonly string[]]>([
     [{ consumer: good }, []],
     [{ consumer: { ...good, name: '' } }, broken('consumer.name')],
     [{ consumer: { ...good, name: 'a.b' } }, broken('consumer.name')],
@@ -174,7 +174,7 @@ describe('the same source twice', () => {
     subjectTransforms: all.map(([from, destination]) => ({ source: from, destination })),
   });
   const consumer = { name: 'C', deliverSubject: 'to.me' };
-  it.each<[Partial<Source>, Partial<Source>, boolean]>([
+  it.each<[Partial<StreamSourceConfig>, Partial<StreamSourceConfig>, boolean]>([
     [{}, {}, true],
     [{ filterSubject: 'a' }, { filterSubject: 'a' }, true],
     [{ filterSubject: '>' }, {}, true],
@@ -204,8 +204,12 @@ describe('the same source twice', () => {
 });
 
 describe('a prefix of elsewhere', () => {
-  const at = (api: string, deliver: string, context: Partial<StreamContext> = {}, more: readonly Source[] = []) =>
-    errorsOf({ sources: [source({ name: 'A', external: { api, deliver } }), ...more] }, context);
+  const at = (
+    api: string,
+    deliver: string,
+    context: Partial<StreamContext> = {},
+    more: readonly StreamSourceConfig[] = [],
+  ) => errorsOf({ sources: [source({ name: 'A', external: { api, deliver } }), ...more] }, context);
 
   it.each([
     ['hub.api', '', []],

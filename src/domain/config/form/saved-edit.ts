@@ -1,38 +1,38 @@
 import { isRecord } from '../../../lib/is-record';
 import { deepEqual } from '../../base/equality';
-import type { ConfigOf, Fields } from '../schema/field';
+import type { ConfigFields, ConfigOf } from '../schema/field';
 import { jsonText, parseJsonText } from '../schema/json-text';
 import { readConfig } from '../schema/read';
 import { writeConfig } from '../schema/write';
-import { adoptDrafts, draftsOf, readDrafts, type Draft } from './draft';
-import { typedFields, type Edit } from './edit';
+import { draftsOf, readDrafts, restoreDrafts, type Draft } from './draft';
+import { typedFields, type ConfigEdit } from './edit';
 
 /*
  * An edit as it is kept in the browser: the fields that were typed, and what it began with as a server tells it, so that
  * another release reads it as well.
  */
 
-export function keptForm<F extends Fields>(fields: F, edit: Edit<F>) {
+export function toSavedEdit<F extends ConfigFields>(fields: F, edit: ConfigEdit<F>) {
   const text = (config: ConfigOf<F>) => jsonText(writeConfig(fields, config));
   return { drafts: typedFields(fields, edit), start: { opened: text(edit.opened), base: text(edit.base) } };
 }
 
 /** `null`: it does not say what it began with. */
-export function readKept<F extends Fields>(
+export function readSavedEdit<F extends ConfigFields>(
   fields: F,
   { drafts, start }: { readonly drafts: unknown; readonly start?: unknown },
-): Edit<F> | null {
+): ConfigEdit<F> | null {
   if (!isRecord(start)) return null;
   const [opened, base] = [start['opened'], start['base']].map((text) => {
     const json = typeof text === 'string' ? parseJsonText(text) : null;
     return json?.ok === true ? readConfig(fields, json.value).config : null;
   });
   if (opened == null || base == null) return null;
-  return { opened, base, drafts: adoptDrafts(fields, drafts, draftsOf(fields, base)) };
+  return { opened, base, drafts: restoreDrafts(fields, drafts, draftsOf(fields, base)) };
 }
 
 /** A field in which an old draft differs from what is there. */
-export interface OldField {
+export interface LegacyDraftField {
   readonly field: string;
   readonly present: unknown;
   readonly typed: unknown;
@@ -45,8 +45,12 @@ export interface OldField {
  * What a draft of the first release holds otherwise than what is there. That one kept every field of the form and not what it
  * began with: nobody can tell which of them was typed.
  */
-export function oldFields<F extends Fields>(fields: F, drafts: unknown, config: ConfigOf<F>): readonly OldField[] {
-  const old = adoptDrafts(fields, drafts, draftsOf(fields, config));
+export function legacyDraftFields<F extends ConfigFields>(
+  fields: F,
+  drafts: unknown,
+  config: ConfigOf<F>,
+): readonly LegacyDraftField[] {
+  const old = restoreDrafts(fields, drafts, draftsOf(fields, config));
   const { config: read, faults } = readDrafts(fields, old);
   const [typed, present] = [read, config].map((one) => new Map<string, unknown>(Object.entries(one)));
   return Object.keys(fields).flatMap((field) => {

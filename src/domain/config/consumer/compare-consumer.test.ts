@@ -4,8 +4,8 @@ import { streamName } from '../../base/ids';
 import { parseVersion } from '../../base/version';
 import type { ServerLimits } from '../../replies/jsz';
 import { streamConfig } from '../stream/fields';
+import { compareConsumerConfig, type CurrentConsumer } from './compare-consumer';
 import { consumerConfig } from './fields';
-import { holdConsumer, type PresentConsumer } from './hold';
 import { readConsumerConfig } from './wire';
 
 const world = {
@@ -15,10 +15,10 @@ const world = {
   limits: null,
   serverLimits: null,
 };
-const hold = (asked: object, present: PresentConsumer | null = null) =>
-  holdConsumer(JSON.stringify(asked), present, streamName('S'), world);
+const hold = (asked: object, present: CurrentConsumer | null = null) =>
+  compareConsumerConfig(JSON.stringify(asked), present, streamName('S'), world);
 const standard = { durable_name: 'C', ack_policy: 'explicit' };
-const told = (more: object = {}): PresentConsumer => ({
+const told = (more: object = {}): CurrentConsumer => ({
   ...readConsumerConfig({
     ...standard,
     name: 'C',
@@ -73,8 +73,10 @@ describe('a consumer that is asked for', () => {
 
   it('may have a limit of requests that was not asked for, where the servers do not tell theirs', () => {
     const differing = (serverLimits: ServerLimits | null) =>
-      holdConsumer(JSON.stringify(standard), told({ max_batch: 100 }), streamName('S'), { ...world, serverLimits })
-        .differing;
+      compareConsumerConfig(JSON.stringify(standard), told({ max_batch: 100 }), streamName('S'), {
+        ...world,
+        serverLimits,
+      }).differing;
     expect(differing(null)).toEqual([]);
     expect(differing(limitsOf({ maxRequestBatch: 100 }))).toEqual([]);
     expect(differing(limitsOf())).toEqual(['max_batch']);
@@ -82,7 +84,7 @@ describe('a consumer that is asked for', () => {
 
   it('without a name has none, and what is no JSON is none at all', () => {
     expect(hold({ ack_policy: 'explicit' }).name).toBe('');
-    expect(holdConsumer('[', null, streamName('S'), world)).toMatchObject({
+    expect(compareConsumerConfig('[', null, streamName('S'), world)).toMatchObject({
       body: null,
       problems: [{ rule: 'notJson' }],
     });

@@ -10,9 +10,9 @@ import { kubernetesStream } from '../stream/kubernetes';
 import { natsStreamAdd, natsStreamEdit } from '../stream/nats-command';
 import { terraformStream } from '../stream/terraform';
 import { streamRequest } from '../stream/wire';
-import { startFrom } from './start';
+import { importConfig } from './import-config';
 
-const read = (text: string) => startFrom(text, 'stream');
+const read = (text: string) => importConfig(text, 'stream');
 const config = streamConfig({ name: 'S', subjects: ['s.>'], maxAge: 31_536_000_000_000_000n });
 const text = jsonText(streamRequest(config));
 const consumer = consumerConfig({ name: 'C', durableName: 'C', ackPolicy: 'explicit', maxDeliver: 5 });
@@ -37,7 +37,7 @@ describe('a configuration is read from what tools write of it', () => {
     `{"stream_name": "S", "name": "C", "config": ${consumerText}, "num_pending": 7}`,
     `{"total": 1, "consumers": [{"stream_name": "S", "name": "C", "config": ${consumerText}}]}`,
   ])('of a consumer: %s', (written) => {
-    expect(startFrom(written, 'consumer')).toEqual({ ok: true, value: { config: consumer, unknown: [], set: 4 } });
+    expect(importConfig(written, 'consumer')).toEqual({ ok: true, value: { config: consumer, unknown: [], set: 4 } });
   });
 
   it('the file of a server store has a field more, which is told and not sent', () => {
@@ -107,7 +107,7 @@ describe('what is nothing to start from is told by name', () => {
   });
 
   it('a stream, where a consumer is to be made', () => {
-    expect(startFrom(text, 'consumer')).toEqual({ ok: false, error: { kind: 'other', what: 'streamConfig' } });
+    expect(importConfig(text, 'consumer')).toEqual({ ok: false, error: { kind: 'other', what: 'streamConfig' } });
   });
 
   it('ten megabytes are refused before they are parsed', () => {

@@ -5,24 +5,34 @@ import { fc, test } from '../../../testing/property';
 import { deepEqual } from '../../base/equality';
 import { streamConfig, streamFields, type StreamConfig } from '../stream/fields';
 import { readStreamConfig } from '../stream/wire';
-import type { Mark } from './diff';
-import { changesOf, differingFields, keptUnknown, misreadProblems, readAsked, refusals } from './hold';
+import {
+  blockingProblems,
+  configChanges,
+  differingFields,
+  mergeUnknownFields,
+  misreadProblems,
+  readRequestedConfig,
+} from './compare-config';
+import type { ChangeMark } from './diff';
 import { jsonText } from './json-text';
-import { doubtful, refused } from './problem';
-import type { Reading, Unknown } from './read';
+import { serverError, warningOnly } from './problem';
+import type { ParsedConfig, UnknownField } from './read';
 import { writeConfig, type Json } from './write';
 
-const free: Mark = { kind: 'free' };
-const reading = (config: Partial<StreamConfig>, unknown: readonly Unknown[] = []): Reading<StreamConfig> => ({
+const free: ChangeMark = { kind: 'free' };
+const reading = (config: Partial<StreamConfig>, unknown: readonly UnknownField[] = []): ParsedConfig<StreamConfig> => ({
   config: streamConfig(config),
   unknown,
   misread: [],
 });
-const changes = (before: Reading<StreamConfig>, after: Reading<StreamConfig>, mark: Mark = free) =>
-  changesOf(streamFields, before, after, () => mark);
-const differing = (expected: Reading<StreamConfig>, told: Reading<StreamConfig>, lenient: readonly 'maxAge'[] = []) =>
-  differingFields(streamFields, expected, told, lenient);
-const at = (path: string, value: unknown): Unknown => ({ path: path.split('.'), value });
+const changes = (before: ParsedConfig<StreamConfig>, after: ParsedConfig<StreamConfig>, mark: ChangeMark = free) =>
+  configChanges(streamFields, before, after, () => mark);
+const differing = (
+  expected: ParsedConfig<StreamConfig>,
+  told: ParsedConfig<StreamConfig>,
+  lenient: readonly 'maxAge'[] = [],
+) => differingFields(streamFields, expected, told, lenient);
+const at = (path: string, value: unknown): UnknownField => ({ path: path.split('.'), value });
 
 describe('a configuration held against one', () => {
   test.prop([anyConfig(streamFields)])('that is the same differs in nothing', (config) => {
@@ -54,11 +64,11 @@ describe('a configuration held against one', () => {
   });
 
   it('tells what is final', () => {
-    const final: Mark = { kind: 'cannotUndo', why: 'staysOn' };
+    const final: ChangeMark = { kind: 'cannotUndo', why: 'staysOn' };
     expect(changes(reading({}), reading({ sealed: true }), final)).toEqual([
       { field: 'sealed', before: null, after: 'true', isFinal: true },
     ]);
-    const refusedMark: Mark = { kind: 'cannotChange', why: 'stored' };
+    const refusedMark: ChangeMark = { kind: 'cannotChange', why: 'stored' };
     expect(changes(reading({}), reading({ storage: 'memory' }), refusedMark)[0]?.isFinal).toBe(false);
   });
 
@@ -109,15 +119,15 @@ describe('a field that is not known', () => {
 
   it('that is asked for stands before the one that is there, which is kept otherwise', () => {
     const asked = [at('a', 1), at('b.c', 2)];
-    expect(keptUnknown(asked, [at('b.c', 3), at('d', 4)])).toEqual([...asked, at('d', 4)]);
-    expect(keptUnknown([], [at('d', 4)])).toEqual([at('d', 4)]);
-    expect(keptUnknown(asked, [])).toEqual(asked);
+    expect(mergeUnknownFields(asked, [at('b.c', 3), at('d', 4)])).toEqual([...asked, at('d', 4)]);
+    expect(mergeUnknownFields([], [at('d', 4)])).toEqual([at('d', 4)]);
+    expect(mergeUnknownFields(asked, [])).toEqual(asked);
   });
 
   it('are not put into whatever stands at the place of a source now', () => {
-    const ofSource: Unknown = { path: ['sources', 0, 'later'], value: 1 };
-    expect(keptUnknown([], [ofSource])).toEqual([]);
-    expect(keptUnknown([ofSource], [ofSource])).toEqual([ofSource]);
+    const ofSource: UnknownField = { path: ['sources', 0, 'later'], value: 1 };
+    expect(mergeUnknownFields([], [ofSource])).toEqual([]);
+    expect(mergeUnknownFields([ofSource], [ofSource])).toEqual([ofSource]);
   });
 });
 
@@ -131,16 +141,19 @@ describe('a text that is asked for', () => {
     ['{"config": {"sources": [{"name": "A"}, {"opt_start_seq": "x"}]}}', 'notInteger', 'sources.1.opt_start_seq'],
     ['{"compression": "zstd"}', 'unknownWord', 'compression'],
   ])('%s is wrong: %s at %j', (text, rule, field) => {
-    expect(readAsked(text, readStreamConfig).problems).toEqual([{ rule, field }]);
+    expect(readRequestedConfig(text, readStreamConfig).problems).toEqual([{ rule, field }]);
   });
 
   it('is too long beyond what is read', () => {
     const long = `{"name": "${'x'.repeat(1024 * 1024)}"}`;
-    expect(readAsked(long, readStreamConfig)).toEqual({ reading: null, problems: [{ rule: 'tooLong', field: '' }] });
+    expect(readRequestedConfig(long, readStreamConfig)).toEqual({
+      reading: null,
+      problems: [{ rule: 'tooLong', field: '' }],
+    });
   });
 
   it('is read with what is right of it', () => {
-    const { reading: read, problems } = readAsked('{"name": "S", "max_age": "1h"}', readStreamConfig);
+    const { reading: read, problems } = readRequestedConfig('{"name": "S", "max_age": "1h"}', readStreamConfig);
     expect(read?.config).toEqual(streamConfig({ name: 'S' }));
     expect(problems).toEqual(misreadProblems(read?.misread ?? []));
   });
@@ -148,7 +161,7 @@ describe('a text that is asked for', () => {
 
 describe('what a server would refuse', () => {
   const problem = (field: string, severity: 'error' | 'warning' = 'error') => ({
-    ...(severity === 'error' ? refused(10052) : doubtful),
+    ...(severity === 'error' ? serverError(10052) : warningOnly),
     rule: 'aRule',
     fields: [field, 'name'] as const,
     parameters: {},
@@ -166,11 +179,11 @@ describe('what a server would refuse', () => {
     ['metadata.a.b', 'metadata.a.b'],
     ['unheardOf.x', 'unheardOf.x'],
   ])('at %s is told at %s, as requests have it', (field, wire) => {
-    expect(refusals(streamFields, [problem(field)])).toEqual([{ rule: 'aRule', field: wire }]);
+    expect(blockingProblems(streamFields, [problem(field)])).toEqual([{ rule: 'aRule', field: wire }]);
   });
 
   it('is none of what is only worth a thought', () => {
-    expect(refusals(streamFields, [problem('name', 'warning')])).toEqual([]);
+    expect(blockingProblems(streamFields, [problem('name', 'warning')])).toEqual([]);
   });
 });
 
@@ -178,8 +191,8 @@ test.prop([fc.array(fc.tuple(anyText, fc.integer())), fc.array(fc.tuple(anyText,
   'of what is not known nothing is kept twice, and nothing is lost',
   (asked, present) => {
     const unknown = (all: readonly (readonly [string, number])[]) =>
-      [...new Map(all)].map(([key, value]): Unknown => ({ path: [key], value }));
-    const kept = keptUnknown(unknown(asked), unknown(present));
+      [...new Map(all)].map(([key, value]): UnknownField => ({ path: [key], value }));
+    const kept = mergeUnknownFields(unknown(asked), unknown(present));
     expect(new Map(kept.map(({ path: [key], value }) => [key, value]))).toEqual(new Map([...present, ...asked]));
     expect(new Set(kept.map(({ path: [key] }) => key)).size).toBe(kept.length);
   },

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { oneOfEach as fields } from '../../../testing/asset-config/one-of-each';
 import { defaults } from './config';
 import { goDuration } from './duration';
-import { spellFields, spellValue } from './spell';
+import { exportFields, exportValue } from './export-values';
 
 describe('a value in the form of another tool', () => {
-  const spelled = (field: keyof typeof fields, value: unknown) => spellValue(fields[field], value, goDuration);
+  const spelled = (field: keyof typeof fields, value: unknown) => exportValue(fields[field], value, goDuration);
   it.each<[keyof typeof fields, unknown, unknown]>([
     ['text', '', ''],
     ['text', 5, null],
@@ -38,7 +38,7 @@ describe('a value in the form of another tool', () => {
   it('is missing where the tool has no word for its field, or no form for the value, and only where it is set', () => {
     const names = { text: 'Text', count: null, duration: 'Duration', durations: 'Durations' };
     const whole = (value: number | bigint) => (BigInt(value) % 1000n === 0n ? Number(value) / 1000 : null);
-    const spell = (given: object) => spellFields(fields, { ...defaults(fields), ...given }, names, whole);
+    const spell = (given: object) => exportFields(fields, { ...defaults(fields), ...given }, names, whole);
     expect(spell({})).toEqual({ written: [], missing: [] });
     expect(spell({ flag: true, texts: ['a'] })).toEqual({ written: [], missing: [] });
     expect(spell({ text: 'a', count: 1, duration: 1500, durations: [1000, 2000] })).toEqual({

@@ -3,8 +3,8 @@ import { anyConfig } from '../../../testing/asset-config/any-config';
 import { fc, test, tries } from '../../../testing/property';
 import { hour, minute } from '../schema/duration';
 import { streamConfig, streamFields } from '../stream/fields';
-import { beginEdit, carryOver } from './edit';
-import { keptForm, oldFields, readKept } from './kept-edit';
+import { beginEdit, rebaseEdit } from './edit';
+import { legacyDraftFields, readSavedEdit, toSavedEdit } from './saved-edit';
 
 const someConfig = anyConfig(streamFields);
 
@@ -14,9 +14,9 @@ test.prop([someConfig, someConfig, fc.subarray(['maxAge', 'subjects', 'sources',
     const begun = beginEdit(streamFields, opened);
     const drafts = beginEdit(streamFields, other).drafts;
     const changes = Object.fromEntries(typed.map((field) => [field, drafts[field] ?? null]));
-    const edit = carryOver(streamFields, { ...begun, drafts: { ...begun.drafts, ...changes } }, opened);
-    const kept: unknown = JSON.parse(JSON.stringify(keptForm(streamFields, edit)));
-    expect(readKept(streamFields, kept as ReturnType<typeof keptForm>)).toEqual(edit);
+    const edit = rebaseEdit(streamFields, { ...begun, drafts: { ...begun.drafts, ...changes } }, opened);
+    const kept: unknown = JSON.parse(JSON.stringify(toSavedEdit(streamFields, edit)));
+    expect(readSavedEdit(streamFields, kept as ReturnType<typeof toSavedEdit>)).toEqual(edit);
   },
 );
 
@@ -24,14 +24,14 @@ describe('a draft that does not say what it began with', () => {
   it.each([undefined, null, 'x', {}, { opened: '{}' }, { opened: '{}', base: 7 }, { opened: '{}', base: '{broken' }])(
     'is no edit: %j',
     (start) => {
-      expect(readKept(streamFields, { drafts: { maxAge: '1h' }, start })).toBeNull();
+      expect(readSavedEdit(streamFields, { drafts: { maxAge: '1h' }, start })).toBeNull();
     },
   );
 
   it('differs from what is there in what somebody typed, and in what others changed since', () => {
     const present = streamConfig({ name: 'S', subjects: ['a', 'theirs'], maxAge: 5 * minute });
     const drafts = { name: 'S', subjects: 'a', maxAge: '1h', maxBytes: 'lots', later: 'unknown' };
-    expect(oldFields(streamFields, drafts, present)).toEqual([
+    expect(legacyDraftFields(streamFields, drafts, present)).toEqual([
       { field: 'subjects', present: ['a', 'theirs'], typed: ['a'], draft: 'a', isUnread: false },
       { field: 'maxAge', present: 5 * minute, typed: hour, draft: '1h', isUnread: false },
       { field: 'maxBytes', present: 'unlimited', typed: 'unlimited', draft: 'lots', isUnread: true },

@@ -1,17 +1,17 @@
 import { deepEqual } from '../../base/equality';
-import type { ConfigOf, Fields } from '../schema/field';
-import type { Unknown } from '../schema/read';
-import { identities } from './identity';
+import type { ConfigFields, ConfigOf } from '../schema/field';
+import type { UnknownField } from '../schema/read';
+import { sourceIdentities } from './source-identity';
 
 /**
  * The fields of what is there that this console does not know, at their places in another configuration of it. What stands
  * in an item of a list goes where the item goes, and goes with it.
  */
-export function unknownFor<F extends Fields>(
+export function relocateUnknownFields<F extends ConfigFields>(
   fields: F,
-  present: { readonly config: ConfigOf<F>; readonly unknown: readonly Unknown[] },
+  present: { readonly config: ConfigOf<F>; readonly unknown: readonly UnknownField[] },
   config: ConfigOf<F>,
-): readonly Unknown[] {
+): readonly UnknownField[] {
   const listsOf = (wire: string | number | undefined) =>
     [present.config, config].map((one): readonly unknown[] => {
       const values = new Map<string, unknown>(Object.entries(one));
@@ -22,14 +22,14 @@ export function unknownFor<F extends Fields>(
     const [wire, index, ...rest] = one.path;
     if (wire === undefined || typeof index !== 'number') return [one];
     const [before = [], after = []] = listsOf(wire);
-    const at = placeOf(before, index, after);
+    const at = newIndexOf(before, index, after);
     return at === -1 ? [] : [{ path: [wire, at, ...rest], value: one.value }];
   });
 }
 
-function placeOf(before: readonly unknown[], index: number, after: readonly unknown[]): number {
+function newIndexOf(before: readonly unknown[], index: number, after: readonly unknown[]): number {
   const same = after.findIndex((item) => deepEqual(item, before[index]));
   if (same !== -1) return same;
-  const [old = [], fresh = []] = identities([before, after]);
+  const [old = [], fresh = []] = sourceIdentities([before, after]);
   return fresh.indexOf(old[index] ?? '');
 }

@@ -1,24 +1,24 @@
 import type { Version } from '../../base/version';
-import type { ConfigOf, EditLimit, Field, Fields } from '../schema/field';
-import { knows } from '../schema/release';
+import type { ConfigFields, ConfigOf, EditRestriction, Field } from '../schema/field';
+import { supportsRelease } from '../schema/release';
 
 /**
  * Why a field of what is there cannot be changed to anything else; `null`: it can, at least to something. Drawn before
  * anything is typed: what becomes of a change that is typed is told by its mark.
  */
-function lockOf(edit: Field['edit'], before: unknown, version: Version | null): EditLimit | null {
+function lockOf(edit: Field['edit'], before: unknown, version: Version | null): EditRestriction | null {
   if (edit.kind === 'free') return null;
   if (edit.kind === 'fixed') return edit.why;
-  const young = edit.since !== undefined && !knows(version, edit.since);
+  const isUnsupported = edit.since !== undefined && !supportsRelease(version, edit.since);
   switch (edit.why) {
     case 'onlyOn':
       return before === true ? 'onlyOn' : null;
     case 'onlyRemoved':
-      return before === null || young ? 'onlyRemoved' : null;
+      return before === null || isUnsupported ? 'onlyRemoved' : null;
     case 'notWorkQueue':
-      return before === 'workqueue' || young ? 'notWorkQueue' : null;
+      return before === 'workqueue' || isUnsupported ? 'notWorkQueue' : null;
     case 'sinceRelease':
-      return young ? 'sinceRelease' : null;
+      return isUnsupported ? 'sinceRelease' : null;
     case 'whileUnbound':
       return before === '' ? 'whileUnbound' : null;
     case 'identity':
@@ -31,12 +31,12 @@ function lockOf(edit: Field['edit'], before: unknown, version: Version | null): 
 }
 
 /** Locks of all fields of what is to be edited; none while something is made. */
-export function locksOf<F extends Fields>(
+export function locksOf<F extends ConfigFields>(
   fields: F,
   before: ConfigOf<F> | null,
   version: Version | null,
-): ReadonlyMap<string, EditLimit> {
-  const locks = new Map<string, EditLimit>();
+): ReadonlyMap<string, EditRestriction> {
+  const locks = new Map<string, EditRestriction>();
   if (before === null) return locks;
   const values = new Map<string, unknown>(Object.entries(before));
   for (const [key, { edit }] of Object.entries(fields)) {

@@ -3,7 +3,7 @@ import { parseVersion } from '../../base/version';
 import { consumerConfig, consumerFields } from '../consumer/fields';
 import { streamConfig, streamFields } from '../stream/fields';
 import { streamTemplates } from '../stream/templates';
-import { locksOf } from './lock';
+import { locksOf } from './field-locks';
 
 const newest = parseVersion('2.15.1');
 

@@ -6,14 +6,14 @@ import { consumerFields } from '../consumer/fields';
 import { readConfig } from '../schema/read';
 import { writeConfig } from '../schema/write';
 import { streamFields } from '../stream/fields';
-import { asMeant } from './as-meant';
+import { normalizeConfig } from './normalize-config';
 
-const read = (json: object) => readConfig(streamFields, asMeant(streamFields, isRecord(json) ? json : {}));
+const read = (json: object) => readConfig(streamFields, normalizeConfig(streamFields, isRecord(json) ? json : {}));
 const hour = 3_600_000_000_000;
 
 test.prop([anyConfig(streamFields)])('a configuration as servers tell it stays as it is', (config) => {
   const json = writeConfig(streamFields, config);
-  expect(asMeant(streamFields, json)).toEqual(json);
+  expect(normalizeConfig(streamFields, json)).toEqual(json);
 });
 
 describe('what can mean one thing is understood', () => {
@@ -59,7 +59,7 @@ describe('what can mean one thing is understood', () => {
 
   it('also of a consumer', () => {
     const json = { ack_policy: 'Explicit', ack_wait: '30s', backoff: ['1s', '1m'], deliver_policy: 'LAST_PER_SUBJECT' };
-    expect(readConfig(consumerFields, asMeant(consumerFields, json))).toMatchObject({
+    expect(readConfig(consumerFields, normalizeConfig(consumerFields, json))).toMatchObject({
       config: {
         ackPolicy: 'explicit',
         ackWait: 30_000_000_000,

@@ -11,7 +11,7 @@ interface Example {
 }
 
 /** What becomes of it: `order` from 1 on; `null`: it is not delivered. */
-export interface Fate {
+export interface ExampleDelivery {
   readonly example: Example;
   readonly order: number | null;
   readonly why: 'delivered' | 'before' | 'filtered' | 'notLast';
@@ -26,17 +26,17 @@ const examples: readonly Example[] = (['a', 'b', 'a', 'a', 'b', 'a', 'b', 'a', '
  * Which of them a consumer delivers, by its deliver policy. A filter takes `a` and leaves `b`: what the filter is does not
  * matter for the picture. A start is drawn in the middle, whatever it is.
  */
-export function deliveries({
+export function previewDeliveries({
   deliverPolicy,
   filterSubject,
   filterSubjects,
-}: Pick<ConsumerConfig, 'deliverPolicy' | 'filterSubject' | 'filterSubjects'>): readonly Fate[] {
+}: Pick<ConsumerConfig, 'deliverPolicy' | 'filterSubject' | 'filterSubjects'>): readonly ExampleDelivery[] {
   const filters = filterSubject === '' ? filterSubjects : [filterSubject];
   const isFiltered = filters.length > 0 && !filters.includes('>');
   const wanted = examples.filter(({ subject }) => !isFiltered || subject === 'a');
-  const begins = beginning(deliverPolicy, wanted);
+  const begins = startPredicate(deliverPolicy, wanted);
   let order = 0;
-  return examples.map((example): Fate => {
+  return examples.map((example): ExampleDelivery => {
     if (!wanted.includes(example)) return { example, order: null, why: 'filtered' };
     if (!begins(example))
       return { example, order: null, why: deliverPolicy === 'last_per_subject' ? 'notLast' : 'before' };
@@ -46,9 +46,12 @@ export function deliveries({
 }
 
 /** Where a given sequence or time is drawn. */
-const drawnStart = 5;
+const exampleStartSequence = 5;
 
-function beginning(policy: ConsumerConfig['deliverPolicy'], wanted: readonly Example[]): (one: Example) => boolean {
+function startPredicate(
+  policy: ConsumerConfig['deliverPolicy'],
+  wanted: readonly Example[],
+): (one: Example) => boolean {
   const present = wanted.filter(({ isLater }) => !isLater);
   switch (policy) {
     case 'all':
@@ -59,7 +62,7 @@ function beginning(policy: ConsumerConfig['deliverPolicy'], wanted: readonly Exa
       return ({ sequence }) => sequence >= (present.at(-1)?.sequence ?? 0);
     case 'by_start_sequence':
     case 'by_start_time':
-      return ({ sequence }) => sequence >= drawnStart;
+      return ({ sequence }) => sequence >= exampleStartSequence;
     case 'last_per_subject': {
       const last = new Set((['a', 'b'] as const).map((subject) => present.findLast((one) => one.subject === subject)));
       return (one) => one.isLater || last.has(one);
@@ -68,7 +71,7 @@ function beginning(policy: ConsumerConfig['deliverPolicy'], wanted: readonly Exa
 }
 
 /** When a message that nobody acknowledges is delivered again. */
-export interface Tries {
+export interface RedeliverySchedule {
   /** Time since the first delivery (ns), of the second, third, ... one; as many as are drawn. */
   readonly again: readonly Count[];
   /** It is given up after these; `false`: it goes on, every `every` ns. */
@@ -77,18 +80,18 @@ export interface Tries {
 }
 
 /** Deliveries that are drawn at most. */
-const drawn = 6;
+const maxRedeliveriesShown = 6;
 
-export function tries({ ackWait, backoff, maxDeliver }: ConsumerConfig): Tries {
+export function redeliverySchedule({ ackWait, backoff, maxDeliver }: ConsumerConfig): RedeliverySchedule {
   const waits = backoff.length > 0 ? backoff : [ackWait];
   const last = waits.at(-1) ?? 0;
   const total = maxDeliver === 'unlimited' || maxDeliver <= 0 ? null : Number(maxDeliver);
-  const shown = Math.min(total === null ? Math.max(waits.length, 2) : total - 1, drawn);
+  const shown = Math.min(total === null ? Math.max(waits.length, 2) : total - 1, maxRedeliveriesShown);
   const again: Count[] = [];
   let at = 0n;
   for (let index = 0; index < shown; index += 1) {
     at += BigInt(waits[index] ?? last);
     again.push(count(at));
   }
-  return { again, ends: total !== null && total - 1 <= drawn, every: last };
+  return { again, ends: total !== null && total - 1 <= maxRedeliveriesShown, every: last };
 }

@@ -9,42 +9,42 @@ type JsonRecord = Readonly<Record<string, unknown>>;
  * A configuration as people and other tools write it, in the form that servers take: `"24h"`, `"3"`, `"File"`, `maxAge`. Only
  * what can mean one thing is changed; the rest stays, to be refused by name.
  */
-export function asMeant(fields: Shapes, json: JsonRecord): JsonRecord {
+export function normalizeConfig(fields: Shapes, json: JsonRecord): JsonRecord {
   const shapes = new Map(Object.values(fields).map((shape) => [folded(shape.wire), shape]));
   // Servers take names in any case, and the last of two that are the same.
   return Object.fromEntries(
     Object.entries(json).map(([key, value]) => {
       const shape = shapes.get(folded(key));
-      return shape === undefined ? [key, value] : [shape.wire, valueMeant(shape, value)];
+      return shape === undefined ? [key, value] : [shape.wire, normalizeValue(shape, value)];
     }),
   );
 }
 
 /** How many of the names are those of fields. */
-export function knownIn(fields: Shapes, json: JsonRecord): number {
+export function countKnownFields(fields: Shapes, json: JsonRecord): number {
   const names = new Set(Object.values(fields).map(({ wire }) => folded(wire)));
   return Object.keys(json).filter((key) => names.has(folded(key))).length;
 }
 
 const folded = (name: string) => name.toLowerCase().replace(/[\s_-]/g, '');
 
-function valueMeant(shape: Shape, value: unknown): unknown {
+function normalizeValue(shape: Shape, value: unknown): unknown {
   switch (shape.kind) {
     case 'name':
     case 'text':
     case 'subject':
-      return textMeant(value);
+      return normalizeText(value);
     case 'subjects':
     case 'texts':
       return typeof value === 'string' && /^[^\s,;]+$/.test(value) ? [value] : value;
     case 'count':
     case 'limit':
-      return integerMeant(value);
+      return normalizeInteger(value);
     case 'byteLimit':
       // To the tools of NATS a kB has 1024 bytes, to most others 1000.
       return typeof value === 'string' && /\d\s*[kmgtp]ib$/i.test(value)
         ? parsed(value, parseBytes)
-        : integerMeant(value);
+        : normalizeInteger(value);
     case 'duration':
       return parsed(value, parseDuration);
     case 'durations':
@@ -52,28 +52,28 @@ function valueMeant(shape: Shape, value: unknown): unknown {
     case 'flag':
       return value === 'true' || (value === 'false' ? false : value);
     case 'choice':
-      return typeof value === 'string' ? wordMeant(shape.options, value) : value;
+      return typeof value === 'string' ? normalizeChoice(shape.options, value) : value;
     case 'time':
       return value;
     case 'entries':
       return isRecord(value)
-        ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, textMeant(item)]))
+        ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, normalizeText(item)]))
         : value;
     case 'part':
-      return isRecord(value) ? asMeant(shape.fields, value) : value;
+      return isRecord(value) ? normalizeConfig(shape.fields, value) : value;
     case 'parts':
       return Array.isArray(value)
-        ? value.map((item: unknown) => (isRecord(item) ? asMeant(shape.fields, item) : item))
+        ? value.map((item: unknown) => (isRecord(item) ? normalizeConfig(shape.fields, item) : item))
         : value;
   }
 }
 
 /** A fraction may have been written with more digits. */
-function textMeant(value: unknown): unknown {
+function normalizeText(value: unknown): unknown {
   return Number.isInteger(value) || typeof value === 'bigint' || typeof value === 'boolean' ? String(value) : value;
 }
 
-function integerMeant(value: unknown): unknown {
+function normalizeInteger(value: unknown): unknown {
   return typeof value === 'string' && /^-?\d{1,20}$/.test(value) ? count(BigInt(value)) : value;
 }
 
@@ -82,6 +82,6 @@ function parsed(value: unknown, parse: typeof parseBytes): unknown {
   return read?.ok === true ? read.value : value;
 }
 
-function wordMeant(options: Readonly<Record<string, unknown>>, word: string): string {
+function normalizeChoice(options: Readonly<Record<string, unknown>>, word: string): string {
   return Object.keys(options).find((option) => folded(option) === folded(word)) ?? word;
 }

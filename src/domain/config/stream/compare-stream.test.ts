@@ -7,11 +7,11 @@ import { parseVersion } from '../../base/version';
 import { placementContext } from '../../cluster/placement/constraints';
 import type { ServerLimits } from '../../replies/jsz';
 import { jsonText } from '../schema/json-text';
+import { compareStreamConfig, type CurrentStream, type StreamEnvironment } from './compare-stream';
 import { streamConfig } from './fields';
-import { holdStream, type PresentStream, type StreamWorld } from './hold';
-import type { Stored } from './stored';
+import type { StoredData } from './stored-data';
 
-const world: StreamWorld = {
+const world: StreamEnvironment = {
   version: parseVersion('2.15.1'),
   streams: [{ name: streamName('OTHER'), config: streamConfig({ name: 'OTHER', subjects: ['taken.>'] }) }],
   room: { fit: placementContext([]), domain: domainName(''), cluster: null },
@@ -19,7 +19,7 @@ const world: StreamWorld = {
 };
 const asked = (more: object = {}) => JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...more });
 /** As a server tells what was asked for, with what it fills in. */
-const told = (more: object = {}, stored: Partial<Stored> = {}): PresentStream => ({
+const told = (more: object = {}, stored: Partial<StoredData> = {}): CurrentStream => ({
   config: { ...(JSON.parse(asked()) as object), duplicate_window: 120_000_000_000, ...more },
   created: '2026-01-02T03:04:05.123456789Z',
   stored: {
@@ -34,14 +34,14 @@ const told = (more: object = {}, stored: Partial<Stored> = {}): PresentStream =>
 
 describe('a stream that is asked for', () => {
   it('and not there is written as asked, with the command line, and nothing to compare with', () => {
-    const held = holdStream(asked({ max_age: 3_600_000_000_000 }), null, world);
+    const held = compareStreamConfig(asked({ max_age: 3_600_000_000_000 }), null, world);
     expect(held).toMatchObject({ name: 'S', replicas: 3, present: null, problems: [], changes: [], differing: [] });
     expect(JSON.parse(held.body ?? '')).toMatchObject({ name: 'S', num_replicas: 3, max_age: 3_600_000_000_000 });
     expect(held.cli).toContain('nats stream add S');
   });
 
   it('has its problems told with the fields to blame, by the names of the servers', () => {
-    const held = holdStream(
+    const held = compareStreamConfig(
       asked({ subjects: ['S.a', 'taken.x'], deny_purge: true, allow_rollup_hdrs: true }),
       null,
       world,
@@ -52,10 +52,10 @@ describe('a stream that is asked for', () => {
         { rule: 'rollupNeedsPurge', field: 'allow_rollup_hdrs' },
       ]),
     );
-    expect(holdStream(asked({ max_msgs: 'many' }), null, world).problems).toEqual([
+    expect(compareStreamConfig(asked({ max_msgs: 'many' }), null, world).problems).toEqual([
       { rule: 'notInteger', field: 'max_msgs' },
     ]);
-    expect(holdStream('{"name":', null, world)).toMatchObject({
+    expect(compareStreamConfig('{"name":', null, world)).toMatchObject({
       body: null,
       problems: [{ rule: 'notJson', field: '' }],
     });
@@ -64,9 +64,14 @@ describe('a stream that is asked for', () => {
 
 describe('a change that is asked for', () => {
   it('differs in nothing from what a server makes of it, however that writes its moments', () => {
-    expect(holdStream(asked(), told(), world)).toMatchObject({ changes: [], differing: [], moves: false, messages: 0 });
+    expect(compareStreamConfig(asked(), told(), world)).toMatchObject({
+      changes: [],
+      differing: [],
+      moves: false,
+      messages: 0,
+    });
     const since = (at: string) => ({ subjects: [], mirror: { name: 'O', opt_start_time: at } });
-    const mirror = holdStream(
+    const mirror = compareStreamConfig(
       asked(since('2026-01-02T03:04:05.120Z')),
       told({ ...since('2026-01-02T04:04:05.12+01:00'), duplicate_window: 0 }),
       world,
@@ -75,7 +80,7 @@ describe('a change that is asked for', () => {
   });
 
   it('names what differs, before and after, and what of it is final', () => {
-    const held = holdStream(asked({ max_msgs: 50, deny_delete: true }), told({ description: 'old' }), world);
+    const held = compareStreamConfig(asked({ max_msgs: 50, deny_delete: true }), told({ description: 'old' }), world);
     expect(held.changes).toEqual([
       { field: 'description', before: '"old"', after: null, isFinal: false },
       { field: 'max_msgs', before: null, after: '50', isFinal: true },
@@ -91,7 +96,7 @@ describe('a change that is asked for', () => {
       room: { ...world.room, fit: placementContext([server(limits)]) },
     });
     const differing = (limits: ServerLimits | null, more: object, given: object = {}) =>
-      holdStream(asked(given), told(more), on(limits)).differing;
+      compareStreamConfig(asked(given), told(more), on(limits)).differing;
     const [minute, hour] = [60_000_000_000, 3_600_000_000_000];
     const shorter = { duplicate_window: minute };
     expect(differing(null, shorter)).toEqual([]);
@@ -102,7 +107,11 @@ describe('a change that is asked for', () => {
   });
 
   it('keeps fields that this console does not know, and misses those that a server dropped', () => {
-    const held = holdStream(asked({ of_tomorrow: { a: 1 } }), told({ of_today: 9_007_199_254_740_993n }), world);
+    const held = compareStreamConfig(
+      asked({ of_tomorrow: { a: 1 } }),
+      told({ of_today: 9_007_199_254_740_993n }),
+      world,
+    );
     expect(held.body).toContain('"of_today": 9007199254740993');
     expect(held.differing).toEqual(['of_tomorrow']);
     expect(held.changes).toEqual([{ field: 'of_tomorrow', before: null, after: '{"a": 1}', isFinal: false }]);
@@ -111,7 +120,7 @@ describe('a change that is asked for', () => {
   it('does not miss what stood in a part that it takes away', () => {
     const mirror = { name: 'O', newer: true, external: { api: 'hub.api', deliver: '', newer: 1 } };
     const present = told({ subjects: [], mirror, sources: [], duplicate_window: 0 });
-    const held = holdStream(asked({ description: 'promoted', mirror: null }), present, world);
+    const held = compareStreamConfig(asked({ description: 'promoted', mirror: null }), present, world);
     expect(held.body).not.toContain('newer');
     expect(held.changes.map(({ field }) => field)).toEqual(['description', 'subjects', 'mirror', 'duplicate_window']);
     // As long as the server tells of the mirror, it is the mirror that differs.
@@ -119,7 +128,7 @@ describe('a change that is asked for', () => {
   });
 
   it('keeps a placement of which nothing is known, and does not take it for a move', () => {
-    const held = holdStream(asked({ description: 'new' }), told({ placement: { zones: 2 } }), world);
+    const held = compareStreamConfig(asked({ description: 'new' }), told({ placement: { zones: 2 } }), world);
     expect(JSON.parse(held.body ?? '')).toMatchObject({ placement: { zones: 2 } });
     expect(held).toMatchObject({ moves: false, differing: ['description'] });
     expect(held.changes.map(({ field }) => field)).toEqual(['description']);
@@ -131,19 +140,21 @@ describe('a change that is asked for', () => {
     [{ max_age: '1h' }, 'notInteger', 'max_age'],
     [{ subjects: ['S.>', { filter: 'x' }] }, 'notText', 'subjects.1'],
   ])('has a problem where it would lose what is there and cannot be read: %j', (present, rule, field) => {
-    expect(holdStream(asked({ description: 'new' }), told(present), world).problems).toEqual([{ rule, field }]);
+    expect(compareStreamConfig(asked({ description: 'new' }), told(present), world).problems).toEqual([
+      { rule, field },
+    ]);
   });
 
   it('never sends what servers note for themselves', () => {
     const metadata = { '_nats.level': '4', team: 'a' };
-    const held = holdStream(asked({ metadata }), told({ metadata }), world);
+    const held = compareStreamConfig(asked({ metadata }), told({ metadata }), world);
     expect(held.body).not.toContain('_nats');
     expect(held.changes).toEqual([]);
   });
 
   it('counts the messages that a tighter limit deletes', () => {
-    const lost = (more: object, stored: Partial<Stored> = {}) =>
-      holdStream(asked(more), told({}, stored), world).messages;
+    const lost = (more: object, stored: Partial<StoredData> = {}) =>
+      compareStreamConfig(asked(more), told({}, stored), world).messages;
     expect(lost({ max_msgs: 30 })).toBe(70);
     expect(lost({ max_msgs: 300 })).toBe(0);
     expect(lost({ max_bytes: 6_000 })).toBe(0);
@@ -153,7 +164,7 @@ describe('a change that is asked for', () => {
     expect(lost({ max_msgs: 30, max_bytes: 6_000 })).toBe(70);
   });
 
-  it.each<[string, number | null, number, Partial<Stored>]>([
+  it.each<[string, number | null, number, Partial<StoredData>]>([
     ['none where the oldest is young enough', 0, 60, {}],
     ['all where the newest is too old', 100, 9, {}],
     ['those that were counted', 40, 30, { older: 40 }],
@@ -161,34 +172,38 @@ describe('a change that is asked for', () => {
     ['some, where a server tells no time', null, 60, { at: null }],
     ['none of an empty stream', 0, 1, { messages: 0, bytes: 0, firstTime: null, lastTime: null }],
   ])('an age limit deletes %s', (_, messages, seconds, stored) => {
-    const held = holdStream(asked({ max_age: seconds * 1e9 }), told({}, stored), world);
+    const held = compareStreamConfig(asked({ max_age: seconds * 1e9 }), told({}, stored), world);
     expect(held.messages).toBe(messages);
     expect(held.changes[0]).toMatchObject({ field: 'max_age', isFinal: messages !== 0 });
   });
 
   it('nothing of an empty stream is deleted by any change', () => {
     const change = { retention: 'interest', max_msgs: 1, max_bytes: 1, max_msgs_per_subject: 1, max_age: 1e9 };
-    const held = holdStream(asked(change), told({}, { messages: 0, bytes: 0 }), world);
+    const held = compareStreamConfig(asked(change), told({}, { messages: 0, bytes: 0 }), world);
     expect(held.messages).toBe(0);
     expect(held.changes.filter(({ isFinal }) => isFinal)).toEqual([]);
   });
 
   it('tells that it seals, and that copies move', () => {
-    expect(holdStream(asked({ sealed: true, duplicate_window: 120_000_000_000 }), told(), world).seals).toBe(true);
-    expect(holdStream(asked({ num_replicas: 1 }), told(), world)).toMatchObject({
+    expect(compareStreamConfig(asked({ sealed: true, duplicate_window: 120_000_000_000 }), told(), world).seals).toBe(
+      true,
+    );
+    expect(compareStreamConfig(asked({ num_replicas: 1 }), told(), world)).toMatchObject({
       moves: true,
       replicas: 1,
       replicasNow: 3,
     });
-    expect(holdStream(asked({ placement: { tags: ['a'] } }), told(), world).moves).toBe(true);
+    expect(compareStreamConfig(asked({ placement: { tags: ['a'] } }), told(), world).moves).toBe(true);
   });
 
   it('has one text for what is there, whatever the order of its fields', () => {
     const { config } = told();
     const turned = Object.fromEntries(Object.entries(config as object).reverse());
-    expect(holdStream(asked(), told(turned), world).present).toBe(holdStream(asked(), told(), world).present);
-    expect(holdStream(asked(), told(), world).present).toBe(
-      jsonText(JSON.parse(holdStream(asked(), told(), world).present ?? '') as never),
+    expect(compareStreamConfig(asked(), told(turned), world).present).toBe(
+      compareStreamConfig(asked(), told(), world).present,
+    );
+    expect(compareStreamConfig(asked(), told(), world).present).toBe(
+      jsonText(JSON.parse(compareStreamConfig(asked(), told(), world).present ?? '') as never),
     );
   });
 });

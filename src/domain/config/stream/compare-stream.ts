@@ -1,0 +1,145 @@
+import { max, type Count } from '../../base/count';
+import { deepEqual } from '../../base/equality';
+import type { ServerName } from '../../base/ids';
+import type { Version } from '../../base/version';
+import {
+  blockingProblems,
+  configChanges,
+  differingFields,
+  emptyComparison,
+  mergeUnknownFields,
+  misreadProblems,
+  readRequestedConfig,
+  type ConfigComparison,
+} from '../schema/compare-config';
+import { jsonText } from '../schema/json-text';
+import type { ParsedConfig } from '../schema/read';
+import { exceeds, serverLimits, type ExistingStream, type PlacementScope, type StreamContext } from './context';
+import { streamChanges, type StreamChange } from './diff';
+import { effectiveIn } from './effective';
+import { streamFields, type StreamConfig } from './fields';
+import { natsStreamAdd, natsStreamEdit } from './nats-command';
+import { previewPlacement } from './placement-preview';
+import { messagesDeletedBy, type StoredData } from './stored-data';
+import { validateStream } from './validate';
+import { readStreamConfig, streamRequest } from './wire';
+
+/** A stream that is there, as `STREAM.INFO` told it. */
+export interface CurrentStream {
+  /** As it came, integers exact. */
+  readonly config: unknown;
+  readonly created: string;
+  readonly stored: StoredData;
+}
+
+/** What else is known of where it is to be. */
+export interface StreamEnvironment {
+  readonly version: Version | null;
+  /** The other streams of the account. */
+  readonly streams: readonly ExistingStream[];
+  readonly room: PlacementScope;
+  /** Servers with a copy of it. */
+  readonly members: readonly ServerName[];
+}
+
+/** Holds a stream's configuration that is asked for against the one that is there (`null`: none is). */
+export function compareStreamConfig(
+  text: string,
+  present: CurrentStream | null,
+  environment: StreamEnvironment,
+): ConfigComparison {
+  const { reading, problems } = readRequestedConfig(text, readStreamConfig);
+  const current = present === null ? null : readStreamConfig(present.config);
+  const reported = {
+    present: current && jsonText(streamRequest(current.config, current.unknown)),
+    created: present?.created ?? '',
+  };
+  if (reading === null) return { ...emptyComparison, ...reported, problems };
+  const { config } = reading;
+  const request = streamRequest(config, mergeUnknownFields(reading.unknown, current?.unknown ?? []));
+  // What stood in a part that goes is not asked for any more.
+  const { unknown } = readStreamConfig(request);
+  const context = contextOf(current, environment);
+  const effective = effectiveIn(context, config);
+  const marks = current === null ? [] : streamChanges(current.config, effective, environment.version, present?.stored);
+  return {
+    ...reported,
+    name: config.name,
+    body: jsonText(request),
+    cli: current === null ? natsStreamAdd(config).text : natsStreamEdit(config),
+    replicas: Number(effective.replicas),
+    replicasNow: current === null ? 0 : Number(current.config.replicas),
+    // What is there and cannot be read would be lost, whatever is asked for.
+    problems: [
+      ...problems,
+      ...misreadProblems(current?.misread ?? []),
+      ...blockingProblems(streamFields, validateStream(config, context)),
+    ],
+    ...(current === null ? noChange : changed(current, { config: effective, unknown }, marks, present)),
+    differing:
+      current === null
+        ? []
+        : differingFields(streamFields, { config: effective, unknown }, current, [
+            // Follows the origin's setting, which may be of an account that is not read.
+            ...(config.mirror === null ? [] : (['mirrorDirect'] as const)),
+            ...(isLowered(config, effective, current.config, environment) ? (['duplicateWindow'] as const) : []),
+          ]),
+    candidates: previewPlacement(
+      effective,
+      environment.room,
+      current === null ? [] : environment.members,
+    ).candidates.flatMap(({ server, obstacles }) => (obstacles.length === 0 ? [server] : [])),
+  };
+}
+
+const noChange = { changes: [], seals: false, moves: false, messages: 0 } as const;
+
+function contextOf(current: ParsedConfig<StreamConfig> | null, environment: StreamEnvironment): StreamContext {
+  const { version, streams, room, members } = environment;
+  const edited = current === null ? null : { config: current.config, members, consumers: [] };
+  return { version, streams, limits: null, room, edited };
+}
+
+/** Has a server filled in less than usual? Up to 2.10 it does not tell the limit by which it does. */
+function isLowered(
+  requested: StreamConfig,
+  usual: StreamConfig,
+  reported: StreamConfig,
+  { room }: StreamEnvironment,
+): boolean {
+  const isFilledIn = requested.duplicateWindow === 0 && serverLimits(room) === null;
+  return isFilledIn && exceeds(usual.duplicateWindow, reported.duplicateWindow);
+}
+
+function changed(
+  current: ParsedConfig<StreamConfig>,
+  after: Pick<ParsedConfig<StreamConfig>, 'config' | 'unknown'>,
+  marks: readonly StreamChange[],
+  present: CurrentStream | null,
+): Pick<ConfigComparison, 'changes' | 'seals' | 'moves' | 'messages'> {
+  const { config: before } = current;
+  const free = { kind: 'free' } as const;
+  return {
+    changes: configChanges(
+      streamFields,
+      current,
+      after,
+      (field) => marks.find((one) => one.field === field)?.mark ?? free,
+    ),
+    seals: after.config.sealed && !before.sealed,
+    moves: after.config.replicas !== before.replicas || !deepEqual(after.config.placement, before.placement),
+    messages: present === null ? null : deleted(marks, after.config, present.stored),
+  };
+}
+
+/** Messages that tighter limits delete at once: each takes the oldest, so that the one that takes most tells. */
+function deleted(marks: readonly StreamChange[], after: StreamConfig, stored: StoredData): Count | null {
+  let highest: Count = 0;
+  for (const { field, mark } of marks) {
+    if (mark.kind !== 'cannotUndo' || mark.why !== 'deletesMessages') continue;
+    const lost = messagesDeletedBy(field, after, stored);
+    if (lost === null) return null;
+    highest = max(highest, lost);
+  }
+  return highest;
+}
