@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
-import type { LinkState, Observation, Undecodable } from '../domain/replies/observation';
+import type { ConnectionState, Observation, Undecodable } from '../domain/replies/observation';
 import type { Identity } from '../domain/session/access/identity';
 import { ok, type Result } from '../lib/result';
 import type { Transport, Unsubscribe } from '../transport/transport';
@@ -163,7 +163,7 @@ export class Collector {
     });
   }
 
-  get linkState(): LinkState {
+  get linkState(): ConnectionState {
     return this.#link.state;
   }
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import type { LocalMs } from '../domain/base/time';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import type { Transport, Unsubscribe } from '../transport/transport';
 import type { Ingest } from './ingest';
 import { newConnectionMs } from './periods';
@@ -16,7 +16,7 @@ export class ConnectionMonitor {
   readonly #take: Ingest;
   readonly #onLive: () => void;
   readonly #end: Unsubscribe;
-  #state: LinkState;
+  #state: ConnectionState;
   #empty = 0;
   #since: LocalMs;
 
@@ -36,7 +36,7 @@ export class ConnectionMonitor {
     });
   }
 
-  get state(): LinkState {
+  get state(): ConnectionState {
     return this.#state;
   }
 
@@ -71,7 +71,7 @@ export class ConnectionMonitor {
     this.#end();
   }
 
-  #set(state: LinkState): void {
+  #set(state: ConnectionState): void {
     if (state === this.#state) return;
     this.#state = state;
     this.#record();

@@ -1,13 +1,13 @@
 import type { AccountId, DomainName, StreamName } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
-import type { AccountAccess, LinkState, RequestKind } from '../domain/replies/observation';
+import type { AccountAccess, ConnectionState, RequestKind } from '../domain/replies/observation';
 
 /**
  * One thing that came in. Everything the model ever learns passes as one of these, so that a recorded log gives the same
  * model again. Holds no login data: those never enter a reply or an event that is asked for here.
  */
 export type IntakeEntry =
-  | { readonly kind: 'link'; readonly at: LocalMs; readonly link: LinkState }
+  | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
   | {
       readonly kind: 'roundBegin';
       readonly at: LocalMs;

@@ -20,7 +20,7 @@ import type { Finding } from '../domain/cluster/model/finding';
 import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { AccountLogin, Identity } from '../domain/session/access/identity';
@@ -49,7 +49,7 @@ export type FromEngine =
   /** The change of that request is on its way to the servers; what came of it follows with `res`. */
   | { readonly type: 'sent'; readonly id: number }
   | PatchMessage
-  | { readonly type: 'beat'; readonly seq: number; readonly at: LocalMs; readonly link: LinkState }
+  | { readonly type: 'beat'; readonly seq: number; readonly at: LocalMs; readonly link: ConnectionState }
   | { readonly type: 'fault'; readonly what: string }
   | { readonly type: 'status'; readonly status: EngineStatus };
 
@@ -106,7 +106,7 @@ export interface ClusterRow {
   readonly store: string | null;
   readonly name: string;
   readonly now: LocalMs;
-  readonly link: LinkState;
+  readonly link: ConnectionState;
   readonly metas: readonly MetaGroup[];
   readonly accounts: readonly AccountModel[];
   readonly rounds: readonly RoundModel[];
@@ -115,7 +115,7 @@ export interface ClusterRow {
 }
 
 export interface EngineStatus {
-  readonly link: LinkState;
+  readonly link: ConnectionState;
   /** Server the connection is with, by name; `null` while none. */
   readonly connectedTo: string | null;
   readonly identity: Identity | null;

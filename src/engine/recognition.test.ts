@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import { domainName } from '../domain/base/ids';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import { aCluster, at, live, type TestCluster } from '../testing/builders';
 import { fakeClock } from '../testing/fakes/fake-clock';
 import { Replay } from '../testing/replay';
@@ -51,7 +51,7 @@ function login(stores = browser()) {
     onOther,
     onError,
     recollection,
-    link: (ms: number, link: LinkState) => {
+    link: (ms: number, link: ConnectionState) => {
       const observation = { ...live(ms), link } as const;
       recollection.observe(observation);
       replay.then(ms, [observation]);

@@ -13,14 +13,14 @@ import { localMs, serverMs, type LocalMs } from '../domain/base/time';
 import { peerIdOf } from '../domain/cluster/raft/peer-id';
 import type {
   AccountDetail,
-  ConsumerDetail,
   JszReply,
   JszTotals,
-  StreamConfig,
-  StreamDetail,
+  ReportedConsumer,
+  ReportedStream,
+  ReportedStreamConfig,
   StreamState,
 } from '../domain/replies/jsz';
-import type { Observation, RequestKind, Round } from '../domain/replies/observation';
+import type { Observation, PollRound, RequestKind } from '../domain/replies/observation';
 import type { GroupFacts, MetaFacts, PeerFacts } from '../domain/replies/raft';
 import type { ServerInfo } from '../domain/replies/server';
 import type { HealthError, HealthzReply } from '../domain/replies/servers';
@@ -51,7 +51,7 @@ export interface StreamSpec {
   readonly leaderSince: number | null;
   readonly created: number;
   readonly config: boolean;
-  readonly consumers: readonly ConsumerDetail[] | null;
+  readonly consumers: readonly ReportedConsumer[] | null;
   /** As each copy counts them, named or not. */
   readonly consumerCount: number;
 }
@@ -198,7 +198,7 @@ export class TestCluster {
     return [...this.liveness(ms), ...this.statsz(ms + 10), ...this.placement(ms + 20)];
   }
 
-  liveness(ms: number, spec: Partial<Round> = {}): readonly Observation[] {
+  liveness(ms: number, spec: Partial<PollRound> = {}): readonly Observation[] {
     return [this.round('liveness', ms, spec)];
   }
 
@@ -263,9 +263,9 @@ export class TestCluster {
     };
   }
 
-  private round(request: RequestKind, ms: number, spec: Partial<Round> = {}): Observation {
+  private round(request: RequestKind, ms: number, spec: Partial<PollRound> = {}): Observation {
     const ids: Partial<Record<RequestKind, number>> = { liveness: 0, placement: 1 };
-    const round: Round = {
+    const round: PollRound = {
       id: ms * 10 + (ids[request] ?? 2),
       request,
       startedAt: at(ms),
@@ -331,7 +331,7 @@ export class TestCluster {
     );
   }
 
-  private detail(stream: StreamSpec, name: string): StreamDetail {
+  private detail(stream: StreamSpec, name: string): ReportedStream {
     return {
       name: streamName(stream.name),
       created: serverMs(stream.created),
@@ -407,7 +407,7 @@ export function streamState(lastSeq: Count): StreamState {
   };
 }
 
-export function streamConfig({ name, replicas }: Pick<StreamSpec, 'name' | 'replicas'>): StreamConfig {
+export function streamConfig({ name, replicas }: Pick<StreamSpec, 'name' | 'replicas'>): ReportedStreamConfig {
   return {
     subjects: [`${name}.>`],
     description: '',
@@ -432,7 +432,7 @@ export function streamConfig({ name, replicas }: Pick<StreamSpec, 'name' | 'repl
   };
 }
 
-export function aConsumer(name: string, change: Partial<ConsumerDetail> = {}): ConsumerDetail {
+export function aConsumer(name: string, change: Partial<ReportedConsumer> = {}): ReportedConsumer {
   const position = { consumerSeq: 5, streamSeq: 5, lastActive: null };
   return {
     name: consumerName(name),
@@ -451,7 +451,7 @@ export function aConsumer(name: string, change: Partial<ConsumerDetail> = {}): C
   };
 }
 
-function accountDetail(account: string, streams: readonly StreamDetail[]): AccountDetail {
+function accountDetail(account: string, streams: readonly ReportedStream[]): AccountDetail {
   const amounts = { memory: 0, storage: 0, reservedMemory: 'unlimited', reservedStorage: 'unlimited' } as const;
   return { id: accountId(account), name: account, ...amounts, streams };
 }

@@ -8,7 +8,7 @@ import {
   type PlacementColumn,
 } from '../domain/cluster/placement/columns';
 import { placementRow, type PlacementRow } from '../domain/cluster/placement/row';
-import type { JszTotals, StreamConfig } from '../domain/replies/jsz';
+import type { JszTotals, ReportedStreamConfig } from '../domain/replies/jsz';
 import { aCluster, streamConfig, type StreamSpec } from './builders';
 import { modelOf } from './replay';
 
@@ -34,7 +34,7 @@ export function oneStream(on: readonly string[], spec: Partial<StreamSpec> = {})
 }
 
 /** The only stream of {@link oneStream}, with another configuration. */
-export function theStream(model: ClusterModel, config: Partial<StreamConfig> = {}): StreamModel {
+export function theStream(model: ClusterModel, config: Partial<ReportedStreamConfig> = {}): StreamModel {
   const [stream] = model.streams.values();
   if (stream === undefined) throw new Error('no stream');
   const replicas = stream.configuredReplicas ?? stream.replicas.length;

@@ -1,6 +1,6 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
 import { pull, sendOnce, subjectOf } from './account-client';
 import { subject } from './subject';
@@ -12,10 +12,10 @@ const body = new Uint8Array([1]);
 type Callback = (error: Error | null, message: Msg) => void;
 
 /** A live transport whose server a test plays. */
-function world(state: LinkState = 'live') {
+function world(state: ConnectionState = 'live') {
   const clock = new FakeClock();
   const published: { readonly subject: string; readonly size: number; readonly headers: readonly string[] }[] = [];
-  const listeners = new Set<(state: LinkState) => void>();
+  const listeners = new Set<(state: ConnectionState) => void>();
   const pulls: Callback[] = [];
   let open = 0;
   let isClosed = false;
@@ -37,12 +37,12 @@ function world(state: LinkState = 'live') {
     state,
     link,
     inbox: () => subject('_INBOX', 'one'),
-    onState: (listener: (next: LinkState) => void) => {
+    onState: (listener: (next: ConnectionState) => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
   } as unknown as Transport;
-  const become = (next: LinkState) => listeners.forEach((listener) => listener(next));
+  const become = (next: ConnectionState) => listeners.forEach((listener) => listener(next));
   const deliver = (message: Partial<Msg>) =>
     pulls.at(-1)?.(null, Object.assign(message, { subject: 'foo', data: message.data ?? new Uint8Array() }) as Msg);
   const close = () => (isClosed = true);

@@ -1,7 +1,7 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
 import { localMs } from '../domain/base/time';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import { ok, type Result } from '../lib/result';
 import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
 import { deliver } from './account-delivery';
@@ -15,7 +15,7 @@ type Callback = (error: Error | null, message: Msg) => void;
 function world(answer: Result<Reply, TransportError> = ok(reply())) {
   const clock = new FakeClock();
   const published: { readonly subject: string; readonly size: number; readonly reply: string }[] = [];
-  const listeners = new Set<(state: LinkState) => void>();
+  const listeners = new Set<(state: ConnectionState) => void>();
   const callbacks: Callback[] = [];
   const responded: string[] = [];
   let open = 0;
@@ -40,7 +40,7 @@ function world(answer: Result<Reply, TransportError> = ok(reply())) {
       asked.push(body);
       return Promise.resolve(answer);
     },
-    onState: (listener: (next: LinkState) => void) => {
+    onState: (listener: (next: ConnectionState) => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
@@ -54,7 +54,7 @@ function world(answer: Result<Reply, TransportError> = ok(reply())) {
         respond: () => responded.push(message.reply ?? ''),
       }) as Msg,
     );
-  const become = (next: LinkState) => [...listeners].forEach((listener) => listener(next));
+  const become = (next: ConnectionState) => [...listeners].forEach((listener) => listener(next));
   return { clock, link, transport, published, responded, asked, come, become, left: () => open + listeners.size };
 }
 

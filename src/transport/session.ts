@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 import { exchange } from './exchange';
@@ -44,7 +44,7 @@ export class Session implements Transport {
     this.#keeper.onLink((link) => this.#subscriptions.forEach((subscription) => this.#attach(subscription, link)));
   }
 
-  get state(): LinkState {
+  get state(): ConnectionState {
     return this.#keeper.states.state;
   }
 
@@ -64,7 +64,7 @@ export class Session implements Transport {
     return this.#keeper.nextAttemptIn;
   }
 
-  onState(listener: (state: LinkState) => void): Unsubscribe {
+  onState(listener: (state: ConnectionState) => void): Unsubscribe {
     return this.#keeper.states.onChange(listener);
   }
 

@@ -7,7 +7,7 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import type { Clock } from '../domain/base/clock';
 import { localMs } from '../domain/base/time';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import { connectTransport } from './connect';
 import { subject } from './subject';
@@ -55,7 +55,7 @@ async function problem(options: Parameters<typeof connect>[0]): Promise<LinkProb
 }
 
 /** Resolves when the transport is in that state, now or later. */
-function reaches(transport: Transport, wanted: LinkState): Promise<void> {
+function reaches(transport: Transport, wanted: ConnectionState): Promise<void> {
   return new Promise((resolve) => {
     if (transport.state === wanted) {
       resolve();
@@ -190,7 +190,7 @@ describe('a cluster of three real servers', () => {
   it('is followed through the freeze of a server: stale first, then live on another one, with the subscriptions', async () => {
     const transport = await connected({ urls: [url('n3'), url('n1')], credentials, pingIntervalMs: 500 });
     const heard: string[] = [];
-    const states: LinkState[] = [];
+    const states: ConnectionState[] = [];
     transport.onState((state) => states.push(state));
     const heardOne = new Promise<void>((resolve) => {
       transport.subscribe(subject('told', 'by', 'us'), {

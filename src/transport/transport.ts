@@ -1,5 +1,5 @@
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { LinkState } from '../domain/replies/observation';
+import type { ConnectionState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { Result } from '../lib/result';
 import type { Link } from './link';
@@ -8,7 +8,7 @@ import type { Subject } from './subject';
 /** One connection to the cluster, over whichever of its URLs answers. Survives the loss of sockets and of servers. */
 export interface Transport {
   /** Only `live` means that the server answers; an open socket alone is not enough. */
-  readonly state: LinkState;
+  readonly state: ConnectionState;
   /** The server of the present socket, from its INFO; `null` while there is none. */
   readonly server: ConnectedServer | null;
   /** The present socket, for `account-client` alone; `null` while there is none. */
@@ -18,7 +18,7 @@ export interface Transport {
   /** Time until the next attempt to dial; `null` while none is planned. */
   readonly nextAttemptIn: DurationMs | null;
   /** Calls back on each change of `state`, after it. Returns the way to stop that. */
-  onState(listener: (state: LinkState) => void): Unsubscribe;
+  onState(listener: (state: ConnectionState) => void): Unsubscribe;
   /**
    * Asks all that listen on a subject and collects their replies until `expect` is met or `deadlineMs` has passed.
    * Fewer replies than expected is a value, none at all an error.
@@ -127,7 +127,7 @@ export type TransportError =
   /** There is no connection: nothing was sent. */
   | { readonly code: 'notConnected' }
   /** A change was asked for while the link was not live: nothing was sent. */
-  | { readonly code: 'notLive'; readonly state: LinkState }
+  | { readonly code: 'notLive'; readonly state: ConnectionState }
   /** The server says that nobody listens there. */
   | { readonly code: 'noResponders' }
   /** The login may not do this. */

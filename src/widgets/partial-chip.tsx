@@ -1,6 +1,6 @@
 import type { RoundModel } from '../domain/cluster/model/cluster-model';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
-import type { LinkState, RequestKind } from '../domain/replies/observation';
+import type { ConnectionState, RequestKind } from '../domain/replies/observation';
 import { Chip } from '../ui/chip';
 import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { Tooltip } from '../ui/tooltip';
@@ -11,7 +11,7 @@ import { literal, shorten } from './literal';
 export interface PartialChipProps {
   /** `null` before the first picture. */
   readonly cluster: {
-    readonly link: LinkState;
+    readonly link: ConnectionState;
     readonly rounds: readonly RoundModel[];
     readonly summary: Pick<Summary, 'reading'>;
   } | null;

@@ -1,5 +1,5 @@
 import { consumerName } from '../domain/base/ids';
-import type { ConsumerConfig, ConsumerDetail, ConsumerPosition } from '../domain/replies/jsz';
+import type { ConsumerPosition, ReportedConsumer, ReportedConsumerConfig } from '../domain/replies/jsz';
 import {
   counter,
   field,
@@ -19,7 +19,7 @@ import {
 import { groupFacts } from './raft';
 
 /** One row of `consumer_detail`. */
-export function consumerDetail(value: unknown): ConsumerDetail {
+export function consumerDetail(value: unknown): ReportedConsumer {
   const consumer = fields(value);
   return {
     name: field(consumer, 'name', named(consumerName)),
@@ -52,7 +52,7 @@ const knownNames = new Set([
 ]);
 
 /** Without `config` in the request servers leave it out. `filter_subjects` is 2.10+. */
-function consumerConfig(value: unknown): ConsumerConfig {
+function consumerConfig(value: unknown): ReportedConsumerConfig {
   const config = fields(value);
   const single = optional(config, 'filter_subject', textOrNull, null);
   return {

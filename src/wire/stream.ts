@@ -1,5 +1,5 @@
 import { streamName } from '../domain/base/ids';
-import type { SourceFacts, StreamConfig, StreamDetail, StreamState } from '../domain/replies/jsz';
+import type { ReportedStream, ReportedStreamConfig, SourceFacts, StreamState } from '../domain/replies/jsz';
 import { consumerDetail } from './consumer';
 import {
   counter,
@@ -24,7 +24,7 @@ import {
 import { contact, groupFacts } from './raft';
 
 /** One row of `stream_detail`. */
-export function streamDetail(value: unknown): StreamDetail {
+export function streamDetail(value: unknown): ReportedStream {
   const stream = fields(value);
   return {
     name: field(stream, 'name', named(streamName)),
@@ -91,7 +91,7 @@ const knownNames = new Set([
 ]);
 
 /** Configuration as stored: unlike the request that made it, with every default filled in. */
-export function streamConfig(value: unknown): StreamConfig {
+export function streamConfig(value: unknown): ReportedStreamConfig {
   const config = fields(value);
   const placement = optional(config, 'placement', fields, {});
   const ofConsumers = optional(config, 'consumer_limits', fields, {});

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JobReport } from '../../domain/account/queries/client-queries';
-import type { LinkState } from '../../domain/replies/observation';
+import type { ConnectionState } from '../../domain/replies/observation';
 import { FakeClock, settle } from '../../testing/fakes/fake-link';
 import type { Transport } from '../../transport/transport';
 import { Jobs, type JobContext } from './jobs';
@@ -9,9 +9,9 @@ const never = new AbortController().signal;
 
 function world() {
   const clock = new FakeClock();
-  const listeners = new Set<(state: LinkState) => void>();
+  const listeners = new Set<(state: ConnectionState) => void>();
   const link = {
-    onState: (listener: (state: LinkState) => void) => {
+    onState: (listener: (state: ConnectionState) => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
@@ -44,7 +44,7 @@ function world() {
     advance,
     contexts,
     finish: (how: null | { kind: 'silent' }) => finish(how),
-    tell: (state: LinkState) => listeners.forEach((one) => one(state)),
+    tell: (state: ConnectionState) => listeners.forEach((one) => one(state)),
   };
 }
 

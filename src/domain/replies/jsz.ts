@@ -58,21 +58,21 @@ export interface AccountDetail {
   readonly storage: Count;
   readonly reservedMemory: Limit;
   readonly reservedStorage: Limit;
-  readonly streams: readonly StreamDetail[];
+  readonly streams: readonly ReportedStream[];
 }
 
 /** A stream as one server with a copy sees it. */
-export interface StreamDetail {
+export interface ReportedStream {
   readonly name: StreamName;
   readonly created: ServerMs | null;
   /** `null` for a server without clustering. */
   readonly group: GroupFacts | null;
   /** `null` unless the configuration was asked for. */
-  readonly config: StreamConfig | null;
+  readonly config: ReportedStreamConfig | null;
   /** The responder's own copy. */
   readonly state: StreamState;
   /** `null` unless consumers were asked for. */
-  readonly consumers: readonly ConsumerDetail[] | null;
+  readonly consumers: readonly ReportedConsumer[] | null;
   readonly mirror: SourceFacts | null;
   readonly sources: readonly SourceFacts[];
 }
@@ -96,7 +96,7 @@ type Retention = 'limits' | 'interest' | 'workqueue';
 type Storage = 'file' | 'memory';
 
 /** What the screens name by itself is typed; every other field is kept, as it came, in `other`. */
-export interface StreamConfig {
+export interface ReportedStreamConfig {
   readonly subjects: readonly string[];
   readonly description: string;
   /** `null`: a value this console does not know. */
@@ -134,11 +134,11 @@ export interface SourceFacts {
   readonly external?: string;
 }
 
-export interface ConsumerDetail {
+export interface ReportedConsumer {
   readonly name: ConsumerName;
   readonly created: ServerMs | null;
   readonly group: GroupFacts | null;
-  readonly config: ConsumerConfig | null;
+  readonly config: ReportedConsumerConfig | null;
   readonly delivered: ConsumerPosition;
   readonly ackFloor: ConsumerPosition;
   readonly ackPending: Count;
@@ -156,7 +156,7 @@ export interface ConsumerPosition {
   readonly lastActive: ServerMs | null;
 }
 
-export interface ConsumerConfig {
+export interface ReportedConsumerConfig {
   readonly durable: boolean;
   readonly description: string;
   /** Set for push consumers. */

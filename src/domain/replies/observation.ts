@@ -11,8 +11,8 @@ import type { StatszReply } from './statsz';
  * `domain/cluster` assembles the model. Observations may come in any order, twice or never.
  */
 export type Observation =
-  | { readonly kind: 'link'; readonly at: LocalMs; readonly link: LinkState }
-  | { readonly kind: 'round'; readonly round: Round }
+  | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
+  | { readonly kind: 'round'; readonly round: PollRound }
   | { readonly kind: 'statsz'; readonly at: LocalMs; readonly reply: StatszReply }
   /** JSZ `{}`: totals and meta group, no details. */
   | { readonly kind: 'summary'; readonly at: LocalMs; readonly reply: JszReply }
@@ -52,7 +52,7 @@ export type Observation =
   | { readonly kind: 'advisory'; readonly at: LocalMs; readonly advisory: Advisory };
 
 /** State of the connection to the cluster. Only `live` means that requests are being answered. */
-export type LinkState = 'connecting' | 'live' | 'stale' | 'reconnecting' | 'refused' | 'closed';
+export type ConnectionState = 'connecting' | 'live' | 'stale' | 'reconnecting' | 'refused' | 'closed';
 
 export type Departure = 'shutdown' | 'lameduck';
 
@@ -73,7 +73,7 @@ export type RequestKind =
   | 'leafs';
 
 /** One scatter/gather over the servers. */
-export interface Round {
+export interface PollRound {
   /** Unique in the life of the engine. */
   readonly id: number;
   readonly request: RequestKind;

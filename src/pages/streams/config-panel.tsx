@@ -1,5 +1,5 @@
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { StreamConfig } from '../../domain/replies/jsz';
+import type { ReportedStreamConfig } from '../../domain/replies/jsz';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { formatList, formatMoment, joinFacts } from '../../ui/locale';
@@ -44,7 +44,7 @@ function Subjects({ subjects }: { readonly subjects: readonly string[] }) {
   );
 }
 
-function configItems(t: Translate, config: StreamConfig): readonly KeyValue[] {
+function configItems(t: Translate, config: ReportedStreamConfig): readonly KeyValue[] {
   const placement = formatList([config.placementCluster ?? '', ...config.placementTags].filter(Boolean), 'comma');
   return [
     ...(config.description === ''
@@ -70,7 +70,7 @@ function configItems(t: Translate, config: StreamConfig): readonly KeyValue[] {
   ];
 }
 
-function limitItems(t: Translate, config: StreamConfig): readonly KeyValue[] {
+function limitItems(t: Translate, config: ReportedStreamConfig): readonly KeyValue[] {
   return [
     { label: t('streams:limits'), value: limitWords(t, config) },
     {

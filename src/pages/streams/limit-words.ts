@@ -1,10 +1,10 @@
-import type { StreamConfig } from '../../domain/replies/jsz';
+import type { ReportedStreamConfig } from '../../domain/replies/jsz';
 import { formatList } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatDuration } from '../../widgets/format';
 
 /** Every limit that a stream has, in one line. */
-export function limitWords(t: Translate, config: StreamConfig): string {
+export function limitWords(t: Translate, config: ReportedStreamConfig): string {
   const parts = [
     told(config.maxMessages, (count) => t('streams:limitMessages', { count })),
     told(config.maxMessagesPerSubject, (count) => t('streams:limitPerSubject', { count })),

@@ -1,4 +1,4 @@
-import type { LinkState } from '../../domain/replies/observation';
+import type { ConnectionState } from '../../domain/replies/observation';
 import { err, ok, type Result } from '../../lib/result';
 import { subject as subjectOf, type Subject } from '../../transport/subject';
 import type {
@@ -24,15 +24,15 @@ export interface FakeTransport extends Transport {
   silent: boolean;
   /** Milliseconds until replies to heavy requests come. */
   heavyMs: number;
-  setState(state: LinkState): void;
+  setState(state: ConnectionState): void;
   readonly emit: (event: ScriptedEvent) => void;
 }
 
 export function fakeTransport(cluster: ScriptedCluster, clock: FakeClock): FakeTransport {
   const requests: { at: number; subject: string; body: string; gzip: boolean }[] = [];
   const handlers = new Set<{ readonly subject: Subject; readonly handler: SubscriptionHandler }>();
-  const listeners = new Set<(state: LinkState) => void>();
-  let state: LinkState = 'live';
+  const listeners = new Set<(state: ConnectionState) => void>();
+  let state: ConnectionState = 'live';
   let redials = 0;
   let heavy = 0;
   let mostHeavy = 0;

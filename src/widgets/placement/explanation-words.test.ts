@@ -3,7 +3,7 @@ import { serverName } from '../../domain/base/ids';
 import { placementContext } from '../../domain/cluster/placement/constraints';
 import { explain } from '../../domain/cluster/placement/explain';
 import { placementRow } from '../../domain/cluster/placement/row';
-import type { StreamConfig } from '../../domain/replies/jsz';
+import type { ReportedStreamConfig } from '../../domain/replies/jsz';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
 import { englishWords } from '../../testing/words';
 import type { Translate } from '../../ui/translate';
@@ -19,7 +19,7 @@ const model = oneStream(['n1', 'n2', 'n3']);
 /** What is said of a stream on n1, n2 and n3, at one of n1 to n5. */
 function said(
   server: string,
-  config: Partial<StreamConfig> = {},
+  config: Partial<ReportedStreamConfig> = {},
   changes: Readonly<Record<string, ServerChange>> = {},
 ): string {
   const context = placementContext(serversWith(model, changes));
@@ -77,7 +77,7 @@ describe('the sentence of an empty cell', () => {
     expect(said('n5', {}, changes)).toContain('n4 is preferred because it has fewer HA assets (3 versus 30).');
   });
 
-  const obstacles: readonly (readonly [string, Partial<StreamConfig>, ServerChange, string])[] = [
+  const obstacles: readonly (readonly [string, Partial<ReportedStreamConfig>, ServerChange, string])[] = [
     ['another cluster', {}, { cluster: 'C2' }, 'in cluster C2 instead of C1'],
     ['silence', {}, { presence: { kind: 'neverHeard' } }, 'not responding'],
     ['no word', {}, { presence: { kind: 'unknown' } }, 'server state unknown'],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, aConsumer, at, noiseRow, peerRow } from '../../../testing/builders';
 import { modelOf, Replay } from '../../../testing/replay';
 import { serverName } from '../../base/ids';
-import type { ConsumerDetail } from '../../replies/jsz';
+import type { ReportedConsumer } from '../../replies/jsz';
 import type { Observation } from '../../replies/observation';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
@@ -10,7 +10,7 @@ const members = ['n1', 'n2', 'n3'];
 
 /** One poll with the consumer as each server that runs sees it. */
 function poll(ms: number, up: readonly string[], leader: string): readonly Observation[] {
-  const seenBy = (name: string): ConsumerDetail =>
+  const seenBy = (name: string): ReportedConsumer =>
     aConsumer('C', {
       pending: name === leader ? 10 : 0,
       group: {
@@ -79,7 +79,7 @@ describe('a consumer', () => {
 
 describe('a consumer with copies of its own number', () => {
   const wide = three.withStream('S', members, { config: true });
-  const single = (on: string, change: Partial<ConsumerDetail> = {}) =>
+  const single = (on: string, change: Partial<ReportedConsumer> = {}) =>
     aConsumer('ONE', {
       group: {
         cluster: null,

@@ -1,7 +1,7 @@
 import { deepEqual } from '../../base/equality';
 import { consumerKey, type ConsumerKey, type ConsumerName, type ServerName, type StreamName } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
-import type { ConsumerDetail } from '../../replies/jsz';
+import type { ReportedConsumer } from '../../replies/jsz';
 import type { PeerFacts } from '../../replies/raft';
 import { isNewer } from '../facts/stamp';
 import type { BlockKey } from '../inventory/inventory';
@@ -32,7 +32,7 @@ interface ConsumerRecord {
   readonly at: LocalMs;
   /** The same by its own clock. */
   readonly time: ServerMs;
-  readonly detail: ConsumerDetail;
+  readonly detail: ReportedConsumer;
 }
 
 type Blocks = ReadonlyMap<BlockKey, StreamBlock>;

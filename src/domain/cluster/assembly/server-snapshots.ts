@@ -1,6 +1,6 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Round } from '../../replies/observation';
+import type { PollRound } from '../../replies/observation';
 import { domainOf, lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
 import type { Presence } from '../model/cluster-model';
 import { peerReports } from '../model/lame-duck';
@@ -34,7 +34,7 @@ export interface AssemblyContext {
   readonly facts: ClusterFacts;
   readonly now: LocalMs;
   readonly live: boolean;
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly PollRound[];
   /** Known servers, by name, in the order of their names. */
   readonly snapshots: ReadonlyMap<ServerName, ServerSnapshot>;
   readonly peerNames: PeerNames;

@@ -1,5 +1,5 @@
 import type { ServerName } from '../../base/ids';
-import type { StreamDetail } from '../../replies/jsz';
+import type { ReportedStream } from '../../replies/jsz';
 import type { GroupFacts } from '../../replies/raft';
 import type { AccountListing } from '../facts/listing';
 import type { Stamp } from '../facts/stamp';
@@ -9,7 +9,7 @@ import type { ServerSnapshot } from './server-snapshots';
 export interface StreamRecord {
   readonly snapshot: ServerSnapshot;
   readonly stamp: Stamp;
-  readonly detail: StreamDetail;
+  readonly detail: ReportedStream;
   readonly source: AccountListing;
 }
 

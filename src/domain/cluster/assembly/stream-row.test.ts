@@ -12,7 +12,7 @@ import {
 import { modelOf, Replay, streamIn } from '../../../testing/replay';
 import { serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import type { StreamDetail } from '../../replies/jsz';
+import type { ReportedStream } from '../../replies/jsz';
 import type { Observation } from '../../replies/observation';
 import type { StreamModel } from '../model/cluster-model';
 import { conditionMark } from '../model/health';
@@ -35,7 +35,7 @@ const copyOf = (stream: StreamModel, name: string) => stream.replicas.find(({ se
 function telling(
   cluster: TestCluster,
   ms: number,
-  change: (server: string, told: StreamDetail) => Partial<StreamDetail>,
+  change: (server: string, told: ReportedStream) => Partial<ReportedStream>,
 ) {
   return cluster.poll(ms).map((observation): Observation => {
     if (observation.kind !== 'placement') return observation;

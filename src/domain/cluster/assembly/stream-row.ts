@@ -1,7 +1,7 @@
 import { compare } from '../../base/count';
 import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { StreamConfig } from '../../replies/jsz';
+import type { ReportedStreamConfig } from '../../replies/jsz';
 import { currentListing } from '../facts/listing';
 import type { RememberedStream } from '../inventory/inventory';
 import type { ReplicaModel, StreamModel, StreamProvenance } from '../model/cluster-model';
@@ -23,7 +23,7 @@ export interface StreamInput {
   readonly name: StreamName;
   /** Newest records of all servers that list it, silent ones included, by server name. */
   readonly records: readonly StreamRecord[];
-  readonly config: StreamConfig | null;
+  readonly config: ReportedStreamConfig | null;
   readonly remembered: RememberedStream | null;
   readonly previous: StreamModel | undefined;
 }
@@ -130,8 +130,8 @@ function groupRecord({ peerNames }: AssemblyContext, { snapshot, detail }: Strea
 }
 
 /** The newest configuration that belongs to this incarnation of the stream, from whichever copy. */
-export function configOf(records: readonly StreamRecord[]): StreamConfig | null {
-  let best: { at: LocalMs; value: StreamConfig } | null = null;
+export function configOf(records: readonly StreamRecord[]): ReportedStreamConfig | null {
+  let best: { at: LocalMs; value: ReportedStreamConfig } | null = null;
   for (const { source, detail } of records) {
     const kept = source.kept.get(detail.name)?.config;
     if (!kept || kept.created !== detail.created) continue;

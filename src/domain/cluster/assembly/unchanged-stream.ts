@@ -1,6 +1,6 @@
 import { deepEqual } from '../../base/equality';
 import type { DurationMs } from '../../base/time';
-import type { StreamConfig, StreamDetail } from '../../replies/jsz';
+import type { ReportedStream, ReportedStreamConfig } from '../../replies/jsz';
 import type { GroupFacts, PeerFacts } from '../../replies/raft';
 import type { StreamModel } from '../model/cluster-model';
 import { contactStatus } from '../raft/replica-status';
@@ -15,7 +15,7 @@ export function isStreamUnchanged(
   row: StreamModel,
   before: readonly StreamRecord[] | undefined,
   records: readonly StreamRecord[],
-  config: StreamConfig | null,
+  config: ReportedStreamConfig | null,
   configured: number | null,
   slack: DurationMs,
 ): boolean {
@@ -36,7 +36,7 @@ export function isStreamUnchanged(
   });
 }
 
-function sameDetail({ snapshot, detail }: StreamRecord, known: StreamDetail, configured: number | null): boolean {
+function sameDetail({ snapshot, detail }: StreamRecord, known: ReportedStream, configured: number | null): boolean {
   if (detail === known) return true;
   if (detail.created !== known.created || !sameState(detail.state, known.state)) return false;
   if (!deepEqual(detail.mirror, known.mirror) || !sameSources(detail, known)) return false;
@@ -56,7 +56,7 @@ function sameConsumerNames({ source, detail }: StreamRecord, known: StreamRecord
   return now?.value.every(({ name }, index) => name === then?.value[index]?.name) ?? true;
 }
 
-function sameSources(a: StreamDetail, b: StreamDetail): boolean {
+function sameSources(a: ReportedStream, b: ReportedStream): boolean {
   return (a.sources.length === 0 && b.sources.length === 0) || deepEqual(a.sources, b.sources);
 }
 

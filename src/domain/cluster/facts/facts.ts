@@ -8,7 +8,14 @@ import {
 } from '../../base/ids';
 import { localMs, type LocalMs, type ServerMs } from '../../base/time';
 import type { JszTotals } from '../../replies/jsz';
-import type { AccountAccess, Advisory, Departure, LinkState, RequestKind, Round } from '../../replies/observation';
+import type {
+  AccountAccess,
+  Advisory,
+  ConnectionState,
+  Departure,
+  PollRound,
+  RequestKind,
+} from '../../replies/observation';
 import type { MetaFacts } from '../../replies/raft';
 import type { ServerInfo } from '../../replies/server';
 import type { HealthzReply } from '../../replies/servers';
@@ -24,14 +31,14 @@ import type { Stamp } from './stamp';
  */
 export interface ClusterFacts {
   readonly link: {
-    readonly state: LinkState;
+    readonly state: ConnectionState;
     readonly at: LocalMs;
     /** When there was no connection for the last time: what was heard before came over another one. */
     readonly downAt: LocalMs;
   };
   readonly servers: ReadonlyMap<ServerName, ServerFacts>;
   /** The newest rounds of each request, newest first. */
-  readonly rounds: ReadonlyMap<RequestKind, readonly Round[]>;
+  readonly rounds: ReadonlyMap<RequestKind, readonly PollRound[]>;
   readonly accounts: ReadonlyMap<AccountId, AccountFacts>;
   /** What servers say of their connections with each other. */
   readonly links: LinkReports;

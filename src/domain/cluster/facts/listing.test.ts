@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aConsumer, at, streamConfig, streamState } from '../../../testing/builders';
 import { accountId, consumerName, serverId, serverName, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
-import type { AccountDetail, ConsumerConfig, StreamDetail } from '../../replies/jsz';
+import type { AccountDetail, ReportedConsumerConfig, ReportedStream } from '../../replies/jsz';
 import { emptyServer, type ServerFacts } from './facts';
 import { currentListing, insertListing, latestResponses, type AccountListing } from './listing';
 import type { Stamp } from './stamp';
@@ -11,12 +11,12 @@ const app = accountId('APP');
 const orders = streamName('ORDERS');
 const stamp = (time: number, seq = 0): Stamp => ({ id: serverId('run1'), time: serverMs(time), seq, at: at(time) });
 
-function stream(name: string, change: Partial<StreamDetail> = {}): StreamDetail {
+function stream(name: string, change: Partial<ReportedStream> = {}): ReportedStream {
   const rest = { created: serverMs(0), group: null, config: null, consumers: null, mirror: null, sources: [] };
   return { name: streamName(name), state: streamState(100), ...rest, ...change };
 }
 
-function account(...streams: readonly StreamDetail[]): AccountDetail {
+function account(...streams: readonly ReportedStream[]): AccountDetail {
   const amounts = { memory: 0, storage: 0, reservedMemory: 'unlimited', reservedStorage: 'unlimited' } as const;
   return { id: app, name: 'APP', ...amounts, streams };
 }
@@ -32,7 +32,7 @@ function inserted(...replies: readonly (readonly [number, AccountDetail])[]): Ac
 }
 
 const config = (replicas: number) => streamConfig({ name: 'ORDERS', replicas });
-const consumerConfig = (replicas: number): ConsumerConfig => ({
+const consumerConfig = (replicas: number): ReportedConsumerConfig => ({
   durable: true,
   description: '',
   deliverSubject: null,

@@ -2,7 +2,13 @@ import type { Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { AccountId, ConsumerName, StreamName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
-import type { AccountDetail, ConsumerConfig, ConsumerDetail, StreamConfig, StreamDetail } from '../../replies/jsz';
+import type {
+  AccountDetail,
+  ReportedConsumer,
+  ReportedConsumerConfig,
+  ReportedStream,
+  ReportedStreamConfig,
+} from '../../replies/jsz';
 import type { ServerFacts } from './facts';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 
@@ -10,7 +16,7 @@ import { compareStamps, isNewer, type Stamp } from './stamp';
 export interface StreamListing {
   readonly stamp: Stamp;
   /** Without configuration and consumers, which come in some replies only: see {@link RetainedDetails}. */
-  readonly streams: ReadonlyMap<StreamName, StreamDetail>;
+  readonly streams: ReadonlyMap<StreamName, ReportedStream>;
 }
 
 /** Positions of the listing before the latest one: `last_seq` of each stream, enough for a rate. */
@@ -21,9 +27,9 @@ export interface StreamPositions {
 
 /** The newest configuration and consumers of a stream, from whichever reply had them. */
 interface RetainedDetails {
-  readonly config: RetainedValue<StreamConfig> | null;
-  readonly consumers: RetainedValue<readonly ConsumerDetail[]> | null;
-  readonly consumerConfigs: RetainedValue<ReadonlyMap<ConsumerName, ConsumerConfig>> | null;
+  readonly config: RetainedValue<ReportedStreamConfig> | null;
+  readonly consumers: RetainedValue<readonly ReportedConsumer[]> | null;
+  readonly consumerConfigs: RetainedValue<ReadonlyMap<ConsumerName, ReportedConsumerConfig>> | null;
 }
 
 interface RetainedValue<T> {
@@ -42,7 +48,7 @@ export interface AccountListing {
 }
 
 /** An equal configuration that another server already reported, so that copies share one object. */
-export type ConfigPool = (account: AccountId, stream: StreamName) => StreamConfig | null;
+export type ConfigPool = (account: AccountId, stream: StreamName) => ReportedStreamConfig | null;
 
 export function insertListing(
   known: AccountListing | undefined,
@@ -73,7 +79,7 @@ export function insertListing(
   return { ...known, previous, kept };
 }
 
-const none: ReadonlyMap<StreamName, StreamDetail> = new Map();
+const none: ReadonlyMap<StreamName, ReportedStream> = new Map();
 
 /** What the server says of the account now. `null`: it has not been asked. */
 export function currentListing(server: ServerFacts, account: AccountId): StreamListing | null {
@@ -103,11 +109,11 @@ function listing(stamp: Stamp, detail: AccountDetail): StreamListing {
   return { stamp, streams: new Map(detail.streams.map((stream) => [stream.name, bare(stream)])) };
 }
 
-function bare(stream: StreamDetail): StreamDetail {
+function bare(stream: ReportedStream): ReportedStream {
   return stream.config === null && stream.consumers === null ? stream : { ...stream, config: null, consumers: null };
 }
 
-function positions(streams: Iterable<StreamDetail>): ReadonlyMap<StreamName, Count> {
+function positions(streams: Iterable<ReportedStream>): ReadonlyMap<StreamName, Count> {
   const lastSeq = new Map<StreamName, Count>();
   for (const stream of streams) lastSeq.set(stream.name, stream.state.lastSeq);
   return lastSeq;
@@ -131,8 +137,8 @@ function keep(
 function merged(
   known: RetainedDetails | undefined,
   stamp: Stamp,
-  stream: StreamDetail,
-  pooled: StreamConfig | null,
+  stream: ReportedStream,
+  pooled: ReportedStreamConfig | null,
 ): RetainedDetails {
   const { created } = stream;
   const newer = <T>(old: RetainedValue<T> | null | undefined, value: T | null) =>

@@ -1,7 +1,7 @@
 import { assertNever } from '../../../lib/invariant';
 import type { AccountId, ServerName, StreamName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { LinkState, Observation, Round } from '../../replies/observation';
+import type { ConnectionState, Observation, PollRound } from '../../replies/observation';
 import { foldAdvisory } from './advisories';
 import { emptyServer, type AccountFacts, type ClusterFacts, type ServerFacts } from './facts';
 import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-reports';
@@ -82,7 +82,7 @@ function namesOf({ at, names, domain }: Extract<Observation, { kind: 'names' }>)
   return { at, value: new Set(names), domain: domain ?? null };
 }
 
-function foldLink(link: ClusterFacts['link'], state: LinkState, at: LocalMs): ClusterFacts['link'] {
+function foldLink(link: ClusterFacts['link'], state: ConnectionState, at: LocalMs): ClusterFacts['link'] {
   const connected = state === 'live' || state === 'stale';
   const downAt = connected || at < link.downAt ? link.downAt : at;
   return at < link.at ? { ...link, downAt } : { state, at, downAt };
@@ -115,7 +115,7 @@ function withAccount(facts: ClusterFacts, id: AccountId, fold: (account: Account
   return next === known ? facts : { ...facts, accounts: new Map(facts.accounts).set(id, next) };
 }
 
-function withRound(facts: ClusterFacts, round: Round): ClusterFacts {
+function withRound(facts: ClusterFacts, round: PollRound): ClusterFacts {
   const known = facts.rounds.get(round.request) ?? [];
   if (known.some(({ id }) => id === round.id)) return facts;
   const newest = [...known, round].sort((a, b) => b.startedAt - a.startedAt || b.id - a.id).slice(0, maxRounds);

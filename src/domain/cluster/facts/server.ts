@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { AccountDetail, JszReply } from '../../replies/jsz';
-import type { Departure, Round } from '../../replies/observation';
+import type { Departure, PollRound } from '../../replies/observation';
 import type { ServerInfo } from '../../replies/server';
 import type { HealthzReply } from '../../replies/servers';
 import type { StatszReply } from '../../replies/statsz';
@@ -77,7 +77,7 @@ export function foldDeparture(server: ServerFacts, info: ServerInfo, how: Depart
   return { ...withInfo(server, info, at), departure };
 }
 
-export function foldAnswered(server: ServerFacts, round: Round): ServerFacts {
+export function foldAnswered(server: ServerFacts, round: PollRound): ServerFacts {
   if (server.answeredAt !== null && server.answeredAt >= round.startedAt) return server;
   return { ...server, answeredAt: round.startedAt };
 }

@@ -5,7 +5,7 @@ import { historyOf, pairsOf, valueAt } from '../../../testing/lag';
 import { fc, test, tries } from '../../../testing/property';
 import { Replay } from '../../../testing/replay';
 import { serverName } from '../../base/ids';
-import type { LinkState, Observation } from '../../replies/observation';
+import type { ConnectionState, Observation } from '../../replies/observation';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
 import { gap } from './downsample';
 import { LagHistory, lagValueOf } from './history';
@@ -40,7 +40,7 @@ class Watcher {
     for (let ms = from; ms <= to; ms += 2_000) this.then(ms + 100, of.poll(ms));
   }
 
-  link(ms: number, link: LinkState): void {
+  link(ms: number, link: ConnectionState): void {
     this.then(ms, [{ kind: 'link', at: at(ms), link }]);
   }
 

@@ -13,14 +13,14 @@ import type {
 } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type {
-  ConsumerConfig,
   ConsumerPosition,
   JszTotals,
+  ReportedConsumerConfig,
+  ReportedStreamConfig,
   SourceFacts,
-  StreamConfig,
   StreamState,
 } from '../../replies/jsz';
-import type { AccountAccess, Departure, LinkState, RequestKind, Undecodable } from '../../replies/observation';
+import type { AccountAccess, ConnectionState, Departure, RequestKind, Undecodable } from '../../replies/observation';
 import type { DesiredFacts, MetaSnapshot } from '../../replies/raft';
 import type { HealthError } from '../../replies/servers';
 import type { ServerLoad } from '../../replies/statsz';
@@ -36,7 +36,7 @@ import type { Summary } from './summary';
 /** The one picture. Immutable; objects that did not change keep their identity from one assembly to the next. */
 export interface ClusterModel {
   readonly now: LocalMs;
-  readonly link: LinkState;
+  readonly link: ConnectionState;
   readonly servers: ReadonlyMap<ServerName, ServerModel>;
   /** By JetStream domain: leaf nodes with a domain of their own form a meta group of their own, not a split. */
   readonly metas: ReadonlyMap<DomainName, MetaGroup>;
@@ -227,7 +227,7 @@ export interface StreamModel {
   readonly cluster: ClusterName | null;
   /** Configured copies; `null` until the configuration is known. */
   readonly configuredReplicas: number | null;
-  readonly config: StreamConfig | null;
+  readonly config: ReportedStreamConfig | null;
   readonly group: RaftGroup;
   readonly replicas: readonly ReplicaModel[];
   /** How many more servers with a copy may fail before writing stops. `null`: not known. */
@@ -249,7 +249,7 @@ export interface ConsumerModel {
   readonly name: ConsumerName;
   /** Another one of the same name was created at another moment. */
   readonly created: ServerMs | null;
-  readonly config: ConsumerConfig | null;
+  readonly config: ReportedConsumerConfig | null;
   readonly group: RaftGroup;
   readonly replicas: readonly ReplicaModel[];
   readonly mark: HealthMark;

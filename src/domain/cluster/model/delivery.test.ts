@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { aConsumer } from '../../../testing/builders';
 import { serverMs } from '../../base/time';
-import type { ConsumerConfig, ConsumerDetail } from '../../replies/jsz';
+import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
 import { deliveryOf, type DeliveryStatus } from './delivery';
 
-const config: ConsumerConfig = {
+const config: ReportedConsumerConfig = {
   durable: true,
   description: '',
   deliverSubject: null,
@@ -22,7 +22,7 @@ const acknowledgedAt = (ms: number) => ({ consumerSeq: 5, streamSeq: 5, lastActi
 const stuck = { pending: 9_000, ackPending: 5, ackFloor: acknowledgedAt(0) };
 
 describe('the delivery of a consumer', () => {
-  it.each<[string, Partial<ConsumerDetail>, Partial<ConsumerConfig>, DeliveryStatus]>([
+  it.each<[string, Partial<ReportedConsumer>, Partial<ReportedConsumerConfig>, DeliveryStatus]>([
     ['nobody acknowledges', stuck, {}, 'stalled'],
     ['nobody ever has', { ...stuck, ackFloor: { ...acknowledgedAt(0), lastActive: null } }, {}, 'stalled'],
     ['a slow client takes its time', { ...stuck, ackFloor: acknowledgedAt(31_000) }, {}, 'open'],

@@ -1,6 +1,6 @@
 import { compare, type Count } from '../../base/count';
 import type { DurationMs, ServerMs } from '../../base/time';
-import type { ConsumerConfig, ConsumerDetail } from '../../replies/jsz';
+import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
 
 /** Whether messages reach the clients of a consumer. */
 export type DeliveryStatus =
@@ -14,7 +14,11 @@ export type DeliveryStatus =
 const minStallTime: DurationMs = 10_000;
 
 /** What the leader of a consumer says at `now`, by its own clock. Where nothing waits, nothing is kept from anybody. */
-export function deliveryOf(detail: ConsumerDetail, config: ConsumerConfig | null, now: ServerMs): DeliveryStatus {
+export function deliveryOf(
+  detail: ReportedConsumer,
+  config: ReportedConsumerConfig | null,
+  now: ServerMs,
+): DeliveryStatus {
   if (config === null || detail.paused || compare(detail.pending, 0) <= 0) return 'open';
   if (config.deliverSubject !== null && !detail.pushBound) return 'unbound';
   if (!isAtLimit(detail.ackPending, config)) return 'open';
@@ -23,6 +27,6 @@ export function deliveryOf(detail: ConsumerDetail, config: ConsumerConfig | null
   return acknowledged !== null && now - acknowledged > stallTime ? 'stalled' : 'open';
 }
 
-function isAtLimit(ackPending: Count, { maxAckPending }: ConsumerConfig): boolean {
+function isAtLimit(ackPending: Count, { maxAckPending }: ReportedConsumerConfig): boolean {
   return maxAckPending !== 'unlimited' && compare(maxAckPending, 0) > 0 && compare(ackPending, maxAckPending) >= 0;
 }

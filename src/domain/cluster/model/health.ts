@@ -1,6 +1,6 @@
 import { add, approximate, compare, type Count, type Limit } from '../../base/count';
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { SourceFacts, StreamConfig, StreamState } from '../../replies/jsz';
+import type { ReportedStreamConfig, SourceFacts, StreamState } from '../../replies/jsz';
 import { isStuck, type Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
 import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model';
@@ -91,7 +91,7 @@ export function healthOf(input: HealthInput): StreamHealth {
 }
 
 export interface IntakeInput {
-  readonly config: StreamConfig | null;
+  readonly config: ReportedStreamConfig | null;
   readonly state: StreamState | null;
   /** By the word of its leader; none without one. */
   readonly upstreams: readonly SourceFacts[];
@@ -107,7 +107,7 @@ export function intakeOf({ config, state, upstreams, ledFor }: IntakeInput): Int
 }
 
 /** Would the next message of the usual size be refused? With `discard: old` it takes the place of others. */
-function isFull({ discard, maxMessages, maxBytes }: StreamConfig, { messages, bytes }: StreamState): boolean {
+function isFull({ discard, maxMessages, maxBytes }: ReportedStreamConfig, { messages, bytes }: StreamState): boolean {
   if (discard !== 'new') return false;
   const usual = approximate(messages) > 0 ? Math.ceil(approximate(bytes) / approximate(messages)) : 0;
   return reaches(messages, maxMessages) || reaches(add(bytes, usual), maxBytes);

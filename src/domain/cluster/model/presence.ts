@@ -1,5 +1,5 @@
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { Round } from '../../replies/observation';
+import type { PollRound } from '../../replies/observation';
 import { lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
 import type { Quorum } from '../raft/quorum';
 import type { Presence } from './cluster-model';
@@ -11,7 +11,7 @@ const evidenceHorizon: DurationMs = 10_000;
 const missedPollsThreshold = 2;
 
 /** Liveness rounds that say something of single servers: not interrupted, and somebody answered. Newest first. */
-export function usableRounds(facts: ClusterFacts): readonly Round[] {
+export function usableRounds(facts: ClusterFacts): readonly PollRound[] {
   return (facts.rounds.get('liveness') ?? []).filter(
     ({ interrupted, answered }) => !interrupted && answered.length > 0,
   );
@@ -20,7 +20,7 @@ export function usableRounds(facts: ClusterFacts): readonly Round[] {
 /** What the presence of every server is read from. */
 export interface PresenceInput {
   readonly facts: ClusterFacts;
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly PollRound[];
   readonly peerReports: PeerReports;
   readonly now: LocalMs;
 }
@@ -47,11 +47,11 @@ export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, no
 }
 
 /** Presence of a server that is only named by others. */
-export function neverSeenPresence(rounds: readonly Round[], now: LocalMs): Presence {
+export function neverSeenPresence(rounds: readonly PollRound[], now: LocalMs): Presence {
   return isRecent(rounds, now) ? { kind: 'neverHeard' } : { kind: 'unknown' };
 }
 
-function isRecent(rounds: readonly Round[], now: LocalMs): boolean {
+function isRecent(rounds: readonly PollRound[], now: LocalMs): boolean {
   return rounds[0] !== undefined && now - rounds[0].endedAt <= evidenceHorizon;
 }
 

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest';
 import { oneStream, serversWith, theStream } from '../../../testing/placement';
 import { fc, test, tries } from '../../../testing/property';
 import { serverName } from '../../base/ids';
-import type { StreamConfig } from '../../replies/jsz';
+import type { ReportedStreamConfig } from '../../replies/jsz';
 import type { ServerModel } from '../model/cluster-model';
 import { constraintsOf, placementContext } from './constraints';
 import { candidatesFor } from './explain';
@@ -88,7 +88,7 @@ describe('the servers that could take a copy', () => {
     const all = new Map(names.map((name, at) => [name, drawn[at]!] as const));
     const model = oneStream(on);
     const servers = serversWith(model, Object.fromEntries([...all].map(([name, one]) => [name, changeOf(one, wish)])));
-    const config: Partial<StreamConfig> = {
+    const config: Partial<ReportedStreamConfig> = {
       placementTags: wish.tags,
       maxBytes: wish.maxBytes ?? 'unlimited',
       storage: wish.memory ? 'memory' : 'file',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../../testing/placement';
 import { fc, test } from '../../../testing/property';
 import { serverName } from '../../base/ids';
-import type { StreamConfig } from '../../replies/jsz';
+import type { ReportedStreamConfig } from '../../replies/jsz';
 import { constraintsOf, freeBytes, obstacles, placementContext } from './constraints';
 import { explain } from './explain';
 import { placementRow } from './row';
@@ -11,7 +11,11 @@ const none: ReadonlySet<never> = new Set();
 const model = oneStream(['n1', 'n2', 'n3']);
 
 /** What keeps n4 from a copy of a stream on n1, n2 and n3. */
-function against(config: Partial<StreamConfig>, changes: Readonly<Record<string, ServerChange>>, server = 'n4') {
+function against(
+  config: Partial<ReportedStreamConfig>,
+  changes: Readonly<Record<string, ServerChange>>,
+  server = 'n4',
+) {
   const stream = theStream(model, config);
   const context = placementContext(serversWith(model, changes));
   const others = ['n1', 'n2', 'n3'].filter((name) => name !== server).map(serverName);

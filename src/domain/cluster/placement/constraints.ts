@@ -1,7 +1,7 @@
 import { compare, max, subtract, type Count } from '../../base/count';
 import { clusterName, type ClusterName, type DomainName, type ServerName } from '../../base/ids';
 import { isAtLeast, type Version } from '../../base/version';
-import type { ServerLimits, StreamConfig } from '../../replies/jsz';
+import type { ReportedStreamConfig, ServerLimits } from '../../replies/jsz';
 import type { ServerModel, StreamModel } from '../model/cluster-model';
 import { isInLameDuck } from '../model/presence';
 
@@ -40,7 +40,7 @@ export interface PlacementConstraints {
   readonly forbidden: readonly string[];
   /** Prefix of the tag in which its servers must differ. A tag of that prefix among `tags` lifts the rule. */
   readonly uniqueTag: string | null;
-  readonly storage: StreamConfig['storage'];
+  readonly storage: ReportedStreamConfig['storage'];
   /** A new copy is an HA asset: its stream has others. */
   readonly isHaAsset: boolean;
   /** Bytes that each copy reserves. */

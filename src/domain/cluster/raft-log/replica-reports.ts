@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { StreamDetail } from '../../replies/jsz';
+import type { ReportedStream } from '../../replies/jsz';
 import type { RaftNode } from '../../replies/raftz';
 import type { ClusterFacts } from '../facts/facts';
 import { currentListing } from '../facts/listing';
@@ -12,7 +12,7 @@ import type { RaftPosition } from './raft-log';
 
 /** All that one server last said of its copy of a stream. */
 export interface StoreReport {
-  readonly detail: StreamDetail;
+  readonly detail: ReportedStream;
   readonly stamp: Stamp;
   readonly position: StorePosition;
 }

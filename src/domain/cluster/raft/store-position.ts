@@ -1,6 +1,6 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
 import type { DurationMs, ServerMs } from '../../base/time';
-import type { StreamDetail } from '../../replies/jsz';
+import type { ReportedStream } from '../../replies/jsz';
 import type { StreamPositions } from '../facts/listing';
 import { alignedTimes, type Stamp } from '../facts/stamp';
 
@@ -18,7 +18,7 @@ export interface StorePosition {
 
 /** Where a server said that its copy is, with its answer before that one. */
 export function storePosition(
-  { name, state }: Pick<StreamDetail, 'name' | 'state'>,
+  { name, state }: Pick<ReportedStream, 'name' | 'state'>,
   stamp: Stamp,
   previous: StreamPositions | null,
 ): StorePosition {

@@ -1,6 +1,6 @@
 import { defaultAccount, type AccountId, type DomainName } from '../../base/ids';
 import { isToken } from '../../base/token';
-import type { LinkState } from '../../replies/observation';
+import type { ConnectionState } from '../../replies/observation';
 import type { UserPermissions } from '../../replies/servers';
 
 /** One try to reach the API of an account. */
@@ -16,7 +16,7 @@ export interface OwnConnection {
   readonly account: AccountId;
   /** Friendly names in operator mode, as far as they are told. */
   readonly name: string;
-  readonly state: LinkState;
+  readonly state: ConnectionState;
   readonly user: string;
   /** It logged in with nothing: whoever reaches the servers may do the same. */
   readonly anonymous: boolean;
