@@ -1,7 +1,7 @@
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, StreamName } from '../domain/base/ids';
 import type { AccountAccess } from '../domain/replies/observation';
-import { ownPrefix, type Probe } from '../domain/session/access/route';
+import { accountConnectionPrefix, type AccessProbe } from '../domain/session/access/account-route';
 import { isToken, subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { streamNamesBody } from '../wire/requests';
@@ -38,7 +38,7 @@ const maxInfoRequests = 50;
 interface ApiRoute {
   readonly transport: Requester;
   readonly prefix: readonly string[];
-  readonly over: Probe['over'];
+  readonly over: AccessProbe['over'];
 }
 
 /** Finds out how the API of each account is reached, and asks accounts with access for the names of their streams. */
@@ -48,7 +48,7 @@ export class AccountAccessProbe {
   readonly #reaches = new Map<AccountId, ApiRoute>();
   readonly #domains = new Map<AccountId, DomainName>();
   readonly #known = new Map<AccountId, AccountAccess>();
-  readonly #probes = new Map<AccountId, readonly Probe[]>();
+  readonly #probes = new Map<AccountId, readonly AccessProbe[]>();
   /** Reached under a prefix because their own connection was slow to answer. */
   readonly #makeshift = new Set<AccountId>();
 
@@ -61,12 +61,12 @@ export class AccountAccessProbe {
     const reach = this.#reaches.get(account);
     const home = this.#domains.get(account);
     if (!reach || home === undefined) return null;
-    if (reach.over === 'connection') return ownPrefix(home, domain);
+    if (reach.over === 'connection') return accountConnectionPrefix(home, domain);
     return home === domain ? reach.prefix : null;
   }
 
   /** How an account was tried, and the domain of the API that answered. */
-  tried(account: AccountId): { readonly probes: readonly Probe[]; readonly domain: DomainName | null } {
+  tried(account: AccountId): { readonly probes: readonly AccessProbe[]; readonly domain: DomainName | null } {
     return { probes: this.#probes.get(account) ?? [], domain: this.#domains.get(account) ?? null };
   }
 
@@ -133,7 +133,7 @@ export class AccountAccessProbe {
   }
 
   async #accessOf(account: NamedAccount, own: Requester | undefined): Promise<AccountAccess> {
-    const probes: Probe[] = [];
+    const probes: AccessProbe[] = [];
     // Under a prefix it is reached as long as nothing else is known.
     if (this.#reaches.get(account.id)?.over === 'connection') this.#forget(account.id);
     this.#probes.set(account.id, probes);
@@ -207,6 +207,6 @@ export class AccountAccessProbe {
   }
 }
 
-function answerOf({ code }: TransportError): Probe['answer'] {
+function answerOf({ code }: TransportError): AccessProbe['answer'] {
   return code === 'noResponders' || code === 'denied' ? code : 'silent';
 }

@@ -9,8 +9,8 @@ import type { Line } from '../../scripts/nats-server/lines.mjs';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { isTransientRefusal } from '../domain/actions/commands/refusal';
 import { accountId, type AccountId } from '../domain/base/ids';
+import { routeOf, type AccountReachability } from '../domain/session/access/account-route';
 import type { Credentials } from '../domain/session/access/credentials';
-import { routeOf, type AccountReach } from '../domain/session/access/route';
 import { systemClock } from '../engine/system-clock';
 import {
   configuredAccounts,
@@ -77,14 +77,14 @@ async function connected(credentials: Credentials): Promise<TestPage> {
   return page;
 }
 
-async function reachOf(page: TestPage, account: string): Promise<AccountReach | undefined> {
+async function reachOf(page: TestPage, account: string): Promise<AccountReachability | undefined> {
   const report = await page.call('accountAccess', null);
   return report.ok ? report.value.accounts.find(({ id }) => id === accountId(account)) : undefined;
 }
 
 /** The route of an account, as soon as it is the one that is waited for. */
-async function untilRoute(page: TestPage, account: string, kind: string): Promise<AccountReach> {
-  let last: AccountReach | undefined;
+async function untilRoute(page: TestPage, account: string, kind: string): Promise<AccountReachability> {
+  let last: AccountReachability | undefined;
   await waitFor(
     async () => {
       last = await reachOf(page, account);

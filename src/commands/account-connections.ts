@@ -4,10 +4,10 @@ import type { ChangeRequest } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { AccountId, ServerId } from '../domain/base/ids';
 import type { UserInfoReply, UserPermissions } from '../domain/replies/servers';
+import { isAccountApi, type AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { OpError } from '../domain/session/access/errors';
-import type { AccountLogin } from '../domain/session/access/identity';
+import type { AccountSignIn } from '../domain/session/access/identity';
 import { mayPublish } from '../domain/session/access/rights';
-import { isAccountApi, type OwnConnection } from '../domain/session/access/route';
 import { err, ok, type Result } from '../lib/result';
 import { subject } from '../transport/subject';
 import type { ChangeOptions, GatherOptions, Reply, Transport } from '../transport/transport';
@@ -99,7 +99,7 @@ export class AccountConnections {
   }
 
   /** Connects with a login of an account, and finds out by the server's word that it is of that account. */
-  async connect(signIn: AccountLogin, signal: AbortSignal): Promise<Result<OwnConnection, OpError>> {
+  async connect(signIn: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>> {
     const dialled = await this.#deps.dial(signIn, signal);
     if (!dialled.ok) return err({ code: 'connect', problem: dialled.error });
     const transport = dialled.value;
@@ -127,7 +127,7 @@ export class AccountConnections {
     await this.#deps.attach({ id: account, name: nameOf(own.user) }, null);
   }
 
-  connections(): readonly OwnConnection[] {
+  connections(): readonly AccountConnectionInfo[] {
     return [...this.#own.values()].map(describe);
   }
 
@@ -142,7 +142,7 @@ export class AccountConnections {
     return over === undefined ? this.#login : this.#own.get(over);
   }
 
-  #checked({ account }: AccountLogin, userInfo: Result<UserInfoReply, OpError>): Result<UserInfoReply, OpError> {
+  #checked({ account }: AccountSignIn, userInfo: Result<UserInfoReply, OpError>): Result<UserInfoReply, OpError> {
     if (!userInfo.ok) return userInfo;
     const isOther = account !== null && account !== userInfo.value.account;
     const isUnfit = isOther || userInfo.value.account === this.#deps.account();
@@ -171,7 +171,7 @@ function nameOf({ account, accountName }: UserInfoReply): string {
   return accountName ?? account;
 }
 
-function describe({ transport, user, anonymous }: AccountSender): OwnConnection {
+function describe({ transport, user, anonymous }: AccountSender): AccountConnectionInfo {
   return {
     account: user.account,
     name: nameOf(user),

@@ -3,7 +3,7 @@ import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
-import type { AccountLogin } from '../domain/session/access/identity';
+import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
 import type { AccountConnections } from './account-connections';
@@ -24,7 +24,7 @@ export interface CommandDeps {
   /** The account of the login; `null`: not told. */
   readonly account: () => string | null;
   /** Connects beside the login in use. */
-  readonly dial: (login: AccountLogin, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
+  readonly dial: (login: AccountSignIn, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
   /** Where changes are written down. */
   readonly audit: AuditLog;
   /** An account's own connection is there, or gone (`null`). Resolves when the account was tried over it. */

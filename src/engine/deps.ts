@@ -5,9 +5,9 @@ import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ServerId } from '../domain/base/ids';
+import type { AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { OpError } from '../domain/session/access/errors';
-import type { AccountLogin } from '../domain/session/access/identity';
-import type { OwnConnection } from '../domain/session/access/route';
+import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';
@@ -43,9 +43,9 @@ export type CommandFactory = (deps: CommandDeps) => Commands;
 export interface Commands extends CommandPort {
   /** Calls back when the request of a plan goes out, which is run after this. */
   onSent(plan: Plan, listener: () => void): void;
-  connectAccount(login: AccountLogin, signal: AbortSignal): Promise<Result<OwnConnection, OpError>>;
+  connectAccount(login: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>>;
   disconnectAccount(account: AccountId): Promise<void>;
-  connections(): readonly OwnConnection[];
+  connections(): readonly AccountConnectionInfo[];
   clients(server: ServerId): Promise<ClientList | null>;
   inside(request: AccountQueryRequest, signal: AbortSignal): Promise<Result<unknown, AccountQueryFailure>>;
   /** Ends those connections. */

@@ -21,10 +21,10 @@ import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ConnectionState } from '../domain/replies/observation';
+import type { AccessReport, AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
-import type { AccountLogin, Identity } from '../domain/session/access/identity';
-import type { AccessReport, OwnConnection } from '../domain/session/access/route';
+import type { AccountSignIn, Identity } from '../domain/session/access/identity';
 import type { AuditTarget } from '../domain/session/installation/audit-target';
 import type { Result } from '../lib/result';
 
@@ -166,7 +166,7 @@ export interface Ops {
   /** How the API of each account is reached. */
   readonly accountAccess: { readonly args: null; readonly value: AccessReport };
   /** Logs in to an account of its own, beside the login in use. Kept in memory until that ends. */
-  readonly connectAccount: { readonly args: AccountLogin; readonly value: OwnConnection };
+  readonly connectAccount: { readonly args: AccountSignIn; readonly value: AccountConnectionInfo };
   readonly disconnectAccount: { readonly args: AccountId; readonly value: null };
   /** Clients of a server, asked for at each call; `null`: it does not answer. */
   readonly clients: { readonly args: ServerId; readonly value: ClientList | null };

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import type { AccountReach } from '../domain/session/access/route';
+import type { AccountReachability } from '../domain/session/access/account-route';
 import { useAccountCalls } from '../state/use-access';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
@@ -8,7 +8,7 @@ import { literal, shorten } from '../widgets/literal';
 const AccountDialog = lazy(async () => ({ default: (await import('./account-dialog')).AccountDialog }));
 
 /** A connection of the account itself: added, replaced and ended here. */
-export function AccountActions({ reach }: { readonly reach: AccountReach }) {
+export function AccountActions({ reach }: { readonly reach: AccountReachability }) {
   const { t } = useTranslation();
   const { disconnect } = useAccountCalls();
   const [open, setOpen] = useState(false);

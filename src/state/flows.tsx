@@ -2,7 +2,7 @@ import { createContext, useContext, type ComponentType, type PropsWithChildren, 
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/config/stream/bucket-names';
-import type { AccountReach } from '../domain/session/access/route';
+import type { AccountReachability } from '../domain/session/access/account-route';
 import { useOnlyReads } from './use-engine-state';
 
 /** Changes to the cluster that a document offers. A read-only document offers none, and pages then draw no control. */
@@ -17,7 +17,7 @@ export interface Flows {
     readonly server: ServerName;
     readonly consumer: ConsumerModel | null;
   }>;
-  readonly AccountActions?: ComponentType<{ readonly reach: AccountReach }>;
+  readonly AccountActions?: ComponentType<{ readonly reach: AccountReachability }>;
   readonly ConsumerActions?: ComponentType<{ readonly consumer: ConsumerModel }>;
   /** All that can be done to it, on its own page. */
   readonly ConsumerControls?: ComponentType<{ readonly consumer: ConsumerModel; readonly isPaused: boolean }>;

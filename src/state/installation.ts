@@ -1,7 +1,12 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
-import { defaults, mayHideAudit, readConfig, type ConfigReading } from '../domain/session/installation/config';
+import {
+  defaults,
+  mayHideAudit,
+  readConfig,
+  type ParsedInstallationConfig,
+} from '../domain/session/installation/config';
 import type { ConfigFault } from '../domain/session/installation/config-fault';
 import type { InstallationSettings } from '../engine/protocol';
 import type { EngineClient } from './engine-client';
@@ -11,11 +16,11 @@ const patience: DurationMs = 5000;
 /** Until a file that could not be read, or not all of it, is read again (ms). */
 const pause: DurationMs = 10_000;
 
-const noFile: ConfigReading = { config: defaults, faults: [] };
-const store = createStore<ConfigReading>(() => noFile);
+const noFile: ParsedInstallationConfig = { config: defaults, faults: [] };
+const store = createStore<ParsedInstallationConfig>(() => noFile);
 
 /** What `config.json` says, as last read. */
-export function useInstallation(): ConfigReading {
+export function useInstallation(): ParsedInstallationConfig {
   return useStore(store);
 }
 
@@ -37,8 +42,8 @@ export async function readInstallation(engine: EngineClient): Promise<void> {
 }
 
 /** Only a file that is not there leaves the defaults: whatever else goes wrong may hide an audit. */
-async function fetchConfig(): Promise<ConfigReading> {
-  const failed = (fault: ConfigFault): ConfigReading => ({ config: defaults, faults: [fault] });
+async function fetchConfig(): Promise<ParsedInstallationConfig> {
+  const failed = (fault: ConfigFault): ParsedInstallationConfig => ({ config: defaults, faults: [fault] });
   try {
     const reply = await fetch('config.json', { cache: 'no-store', signal: AbortSignal.timeout(patience) });
     if (reply.status === 404) return noFile;

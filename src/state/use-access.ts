@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { AccountId } from '../domain/base/ids';
+import type { AccessReport, AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { OpError } from '../domain/session/access/errors';
-import type { AccountLogin } from '../domain/session/access/identity';
-import type { AccessReport, OwnConnection } from '../domain/session/access/route';
+import type { AccountSignIn } from '../domain/session/access/identity';
 import { err, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';
@@ -56,7 +56,7 @@ export function useOwnConnection(account: AccountId): { readonly own: OwnState; 
 
 export interface AccountCalls {
   /** What was typed is not kept here. */
-  readonly connect: (login: AccountLogin) => Promise<Result<OwnConnection, OpError>>;
+  readonly connect: (login: AccountSignIn) => Promise<Result<AccountConnectionInfo, OpError>>;
   readonly disconnect: (account: AccountId) => Promise<void>;
 }
 

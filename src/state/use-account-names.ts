@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { isPublicKey } from '../domain/session/access/route';
+import { isPublicKey } from '../domain/session/access/account-route';
 import { useCluster } from './use-rows';
 
 /**

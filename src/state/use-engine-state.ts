@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { onlyReads } from '../domain/session/access/rights';
+import { isReadOnlyUser } from '../domain/session/access/rights';
 import type { EngineStatus } from '../engine/protocol';
 import type { EngineState } from './engine-client';
 import { useEngine } from './engine-context';
@@ -18,7 +18,7 @@ export function useEngineState(): EngineState {
 export function useOnlyReads(): boolean {
   return useStore(useEngine().state, ({ status }) => {
     const identity = status?.identity ?? null;
-    return identity !== null && (identity.readOnly === true || onlyReads(identity));
+    return identity !== null && (identity.readOnly === true || isReadOnlyUser(identity));
   });
 }
 

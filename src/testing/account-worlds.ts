@@ -2,7 +2,7 @@ import { encodeAccount, encodeOperator, encodeUser, fmtCreds } from '@nats-io/jw
 import { createAccount, createOperator, createUser, type KeyPair } from '@nats-io/nkeys';
 import type { Accounts } from '../../scripts/cluster/accounts.mjs';
 import type { Credentials } from '../domain/session/access/credentials';
-import { anonymousFix } from '../domain/session/access/snippet';
+import { disableAnonymousSnippet } from '../domain/session/access/snippet';
 
 /** Servers of which the system account imports one JetStream account, and not the other. */
 export interface AccountWorld {
@@ -70,7 +70,7 @@ export function defaultAccountClosed(): {
 } {
   const { accounts, system } = defaultAccountOnly();
   const app = password('app');
-  const fix = anonymousFix
+  const fix = disableAnonymousSnippet
     .replace('user: "app"', `user: "${app.user}"`)
     .replace(/password: "[^"]*"/, `password: "${app.password}"`);
   return { accounts: { ...accounts, text: `${accounts.text}${fix}\n` }, system, app };

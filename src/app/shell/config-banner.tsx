@@ -1,4 +1,4 @@
-import { hidingFaults } from '../../domain/session/installation/config';
+import { faultsThatMayHideAudit } from '../../domain/session/installation/config';
 import type { ConfigFault } from '../../domain/session/installation/config-fault';
 import { useInstallation } from '../../state/installation';
 import { joinSentences } from '../../ui/locale';
@@ -13,7 +13,7 @@ const maxFaultsShown = 3;
 export function ConfigBanner() {
   const { t } = useTranslation();
   const reading = useInstallation();
-  const hiding = hidingFaults(reading);
+  const hiding = faultsThatMayHideAudit(reading);
   const describeFaults = (faults: readonly ConfigFault[]) =>
     faults.slice(0, maxFaultsShown).map((fault) => describeConfigFault(t, fault));
   if (hiding.length > 0) {

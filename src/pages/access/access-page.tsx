@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
-import { routeOf, type AccountReach } from '../../domain/session/access/route';
+import { routeOf, type AccountReachability } from '../../domain/session/access/account-route';
 import { paths } from '../../state/paths';
 import { useAccountAccess } from '../../state/use-access';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -59,11 +59,11 @@ export function AccessPage() {
   );
 }
 
-function byName(a: AccountReach, b: AccountReach): number {
+function byName(a: AccountReachability, b: AccountReachability): number {
   return a.name < b.name ? -1 : Number(a.name > b.name);
 }
 
-function accountColumns(t: Translate): readonly Column<AccountReach>[] {
+function accountColumns(t: Translate): readonly Column<AccountReachability>[] {
   return [
     {
       id: 'account',

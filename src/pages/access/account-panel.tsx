@@ -1,11 +1,11 @@
 import {
   isDefaultAccount,
   routeOf,
-  type AccountReach,
-  type OwnConnection,
-  type Probe,
-} from '../../domain/session/access/route';
-import { accessSnippet, anonymousFix } from '../../domain/session/access/snippet';
+  type AccessProbe,
+  type AccountConnectionInfo,
+  type AccountReachability,
+} from '../../domain/session/access/account-route';
+import { accessSnippet, disableAnonymousSnippet } from '../../domain/session/access/snippet';
 import { useFlows } from '../../state/flows';
 import { useStatus } from '../../state/use-engine-state';
 import { CodeBlock } from '../../ui/code-block';
@@ -20,7 +20,7 @@ import { publishWords } from './login-panel';
 import { RouteStatus } from './route-status';
 
 export interface AccountPanelProps {
-  readonly reach: AccountReach;
+  readonly reach: AccountReachability;
   readonly pattern: string;
 }
 
@@ -52,7 +52,7 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
   );
 }
 
-function Probes({ probes }: { readonly probes: readonly Probe[] }) {
+function Probes({ probes }: { readonly probes: readonly AccessProbe[] }) {
   const { t } = useTranslation();
   if (probes.length === 0) return null;
   return (
@@ -70,7 +70,7 @@ function Probes({ probes }: { readonly probes: readonly Probe[] }) {
   );
 }
 
-function Own({ own }: { readonly own: OwnConnection }) {
+function Own({ own }: { readonly own: AccountConnectionInfo }) {
   const { t } = useTranslation();
   return (
     <div className="flex flex-col gap-1.5">
@@ -88,7 +88,7 @@ function Own({ own }: { readonly own: OwnConnection }) {
 }
 
 /** Nobody had to log in: what that means, and what ends it. */
-function Open({ own }: { readonly own: OwnConnection }) {
+function Open({ own }: { readonly own: AccountConnectionInfo }) {
   const { t } = useTranslation();
   const values = { account: literal(own.name), user: literal(own.user) };
   const isDefault = isDefaultAccount(own.account);
@@ -98,7 +98,14 @@ function Open({ own }: { readonly own: OwnConnection }) {
         tone="warn"
         title={t('access:open.title', values)}
         {...(isDefault
-          ? { code: { text: anonymousFix, label: t('access:open.fix'), copy: t('ui:copy'), copied: t('ui:copied') } }
+          ? {
+              code: {
+                text: disableAnonymousSnippet,
+                label: t('access:open.fix'),
+                copy: t('ui:copy'),
+                copied: t('ui:copied'),
+              },
+            }
           : {})}
       >
         <p>{t('access:open.body')}</p>

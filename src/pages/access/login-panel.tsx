@@ -1,5 +1,5 @@
 import type { SubjectPermissions } from '../../domain/replies/servers';
-import { onlyReads } from '../../domain/session/access/rights';
+import { isReadOnlyUser } from '../../domain/session/access/rights';
 import { useStatus } from '../../state/use-engine-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
@@ -14,7 +14,7 @@ export function LoginPanel() {
   const identity = useStatus()?.identity ?? null;
   if (identity === null) return null;
   const { user, account, userName, accountName, role, permissions, missing } = identity;
-  const few = role === 'system' && onlyReads(identity);
+  const few = role === 'system' && isReadOnlyUser(identity);
   const items: readonly KeyValue[] = [
     { label: t('access:user'), value: <Login id={user} name={userName} /> },
     { label: t('access:account'), value: <Login id={account} name={accountName} /> },

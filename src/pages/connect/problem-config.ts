@@ -1,6 +1,6 @@
 import { shellArgument } from '../../domain/base/shell';
 import type { ConnectProblemCode } from '../../domain/session/access/errors';
-import { systemOfOperator } from '../../domain/session/access/snippet';
+import { nscSystemAccountLookup } from '../../domain/session/access/snippet';
 
 /** What the page knows of itself. */
 export interface PageFacts {
@@ -29,14 +29,14 @@ export function problemConfig(code: ConnectProblemCode, page: PageFacts): string
     case 'blockedByPolicy':
       return `{\n  "servers": [{ "name": "my cluster", "urls": [${JSON.stringify(page.url)}] }]\n}`;
     case 'expiredCredentials':
-      return `${systemOfOperator}\nnsc edit user --account "$SYS" --name admin --expiry 30d\n${newCreds}`;
+      return `${nscSystemAccountLookup}\nnsc edit user --account "$SYS" --name admin --expiry 30d\n${newCreds}`;
     case 'permissionsMissing':
       return (page.signed ? signedPermissions : permissions)(page.inboxPrefix ?? '_INBOX');
     case 'jetstreamDisabled':
       return 'jetstream {\n  store_dir: /var/lib/nats\n}';
     case 'connectionLimit':
       return page.signed
-        ? `${systemOfOperator}\nnsc edit account --name "$SYS" --conns -1\nnsc push --account "$SYS"`
+        ? `${nscSystemAccountLookup}\nnsc edit account --name "$SYS" --conns -1\nnsc push --account "$SYS"`
         : 'max_connections: 65536';
     case 'invalidUrl':
     case 'badCredentials':
@@ -63,7 +63,7 @@ const systemAccount = `accounts {
 system_account: SYS`;
 
 const newCreds = 'nsc generate creds --account "$SYS" --name admin';
-const signedUser = `${systemOfOperator}\nnsc add user --account "$SYS" --name admin\n${newCreds}`;
+const signedUser = `${nscSystemAccountLookup}\nnsc add user --account "$SYS" --name admin\n${newCreds}`;
 
 /** Reading and events. Nothing here changes anything. */
 function permissions(inbox: string): string {
@@ -79,7 +79,7 @@ function permissions(inbox: string): string {
 }
 
 function signedPermissions(inbox: string): string {
-  return `${systemOfOperator}
+  return `${nscSystemAccountLookup}
 nsc edit user --account "$SYS" --name admin \\
   --allow-pub '$SYS.REQ.SERVER.*.*,$SYS.REQ.ACCOUNT.*.JSZ,$SYS.REQ.USER.INFO' \\
   --allow-sub ${shellArgument(`${inbox}.>`)} \\

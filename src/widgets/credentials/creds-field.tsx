@@ -1,5 +1,10 @@
 import { useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
-import { mostLogin, readLogin, type HeldLogin, type LoginFault } from '../../domain/session/access/read-login';
+import {
+  maxCredentialsLength,
+  readCredentials,
+  type CredentialsFault,
+  type ParsedCredentials,
+} from '../../domain/session/access/read-credentials';
 import { userClaims, userKeys } from '../../domain/session/access/user-keys';
 import { decodeText } from '../../lib/unicode-text';
 import { TextField } from '../../ui/field';
@@ -13,7 +18,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
   const { t } = useTranslation();
   const file = useRef<HTMLInputElement>(null);
   /** Of what was not taken at all. */
-  const [refused, setRefused] = useState<LoginFault | null>(null);
+  const [refused, setRefused] = useState<CredentialsFault | null>(null);
   const refuse = (kind: 'tooLong' | 'unreadable') => {
     setRefused({ kind });
     onValue('');
@@ -23,14 +28,14 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
     onValue(text);
   };
   const open = async (chosen: File) => {
-    if (chosen.size > mostLogin) refuse('tooLong');
+    if (chosen.size > maxCredentialsLength) refuse('tooLong');
     else
       await chosen.arrayBuffer().then(
         (bytes) => take(decodeText(new Uint8Array(bytes))),
         () => refuse('unreadable'),
       );
   };
-  const read = value.trim() === '' ? null : readLogin(value);
+  const read = value.trim() === '' ? null : readCredentials(value);
   const owner = read?.ok === true ? ownerWords(t, read.value) : null;
   const fault = refused ?? (read?.ok === false ? read.error : null);
   return (
@@ -50,7 +55,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
         required
         value={value}
         onPaste={(event: ClipboardEvent) => {
-          if (event.clipboardData.getData('text').length <= mostLogin) return;
+          if (event.clipboardData.getData('text').length <= maxCredentialsLength) return;
           event.preventDefault();
           refuse('tooLong');
         }}
@@ -59,7 +64,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
         hint={
           <Message
             id="connect:credsHint"
-            values={{ limit: formatBytes(mostLogin) }}
+            values={{ limit: formatBytes(maxCredentialsLength) }}
             elements={{
               button: (
                 <button type="button" className="text-accent hover:underline" onClick={() => file.current?.click()}>
@@ -91,7 +96,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
 }
 
 /** `null`: its JWT does not tell. */
-function ownerWords(t: Translate, login: HeldLogin): string | null {
+function ownerWords(t: Translate, login: ParsedCredentials): string | null {
   switch (login.kind) {
     case 'password':
       return t('connect:credsOf.user', { user: shorten(literal(login.user), 60) });
@@ -110,9 +115,9 @@ function ownerWords(t: Translate, login: HeldLogin): string | null {
   }
 }
 
-function faultWords(t: Translate, fault: LoginFault): string {
+function faultWords(t: Translate, fault: CredentialsFault): string {
   return t(`connect:credsFault.${fault.kind}`, {
-    limit: formatBytes(mostLogin),
+    limit: formatBytes(maxCredentialsLength),
     place: fault.kind === 'elsewhere' ? shorten(literal(fault.place), 200) : '',
   });
 }

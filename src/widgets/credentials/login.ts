@@ -1,5 +1,5 @@
 import type { Credentials } from '../../domain/session/access/credentials';
-import { readLogin } from '../../domain/session/access/read-login';
+import { readCredentials } from '../../domain/session/access/read-credentials';
 
 export type LoginKind = Credentials['kind'];
 
@@ -71,7 +71,7 @@ export function credentialsOf(fields: LoginFields): Credentials | null {
     case 'nkey':
       return fields.seed.trim() === '' ? null : { kind, seed: fields.seed.trim() };
     case 'creds': {
-      const read = readLogin(fields.creds);
+      const read = readCredentials(fields.creds);
       return read.ok ? read.value : null;
     }
     case 'jwt':

@@ -1,5 +1,5 @@
 import { count, type Count } from '../../base/count';
-import { covers } from '../../session/access/rights';
+import { patternMatches } from '../../session/access/rights';
 import { bodyOf, lacksContent, type BodyFile } from './body-file';
 import { headerFault, maxPublishCount, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
 
@@ -48,7 +48,7 @@ export function isPublishable(subject: string): boolean {
 
 /** Does one of a stream's subjects take it? */
 export function matchesStreamSubjects(subjects: readonly string[], subject: string): boolean {
-  return subjects.some((pattern) => covers(pattern, subject.split('.')));
+  return subjects.some((pattern) => patternMatches(pattern, subject.split('.')));
 }
 
 export function faultsOf(draft: PublishDraft): DraftFaults {

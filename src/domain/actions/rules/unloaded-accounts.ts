@@ -1,6 +1,6 @@
 import type { AccountModel, StreamModel } from '../../cluster/model/cluster-model';
 import type { JszTotals } from '../../replies/jsz';
-import { isPublicKey } from '../../session/access/route';
+import { isPublicKey } from '../../session/access/account-route';
 import { isOn, type PeerIdentity } from './server-loss';
 
 /**

@@ -25,7 +25,7 @@ export interface Identity {
 }
 
 /** A login of one account, for what the login in use cannot do there. */
-export interface AccountLogin {
+export interface AccountSignIn {
   /** The account that it has to be of; `null`: whichever it is of. */
   readonly account: AccountId | null;
   /** None: those of the login in use. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { UserPermissions } from '../../replies/servers';
-import { covers, mayPublish, onlyReads } from './rights';
+import { isReadOnlyUser, mayPublish, patternMatches } from './rights';
 
 const everything = { allow: null, deny: [] };
 const publish = (allow: readonly string[] | null, deny: readonly string[] = []): UserPermissions => ({
@@ -10,8 +10,8 @@ const publish = (allow: readonly string[] | null, deny: readonly string[] = []):
 
 describe('a login that only reads', () => {
   it('is one of another account than that of the system, whatever it may publish', () => {
-    expect(onlyReads({ role: 'observer', permissions: null })).toBe(true);
-    expect(onlyReads({ role: 'observer', permissions: publish(['$SYS.REQ.SERVER.*.*']) })).toBe(true);
+    expect(isReadOnlyUser({ role: 'observer', permissions: null })).toBe(true);
+    expect(isReadOnlyUser({ role: 'observer', permissions: publish(['$SYS.REQ.SERVER.*.*']) })).toBe(true);
   });
 
   it('is one of the system account that may send nothing but questions', () => {
@@ -26,8 +26,8 @@ describe('a login that only reads', () => {
       '$JS.edge.API.CONSUMER.LIST.>',
       '*.$JS.API.STREAM.NAMES',
     ];
-    expect(onlyReads({ role: 'system', permissions: publish(questions) })).toBe(true);
-    expect(onlyReads({ role: 'unknown', permissions: publish([]) })).toBe(true);
+    expect(isReadOnlyUser({ role: 'system', permissions: publish(questions) })).toBe(true);
+    expect(isReadOnlyUser({ role: 'unknown', permissions: publish([]) })).toBe(true);
   });
 
   it.each([
@@ -43,13 +43,13 @@ describe('a login that only reads', () => {
     '$SYS.REQ.SERVER.*.JSZ.>',
     'audit.>',
   ])('is not one that may publish %s as well', (pattern) => {
-    expect(onlyReads({ role: 'system', permissions: publish(['$SYS.REQ.SERVER.*.JSZ', pattern]) })).toBe(false);
+    expect(isReadOnlyUser({ role: 'system', permissions: publish(['$SYS.REQ.SERVER.*.JSZ', pattern]) })).toBe(false);
   });
 
   it('is not one of which nobody tells what it may, or that is denied only some', () => {
-    expect(onlyReads({ role: 'unknown', permissions: null })).toBe(false);
-    expect(onlyReads({ role: 'system', permissions: null })).toBe(false);
-    expect(onlyReads({ role: 'system', permissions: publish(null, ['$JS.API.>']) })).toBe(false);
+    expect(isReadOnlyUser({ role: 'unknown', permissions: null })).toBe(false);
+    expect(isReadOnlyUser({ role: 'system', permissions: null })).toBe(false);
+    expect(isReadOnlyUser({ role: 'system', permissions: publish(null, ['$JS.API.>']) })).toBe(false);
   });
 });
 
@@ -80,6 +80,6 @@ describe('what may be published', () => {
     ['a', 'a', true],
     ['a', 'A', false],
   ])('%s and %s: %s', (pattern, subject, expected) => {
-    expect(covers(pattern, subject.split('.'))).toBe(expected);
+    expect(patternMatches(pattern, subject.split('.'))).toBe(expected);
   });
 });

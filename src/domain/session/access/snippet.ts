@@ -1,10 +1,10 @@
 import type { AccountId } from '../../base/ids';
 import { shellArgument } from '../../base/shell';
 import { isToken } from '../../base/token';
-import { isDefaultAccount, isPublicKey } from './route';
+import { isDefaultAccount, isPublicKey } from './account-route';
 
 /** What gives the system account access to the API of another one. */
-export type Snippet =
+export type AccessSnippet =
   /** For the configuration file of every server. */
   | { readonly kind: 'configuration'; readonly text: string }
   /** Operator mode: commands that sign both accounts anew. */
@@ -23,7 +23,7 @@ export interface SnippetFacts {
  * Tried on 2.10.27 and 2.15.3, in configuration files and in JWTs. `null`: the default account cannot be imported, nor can one
  * whose name no prefix can hold; in operator mode that has its key instead.
  */
-export function accessSnippet({ account, name, pattern, system }: SnippetFacts): Snippet | null {
+export function accessSnippet({ account, name, pattern, system }: SnippetFacts): AccessSnippet | null {
   const to = (token: string) => `${pattern.replaceAll('{account}', token)}.>`;
   if (isPublicKey(account))
     return { kind: 'nsc', text: nscCommands(account, system, to(isToken(name) ? name : account)) };
@@ -32,13 +32,13 @@ export function accessSnippet({ account, name, pattern, system }: SnippetFacts):
 }
 
 /** The system account as `nsc` knows it, whatever it is called there: the commands that follow name it `$SYS`. */
-export const systemOfOperator = `SYS=$(nsc describe operator --field nats.system_account | tr -d '"')`;
+export const nscSystemAccountLookup = `SYS=$(nsc describe operator --field nats.system_account | tr -d '"')`;
 
 /**
  * What keeps those without a login out of the default account, whose streams stay where they are: users of its own, beside
  * those of the system account. Tried on 2.10.27 and 2.15.1; a password is best written as `nats server passwd` makes it.
  */
-export const anonymousFix = `# beside accounts, in every server, then restart or reload
+export const disableAnonymousSnippet = `# beside accounts, in every server, then restart or reload
 authorization {
   users: [
     { user: "app", password: "$2a$11$..." }
@@ -73,7 +73,7 @@ function nscCommands(account: string, system: string, to: string): string {
   const isKnown = isPublicKey(system);
   return [
     `nsc add export --account ${account} --service --subject '$JS.API.>' --response-type Stream`,
-    ...(isKnown ? [] : [systemOfOperator]),
+    ...(isKnown ? [] : [nscSystemAccountLookup]),
     `nsc add import --account ${isKnown ? system : '"$SYS"'} --service --src-account ${account} --remote-subject '$JS.API.>' --local-subject ${shellArgument(to)}`,
     'nsc push --all',
   ].join('\n');

@@ -1,7 +1,7 @@
-import type { Config } from './config';
+import type { InstallationConfig } from './config';
 
 /** What is wrong with `config.json`; the page has words for each. */
-export type ConfigFault = FileFault | FieldFault;
+export type ConfigFault = FileFault | ConfigFieldFault;
 
 /** The file cannot be read. */
 export type FileFault =
@@ -14,7 +14,7 @@ export type FileFault =
   | { readonly kind: 'noJson'; readonly detail: string };
 
 /** One field cannot be read. `field`: its path, such as `servers.0.urls`; `part`: the setting that it belongs to. */
-export type FieldFault =
-  | { readonly kind: 'wrong' | 'missing'; readonly field: string; readonly part: keyof Config }
+export type ConfigFieldFault =
+  | { readonly kind: 'wrong' | 'missing'; readonly field: string; readonly part: keyof InstallationConfig }
   /** Nobody knows it: harmless, or perhaps the audit under another name. */
   | { readonly kind: 'unknown' | 'maybeAudit'; readonly field: string };

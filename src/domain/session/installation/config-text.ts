@@ -9,12 +9,12 @@ export function parseConfig(bytes: Uint8Array): Result<unknown, FileFault> {
   try {
     return ok(JSON.parse(text));
   } catch (error) {
-    return err(slipIn(text) ?? { kind: 'noJson', detail: error instanceof Error ? error.message : '' });
+    return err(findCommonMistake(text) ?? { kind: 'noJson', detail: error instanceof Error ? error.message : '' });
   }
 }
 
 /** What other readers of JSON forgive. `null`: it is something else. */
-function slipIn(text: string): FileFault | null {
+function findCommonMistake(text: string): FileFault | null {
   // A quote that is left over ends what can be told apart from strings.
   const [bare = ''] = text.replace(/"(?:[^"\\\n]|\\.)*"/g, '_').split('"');
   const found = /(\/[/*]|^\s*#)|,\s*[}\]]/m.exec(bare);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { defaults, mayHideAudit, readConfig, type Config } from './config';
+import { defaults, mayHideAudit, readConfig, type InstallationConfig } from './config';
 
-const whole: Config = {
+const whole: InstallationConfig = {
   servers: [{ name: 'Production', urls: ['wss://nats.example.com'] }],
   accountPrefix: 'js.{account}',
   audit: { subject: 'audit.{user}', policy: 'required' },

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import type { AuditPolicy, AuditTarget } from './audit-target';
-import type { ConfigFault, FieldFault } from './config-fault';
+import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
 import { maybeAudit } from './maybe-audit';
 
 /** Settings of this installation, from `config.json` beside the page. */
-export interface Config {
+export interface InstallationConfig {
   /** Clusters offered on the connect screen. Never a login. */
   readonly servers: readonly { readonly name: string; readonly urls: readonly string[] }[];
   /** Pattern of the prefix under which the system account imports an account's `$JS.API.>`. */
@@ -17,12 +17,12 @@ export interface Config {
 }
 
 /** What a file says; whatever is wrong in it stands as if it were not there. */
-export interface ConfigReading {
-  readonly config: Config;
+export interface ParsedInstallationConfig {
+  readonly config: InstallationConfig;
   readonly faults: readonly ConfigFault[];
 }
 
-export const defaults: Config = {
+export const defaults: InstallationConfig = {
   servers: [],
   accountPrefix: '{account}.$JS.API',
   audit: null,
@@ -36,23 +36,27 @@ const audit = v.object({
 });
 
 /** Behind these an audit may be hidden that the file asks for: while there are any, nothing is to be changed. */
-export function hidingFaults({ faults }: ConfigReading): readonly ConfigFault[] {
+export function faultsThatMayHideAudit({ faults }: ParsedInstallationConfig): readonly ConfigFault[] {
   return faults.filter(({ kind }) => kind !== 'unknown');
 }
 
-export function mayHideAudit(reading: ConfigReading): boolean {
-  return hidingFaults(reading).length > 0;
+export function mayHideAudit(reading: ParsedInstallationConfig): boolean {
+  return faultsThatMayHideAudit(reading).length > 0;
 }
 
 /** Reads each setting by itself: a slip in one loses none of the others. */
-export function readConfig(bytes: Uint8Array): ConfigReading {
+export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
   const parsed = parseConfig(bytes);
   if (!parsed.ok) return { config: defaults, faults: [parsed.error] };
   const file = parsed.value;
   if (!isRecord(file)) return { config: defaults, faults: [{ kind: 'noObject' }] };
   const faults: ConfigFault[] = [];
 
-  const setting = <Value>(part: keyof Config, schema: v.GenericSchema<unknown, Value>, otherwise: Value): Value => {
+  const setting = <Value>(
+    part: keyof InstallationConfig,
+    schema: v.GenericSchema<unknown, Value>,
+    otherwise: Value,
+  ): Value => {
     if (!Object.hasOwn(file, part)) return otherwise;
     const read = v.safeParse(schema, file[part]);
     if (read.success) return read.output;
@@ -61,7 +65,7 @@ export function readConfig(bytes: Uint8Array): ConfigReading {
   };
 
   const listed: readonly unknown[] = Array.isArray(file['servers']) ? file['servers'] : [];
-  const config: Config = {
+  const config: InstallationConfig = {
     servers: setting(
       'servers',
       v.array(server),
@@ -74,16 +78,16 @@ export function readConfig(bytes: Uint8Array): ConfigReading {
   return { config, faults: [...faults, ...unknownFields(file, listed)] };
 }
 
-function faultOf(part: keyof Config, issue: v.BaseIssue<unknown>): FieldFault {
-  const inside = v.getDotPath(issue);
+function faultOf(part: keyof InstallationConfig, issue: v.BaseIssue<unknown>): ConfigFieldFault {
+  const subPath = v.getDotPath(issue);
   return {
     kind: issue.received === 'undefined' ? 'missing' : 'wrong',
-    field: inside === null ? part : `${part}.${inside}`,
+    field: subPath === null ? part : `${part}.${subPath}`,
     part,
   };
 }
 
-function unknownFields(file: Fields, servers: readonly unknown[]): readonly FieldFault[] {
+function unknownFields(file: JsonFields, servers: readonly unknown[]): readonly ConfigFieldFault[] {
   const parts: readonly [string, unknown, object][] = [
     ['', file, defaults],
     ['audit.', file['audit'], audit.entries],
@@ -100,8 +104,8 @@ function unknownFields(file: Fields, servers: readonly unknown[]): readonly Fiel
   );
 }
 
-type Fields = Readonly<Record<string, unknown>>;
+type JsonFields = Readonly<Record<string, unknown>>;
 
-function isRecord(value: unknown): value is Fields {
+function isRecord(value: unknown): value is JsonFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -3,20 +3,20 @@ const words = ['audit', 'policy', 'required'];
 /** Whether somebody may have meant the audit by a field that nobody knows: by its name, or by what is in it. */
 export function maybeAudit(name: string, value: unknown): boolean {
   const key = name.toLowerCase();
-  if (/audit|policy/.test(key) || words.some((word) => isNear(key, word))) return true;
-  if (typeof value === 'string') return isNear(value.trim().toLowerCase(), 'required');
+  if (/audit|policy/.test(key) || words.some((word) => isOneTypoApart(key, word))) return true;
+  if (typeof value === 'string') return isOneTypoApart(value.trim().toLowerCase(), 'required');
   return (
     typeof value === 'object' && value !== null && Object.entries(value).some(([at, part]) => maybeAudit(at, part))
   );
 }
 
 /** Alike but for one letter too many, missing, wrong, or two that changed places. */
-function isNear(text: string, word: string): boolean {
-  const most = Math.min(text.length, word.length);
+function isOneTypoApart(text: string, word: string): boolean {
+  const shorterLength = Math.min(text.length, word.length);
   let start = 0;
-  while (start < most && text[start] === word[start]) start += 1;
+  while (start < shorterLength && text[start] === word[start]) start += 1;
   let end = 0;
-  while (end < most - start && text.at(-1 - end) === word.at(-1 - end)) end += 1;
+  while (end < shorterLength - start && text.at(-1 - end) === word.at(-1 - end)) end += 1;
   const [left, right] = [text, word].map((one) => one.slice(start, one.length - end));
   if (left === undefined || right === undefined) return false;
   return (

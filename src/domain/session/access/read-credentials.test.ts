@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { newUser } from '../../../testing/user-login';
-import { mostLogin, readLogin } from './read-login';
+import { maxCredentialsLength, readCredentials } from './read-credentials';
 import { userClaims, userKeys } from './user-keys';
 
 let ada: Awaited<ReturnType<typeof newUser>>;
@@ -23,7 +23,7 @@ describe('the JWT and the seed of a user', () => {
     ['without line ends, as a field of one line keeps it', (file) => file.replaceAll('\n', '')],
   ])('are found in a credentials file %s', (_, copied) => {
     const { jwt, seed, file } = ada;
-    expect(readLogin(copied(file))).toEqual({ ok: true, value: { kind: 'creds', text: `${jwt}\n${seed}` } });
+    expect(readCredentials(copied(file))).toEqual({ ok: true, value: { kind: 'creds', text: `${jwt}\n${seed}` } });
     expect(userKeys(copied(file))).toEqual({ jwt, seed });
   });
 
@@ -36,7 +36,7 @@ describe('the JWT and the seed of a user', () => {
 describe('a login', () => {
   it('is a seed alone, also with its public key, as nk writes both', () => {
     for (const text of [ada.seed, `${ada.seed}\nUABC\n`])
-      expect(readLogin(text)).toEqual({ ok: true, value: { kind: 'nkey', seed: ada.seed } });
+      expect(readCredentials(text)).toEqual({ ok: true, value: { kind: 'nkey', seed: ada.seed } });
   });
 
   it('is what a context of the nats tool holds', () => {
@@ -53,7 +53,7 @@ describe('a login', () => {
       [{ creds: embedded(file) }, creds],
       [{ nkey: embedded(seed) }, { kind: 'nkey', seed }],
     ] as const)
-      expect(readLogin(context(fields))).toEqual({ ok: true, value: login });
+      expect(readCredentials(context(fields))).toEqual({ ok: true, value: login });
   });
 
   it('is not where a context only names its place, which is told', () => {
@@ -63,7 +63,7 @@ describe('a login', () => {
       [{ user: 'ada', password: 'op://vault/nats/password' }, 'op://vault/nats/password'],
       [{ token: 'env://NATS_TOKEN' }, 'env://NATS_TOKEN'],
     ] as const)
-      expect(readLogin(context(fields))).toEqual({ ok: false, error: { kind: 'elsewhere', place } });
+      expect(readCredentials(context(fields))).toEqual({ ok: false, error: { kind: 'elsewhere', place } });
   });
 
   it('is not in a JWT without its seed, in other text, or in what is far too long', () => {
@@ -73,14 +73,14 @@ describe('a login', () => {
       ['no credentials', 'none'],
       [context({}), 'none'],
       [context({ creds: 'data:;base64,§' }), 'none'],
-      ['x'.repeat(mostLogin + 1), 'tooLong'],
+      ['x'.repeat(maxCredentialsLength + 1), 'tooLong'],
     ] as const)
-      expect(readLogin(text)).toEqual({ ok: false, error: { kind } });
+      expect(readCredentials(text)).toEqual({ ok: false, error: { kind } });
   });
 });
 
 it('a context that was spoiled by hand is told as such, without a word of what it holds', () => {
-  expect(readLogin('{ "user": "ada", "password": "secret", }')).toEqual({
+  expect(readCredentials('{ "user": "ada", "password": "secret", }')).toEqual({
     ok: false,
     error: { kind: 'brokenContext' },
   });

@@ -4,7 +4,7 @@ import type { ConnectionState } from '../../replies/observation';
 import type { UserPermissions } from '../../replies/servers';
 
 /** One try to reach the API of an account. */
-export interface Probe {
+export interface AccessProbe {
   /** `connection`: over the account's own. */
   readonly over: 'prefix' | 'connection';
   readonly subject: string;
@@ -12,7 +12,7 @@ export interface Probe {
 }
 
 /** A connection of the account itself, added by the operator. Never what it logs in with. */
-export interface OwnConnection {
+export interface AccountConnectionInfo {
   readonly account: AccountId;
   /** Friendly names in operator mode, as far as they are told. */
   readonly name: string;
@@ -26,28 +26,30 @@ export interface OwnConnection {
 }
 
 /** How one account was tried, as the engine tells it. */
-export interface AccountReach {
+export interface AccountReachability {
   readonly id: AccountId;
   readonly name: string;
   /** The tries of the last round; none: it was not its turn yet. */
-  readonly probes: readonly Probe[];
+  readonly probes: readonly AccessProbe[];
   /** Of the API that answered, as its INFO tells it; `null`: not known. */
   readonly domain: DomainName | null;
-  readonly own: OwnConnection | null;
+  readonly own: AccountConnectionInfo | null;
 }
 
 /** Every account, and under which prefix this installation looks for its API: `{account}.$JS.API`. */
 export interface AccessReport {
   readonly pattern: string;
-  readonly accounts: readonly AccountReach[];
+  readonly accounts: readonly AccountReachability[];
 }
 
 /** The way that requests of an account take. */
-export type Route =
+export type AccountRoute =
   /** Imported by the account of the login, under a prefix. */
-  { readonly kind: 'prefix' } | { readonly kind: 'connection' } | { readonly kind: 'none'; readonly reason: NoRoute };
+  | { readonly kind: 'prefix' }
+  | { readonly kind: 'connection' }
+  | { readonly kind: 'none'; readonly reason: NoRouteReason };
 
-type NoRoute =
+type NoRouteReason =
   | 'notAsked'
   /** Nobody listens under the prefix: the account of the login does not import the API. */
   | 'notImported'
@@ -62,14 +64,14 @@ type NoRoute =
   | 'connectionDown';
 
 /** Answers to `<account>.$JS.API.INFO` in the order in which they decide. */
-export function routeOf({ id, probes, own }: AccountReach): Route {
+export function routeOf({ id, probes, own }: AccountReachability): AccountRoute {
   if (own !== null && own.state !== 'live') return { kind: 'none', reason: 'connectionDown' };
   const answered = probes.find(({ answer }) => answer === 'answered');
   if (answered) return { kind: answered.over };
-  return { kind: 'none', reason: whyNot(id, probes) };
+  return { kind: 'none', reason: noRouteReason(id, probes) };
 }
 
-function whyNot(id: AccountId, probes: readonly Probe[]): NoRoute {
+function noRouteReason(id: AccountId, probes: readonly AccessProbe[]): NoRouteReason {
   if (probes.length === 0) return isToken(id) ? 'notAsked' : 'nameless';
   if (probes.some(({ answer }) => answer === 'silent')) return 'silent';
   if (probes.some(({ answer }) => answer === 'denied')) return 'notPermitted';
@@ -99,7 +101,7 @@ export function isAccountApi([mark, ...rest]: readonly string[]): boolean {
  * The API of an account as its own connection sends to it. Streams of another domain than the one that answers are
  * reached by the name of theirs, through the leaf node; the nameless domain is not.
  */
-export function ownPrefix(home: DomainName, domain: DomainName): readonly string[] | null {
+export function accountConnectionPrefix(home: DomainName, domain: DomainName): readonly string[] | null {
   if (domain === home) return ['$JS', 'API'];
   return domain === '' ? null : ['$JS', domain, 'API'];
 }

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName } from '../../base/ids';
-import { isAccountApi, ownPrefix, routeOf, type AccountReach, type OwnConnection, type Probe } from './route';
+import {
+  accountConnectionPrefix,
+  isAccountApi,
+  routeOf,
+  type AccessProbe,
+  type AccountConnectionInfo,
+  type AccountReachability,
+} from './account-route';
 
-const own: OwnConnection = {
+const own: AccountConnectionInfo = {
   account: accountId('ORDERS'),
   name: 'ORDERS',
   state: 'live',
@@ -11,8 +18,12 @@ const own: OwnConnection = {
   server: 'n1',
   permissions: null,
 };
-const probe = (answer: Probe['answer'], over: Probe['over'] = 'prefix'): Probe => ({ over, subject: 'x', answer });
-const reach = (probes: readonly Probe[], more: Partial<AccountReach> = {}): AccountReach => ({
+const probe = (answer: AccessProbe['answer'], over: AccessProbe['over'] = 'prefix'): AccessProbe => ({
+  over,
+  subject: 'x',
+  answer,
+});
+const reach = (probes: readonly AccessProbe[], more: Partial<AccountReachability> = {}): AccountReachability => ({
   id: accountId('ORDERS'),
   name: 'ORDERS',
   probes,
@@ -64,10 +75,10 @@ describe('a request to the API of an account', () => {
 describe('over its own connection an account is reached', () => {
   it('as it is in the domain that answers, by name in others, and not at all in one without a name', () => {
     const [none, edge, hub] = [domainName(''), domainName('edge'), domainName('hub')];
-    expect(ownPrefix(none, none)).toEqual(['$JS', 'API']);
-    expect(ownPrefix(edge, edge)).toEqual(['$JS', 'API']);
-    expect(ownPrefix(none, edge)).toEqual(['$JS', 'edge', 'API']);
-    expect(ownPrefix(edge, hub)).toEqual(['$JS', 'hub', 'API']);
-    expect(ownPrefix(edge, none)).toBeNull();
+    expect(accountConnectionPrefix(none, none)).toEqual(['$JS', 'API']);
+    expect(accountConnectionPrefix(edge, edge)).toEqual(['$JS', 'API']);
+    expect(accountConnectionPrefix(none, edge)).toEqual(['$JS', 'edge', 'API']);
+    expect(accountConnectionPrefix(edge, hub)).toEqual(['$JS', 'hub', 'API']);
+    expect(accountConnectionPrefix(edge, none)).toBeNull();
   });
 });
