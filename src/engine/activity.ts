@@ -9,11 +9,11 @@ import type { Advisory, Observation } from '../domain/replies/observation';
 /** Entries kept of the time line. */
 export const maxEntries = 500;
 
-type Kind = ActivityRow['kind'];
-type Place = ActivityRow['place'];
+type ActivityEntryKind = ActivityRow['kind'];
+type ActivityTarget = ActivityRow['place'];
 
 /** What is said again and again is one entry, until the subject says another thing of the same row. */
-const strands: readonly (readonly Kind[])[] = [
+const relatedKinds: readonly (readonly ActivityEntryKind[])[] = [
   ['quorumLost', 'streamElection', 'consumerElection'],
   ['backupBegun', 'backupEnded', 'backupFailed'],
   ['restoreBegun', 'restoreEnded'],
@@ -21,7 +21,7 @@ const strands: readonly (readonly Kind[])[] = [
   ['clientPinned', 'clientUnpinned'],
 ];
 
-const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], Kind>> = {
+const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ActivityEntryKind>> = {
   running: 'evacuationBegun',
   paused: 'evacuationPaused',
   stopped: 'evacuationStopped',
@@ -47,7 +47,14 @@ export class Activity {
   }
 
   /** An entry of our own, such as a command. */
-  add(kind: Kind, at: LocalMs, subject: string, from: string | null, to: string | null, place: Place = null): void {
+  add(
+    kind: ActivityEntryKind,
+    at: LocalMs,
+    subject: string,
+    from: string | null,
+    to: string | null,
+    place: ActivityTarget = null,
+  ): void {
     this.#append([this.#row(kind, at, subject, from, to, place)]);
   }
 
@@ -58,8 +65,8 @@ export class Activity {
     const last = this.#evacuation?.server === server ? this.#evacuation.state.kind : null;
     this.#evacuation = { server, state };
     if (state.kind === last) return;
-    const goesOn = state.kind === 'running' && (last === 'paused' || last === 'stopped');
-    this.add(goesOn ? 'evacuationGoesOn' : ofEvacuation[state.kind], at, server, null, null, placeOf(server));
+    const isResumed = state.kind === 'running' && (last === 'paused' || last === 'stopped');
+    this.add(isResumed ? 'evacuationGoesOn' : ofEvacuation[state.kind], at, server, null, null, placeOf(server));
   }
 
   observe(observation: Observation): void {
@@ -100,7 +107,7 @@ export class Activity {
     subject: string,
     leadership: Leadership,
     now: LocalMs,
-    place: Place,
+    place: ActivityTarget,
   ): void {
     if (leadership.kind !== 'led') return;
     const before = this.#leaders.get(group);
@@ -159,9 +166,15 @@ export class Activity {
   }
 
   /** Each member of a group without a quorum says so every 20 s, and a message that is refused comes again: one entry. */
-  #again(kind: Kind, at: LocalMs, subject: string, place: Place, why: string | null = null): void {
-    const strand = strands.find((kinds) => kinds.includes(kind)) ?? [kind];
-    const last = [...this.#rows.values()].findLast((row) => row.subject === subject && strand.includes(row.kind));
+  #again(
+    kind: ActivityEntryKind,
+    at: LocalMs,
+    subject: string,
+    place: ActivityTarget,
+    why: string | null = null,
+  ): void {
+    const related = relatedKinds.find((kinds) => kinds.includes(kind)) ?? [kind];
+    const last = [...this.#rows.values()].findLast((row) => row.subject === subject && related.includes(row.kind));
     if (last?.kind !== kind) {
       this.add(kind, at, subject, why, null, place);
       return;
@@ -171,7 +184,14 @@ export class Activity {
     this.#rows = rows.set(last.id, { ...last, at, times: last.times + 1, from: why });
   }
 
-  #row(kind: Kind, at: LocalMs, subject: string, from: string | null, to: string | null, place: Place): ActivityRow {
+  #row(
+    kind: ActivityEntryKind,
+    at: LocalMs,
+    subject: string,
+    from: string | null,
+    to: string | null,
+    place: ActivityTarget,
+  ): ActivityRow {
     this.#next += 1;
     return { id: String(this.#next), at, times: 1, since: at, kind, subject, from, to, place };
   }
@@ -190,7 +210,7 @@ function change(before: Presence, after: Presence): 'silence' | 'return' | null 
 
 type OfAsset = Extract<Advisory, { readonly stream: StreamName }>;
 
-function assetPlace({ domain = domainName(''), account, stream, consumer }: OfAsset): Place {
+function assetPlace({ domain = domainName(''), account, stream, consumer }: OfAsset): ActivityTarget {
   if (account === null) return null;
   const key = streamKey(domain, account, stream);
   return consumer === null
@@ -198,6 +218,6 @@ function assetPlace({ domain = domainName(''), account, stream, consumer }: OfAs
     : { kind: 'consumer', consumer: consumerKey(key, consumer) };
 }
 
-function placeOf(server: ServerName): Place {
+function placeOf(server: ServerName): ActivityTarget {
   return { kind: 'server', server };
 }

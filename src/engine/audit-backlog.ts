@@ -2,12 +2,12 @@ import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import type { AuditStore } from './audit-store';
-import { inTime } from './in-time';
+import { withStorageTimeout } from './storage-timeout';
 
 /** Until the store is asked again after it failed (ms). */
 const retryAfter: DurationMs = 10_000;
 
-interface Row {
+interface BacklogEntry {
   readonly cluster: string;
   readonly entry: AuditEntry;
 }
@@ -24,7 +24,7 @@ export interface AuditBacklogDeps {
 export class AuditBacklog implements AuditStore {
   readonly #deps: AuditBacklogDeps;
   /** Entries that the store does not have as they are now, by their ids. */
-  readonly #missing = new Map<string, Row>();
+  readonly #missing = new Map<string, BacklogEntry>();
   #isRetrying = false;
   /** Readings that are late. */
   #unread = 0;
@@ -46,7 +46,7 @@ export class AuditBacklog implements AuditStore {
   /** Takes as long as the store does not answer, or fails. */
   async load(cluster: string): Promise<readonly AuditEntry[]> {
     const reading = this.#read(cluster);
-    const soon = await inTime(this.#deps.clock, reading);
+    const soon = await withStorageTimeout(this.#deps.clock, reading);
     if (soon !== null) return soon;
     this.#unread += 1;
     this.#deps.onChange();
@@ -60,7 +60,7 @@ export class AuditBacklog implements AuditStore {
   async put(cluster: string, entry: AuditEntry): Promise<void> {
     const row = { cluster, entry };
     const written = this.#write(row);
-    if (this.size > 0 || (await inTime(this.#deps.clock, written)) !== true) {
+    if (this.size > 0 || (await withStorageTimeout(this.#deps.clock, written)) !== true) {
       this.#missing.set(entry.id, row);
       this.#deps.onChange();
     }
@@ -78,7 +78,7 @@ export class AuditBacklog implements AuditStore {
     }
   }
 
-  async #write(row: Row): Promise<boolean> {
+  async #write(row: BacklogEntry): Promise<boolean> {
     const { id } = row.entry;
     try {
       await this.#deps.store.put(row.cluster, row.entry);

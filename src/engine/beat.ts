@@ -4,7 +4,7 @@ import type { DurationMs, LocalMs } from '../domain/base/time';
 /** Between two beats (ms). */
 const beatPeriod: DurationMs = 1000;
 /** Longer since the last beat: this program was frozen, or the machine asleep (ms). */
-const jump: DurationMs = 3 * beatPeriod;
+const timeJumpThreshold: DurationMs = 3 * beatPeriod;
 
 /** The regular sign of life. Tells when time has jumped: a page that is frozen stops its worker, too. */
 export class Beat {
@@ -30,7 +30,7 @@ export class Beat {
   #beat(): void {
     this.#cancel = this.#clock.after(beatPeriod, () => this.#beat());
     const now = this.#clock.now();
-    const jumped = now - this.#last > jump;
+    const jumped = now - this.#last > timeJumpThreshold;
     this.#last = now;
     this.#seq += 1;
     if (jumped) this.#onJump();

@@ -57,7 +57,7 @@ export interface Commands extends CommandPort {
 }
 
 /** One end of a message channel: a worker's own scope, or a `MessagePort`. */
-export interface EnginePort {
+export interface WorkerPort {
   postMessage(message: FromEngine): void;
   addEventListener(type: 'message', listener: (event: { readonly data: ToEngine }) => void): void;
   removeEventListener(type: 'message', listener: (event: { readonly data: ToEngine }) => void): void;

@@ -17,22 +17,22 @@ import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import { Activity } from './activity';
 import { Audit } from './audit';
+import type { Recollection } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
 import { exclusiveRunner } from './exclusive';
 import type { LagView } from './lag-view';
-import { Later } from './later';
+import { Lazy } from './lazy';
 import { LeadershipView } from './leadership-view';
 import { ModelHost } from './model-host';
 import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
-import type { Recollection } from './recollection';
-import { clusterKey, clusterRow, type View } from './topics';
-import type { Watched } from './watch-board';
+import { clusterKey, clusterRow, type EngineView } from './topics';
+import type { WatchedData } from './watch-board';
 
 export interface SessionDeps {
   readonly engine: EngineDeps;
   readonly transport: Transport;
   readonly request: ConnectRequest;
-  readonly onView: (view: View) => void;
+  readonly onView: (view: EngineView) => void;
   /** Something of {@link EngineSession.status} changed. */
   readonly onStatus: () => void;
   /** The address leads to another cluster than before: this login shows the wrong picture. */
@@ -55,13 +55,13 @@ export class EngineSession {
   readonly #exclusively: CommandDeps['exclusively'];
   readonly #since: LocalMs;
   #audit: Audit | null = null;
-  #recollection: Later<Recollection> | null = null;
+  #recollection: Lazy<Recollection> | null = null;
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
   /** Comes right after the first picture, which does not wait for it. */
-  readonly #lag: Later<LagView>;
-  #watched: Watched = { streams: [], consumers: false, raftLogs: [], topology: false };
+  readonly #lag: Lazy<LagView>;
+  #watched: WatchedData = { streams: [], consumers: false, raftLogs: [], topology: false };
 
   constructor(deps: SessionDeps) {
     const { engine, transport, onError } = deps;
@@ -74,7 +74,7 @@ export class EngineSession {
       onInventory: (inventory) => this.#kept?.keep(inventory),
       onError,
     });
-    this.#lag = new Later(
+    this.#lag = new Lazy(
       async () => new (await import('./lag-view')).LagView(),
       () => this.#host.flush(),
       onError,
@@ -124,7 +124,7 @@ export class EngineSession {
   }
 
   /** Which changes were made earlier in this cluster is not known, nor soon. */
-  get isJournalUnread(): boolean {
+  get isAuditLogUnread(): boolean {
     return this.#kept?.isUnread ?? false;
   }
 
@@ -160,7 +160,7 @@ export class EngineSession {
   }
 
   /** What is on screen, and so has to be asked for. */
-  setWatched(watched: Watched): void {
+  setWatched(watched: WatchedData): void {
     this.#watched = watched;
     this.#collector.setTopology(watched.topology);
     this.#applyWatched(this.#host.model);
@@ -304,15 +304,24 @@ export class EngineSession {
     const audit = new Audit({ store: engine.audit, shared, onChange, onError });
     const recall = (inventory: Inventory) => this.#host.recall(inventory);
     this.#audit = audit;
-    this.#recollection = new Later(
+    this.#recollection = new Lazy(
       async () => {
-        const { Recollection } = await import('./recollection');
-        const onTold = () => {
+        const { Recollection } = await import('./cluster-storage');
+        const onStorageChange = () => {
           onStatus();
           onChange();
         };
         const since = this.#since;
-        return new Recollection({ engine, since, shared, audit, recall, onChange: onTold, onOther, onError });
+        return new ClusterStorage({
+          engine,
+          since,
+          shared,
+          audit,
+          recall,
+          onChange: onStorageChange,
+          onOther,
+          onError,
+        });
       },
       onChange,
       onError,

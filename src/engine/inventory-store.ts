@@ -2,21 +2,21 @@ import type { StreamName } from '../domain/base/ids';
 import type { BlockKey, Inventory, RememberedStream } from '../domain/cluster/inventory/inventory';
 import { deleteMany, keysFrom, openDatabase, putMany, readRange } from './indexed-db';
 
-type Block = ReadonlyMap<StreamName, RememberedStream>;
+type StoredBlock = ReadonlyMap<StreamName, RememberedStream>;
 
 /** Where the inventory of a cluster outlives the page. Block by block, since most of a large one does not change. */
 export interface InventoryStore {
   load(cluster: string): Promise<Inventory>;
-  save(cluster: string, changed: ReadonlyMap<BlockKey, Block>, gone: readonly BlockKey[]): Promise<void>;
+  save(cluster: string, changed: ReadonlyMap<BlockKey, StoredBlock>, gone: readonly BlockKey[]): Promise<void>;
 }
 
 /** For Node, and where a browser has no IndexedDB. */
 export function memoryInventoryStore(): InventoryStore {
-  const clusters = new Map<string, Map<BlockKey, Block>>();
+  const clusters = new Map<string, Map<BlockKey, StoredBlock>>();
   return {
     load: (cluster) => Promise.resolve({ blocks: new Map(clusters.get(cluster)) }),
     save(cluster, changed, gone) {
-      const blocks = clusters.get(cluster) ?? new Map<BlockKey, Block>();
+      const blocks = clusters.get(cluster) ?? new Map<BlockKey, StoredBlock>();
       for (const [key, block] of changed) blocks.set(key, block);
       for (const key of gone) blocks.delete(key);
       clusters.set(cluster, blocks);
@@ -56,7 +56,7 @@ export function indexedDbInventoryStore(): InventoryStore {
 }
 
 /** A stored row: written by this app, of this version; so its blocks are what they were. */
-function isRow(value: unknown): value is { readonly key: BlockKey; readonly block: Block } {
+function isRow(value: unknown): value is { readonly key: BlockKey; readonly block: StoredBlock } {
   return (
     typeof value === 'object' && value !== null && 'key' in value && 'block' in value && value.block instanceof Map
   );

@@ -7,7 +7,7 @@ import { readSeries, seriesVersion } from '../domain/cluster/lag/read';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 
 /** Copies whose history is drawn at once. */
-const drawn = 5;
+const maxChartedReplicas = 5;
 
 /** Replica lag of the cluster: its history, and what of it is looked at. */
 export class LagView {
@@ -32,7 +32,7 @@ export class LagView {
 
   /** The history of the copies of one stream, or of the worst of the board. */
   series(model: ClusterModel, stream: StreamKey | undefined): ReadonlyMap<string, LagSeries> {
-    const wanted = stream === undefined ? this.#worst(model) : copiesOf(model.streams.get(stream));
+    const wanted = stream === undefined ? this.#worst(model) : replicasOf(model.streams.get(stream));
     const rows = new Map<string, LagSeries>();
     for (const [row, server] of wanted) rows.set(`${row.key}\n${server}`, this.#seriesOf(row, server));
     return rows;
@@ -41,7 +41,7 @@ export class LagView {
   #worst(model: ClusterModel): readonly (readonly [StreamModel, ServerName])[] {
     const rows = this.board(model).rows.filter(({ kept }) => kept);
     const worst = rows.toSorted((a, b) => weightOf(b) - weightOf(a));
-    return worst.slice(0, drawn).flatMap(({ stream, server }) => {
+    return worst.slice(0, maxChartedReplicas).flatMap(({ stream, server }) => {
       const row = model.streams.get(stream);
       return row ? [[row, server] as const] : [];
     });
@@ -65,7 +65,7 @@ function weightOf(row: LagRow): number {
   return Math.max(messageLagOf(row) ?? 0, row.peak?.messages ?? 0);
 }
 
-function copiesOf(stream: StreamModel | undefined): readonly (readonly [StreamModel, ServerName])[] {
+function replicasOf(stream: StreamModel | undefined): readonly (readonly [StreamModel, ServerName])[] {
   if (!stream || stream.replicas.length < 2) return [];
   return stream.replicas.flatMap(({ server }) => (server === null ? [] : [[stream, server] as const]));
 }

@@ -7,18 +7,18 @@ import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 
 /** Models come at least once a second: after so long (ms) without one this program did not run. */
-const slept: DurationMs = 15_000;
+const suspendThreshold: DurationMs = 15_000;
 /** Elections kept until somebody names the peer. */
-const waitingMost = 64;
+const maxWaitingElections = 64;
 
-type Election = Extract<LeaderEvidence, { kind: 'elected' }>;
+type ElectionEvidence = Extract<LeaderEvidence, { kind: 'elected' }>;
 
 /** Who led the meta groups since this engine looks, from advisories and polls. */
 export class LeadershipView {
   readonly #evidence = new Map<DomainName, readonly LeaderEvidence[]>();
   readonly #names = new Map<PeerId, ServerName>();
   /** An advisory does not tell the group: it is the one that has the peer. */
-  #waiting: readonly Election[] = [];
+  #waiting: readonly ElectionEvidence[] = [];
   #rows: ReadonlyMap<DomainName, LeaderHistory> = new Map();
   #lastModel: LocalMs | null = null;
 
@@ -31,7 +31,7 @@ export class LeadershipView {
     if (observation.kind !== 'advisory' || observation.advisory.kind !== 'metaLeaderElected') return;
     const { id, leader } = observation.advisory;
     this.#waiting = [...this.#waiting, { kind: 'elected' as const, at: observation.at, id, leader }].slice(
-      -waitingMost,
+      -maxWaitingElections,
     );
   }
 
@@ -43,7 +43,7 @@ export class LeadershipView {
       const known = this.#evidence.get(domain) ?? [];
       const peers = new Set(meta.peers.flatMap(({ peer }) => peer ?? []));
       const fresh: readonly LeaderEvidence[] = [
-        ...(before !== null && now - before > slept ? [{ kind: 'unseen' as const, at: before }] : []),
+        ...(before !== null && now - before > suspendThreshold ? [{ kind: 'unseen' as const, at: before }] : []),
         ...this.#waiting.filter(({ leader }) => peers.has(leader)),
         evidenceOf(meta, now),
       ];

@@ -1,16 +1,16 @@
 import type { StreamName } from '../domain/base/ids';
 import type { BlockKey, Inventory, RememberedStream } from '../domain/cluster/inventory/inventory';
 
-type Block = ReadonlyMap<StreamName, RememberedStream>;
+type MergedBlock = ReadonlyMap<StreamName, RememberedStream>;
 
 /** Both inventories as one; of a stream that both know, what was seen later. */
 export function mergeInventories(one: Inventory, other: Inventory): Inventory {
-  const blocks = new Map<BlockKey, Block>(one.blocks);
+  const blocks = new Map<BlockKey, MergedBlock>(one.blocks);
   for (const [key, block] of other.blocks) blocks.set(key, mergeBlocks(blocks.get(key), block));
   return { blocks };
 }
 
-function mergeBlocks(one: Block | undefined, other: Block): Block {
+function mergeBlocks(one: MergedBlock | undefined, other: MergedBlock): MergedBlock {
   if (!one) return other;
   const merged = new Map(one);
   for (const [name, stream] of other) {

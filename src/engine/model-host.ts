@@ -9,7 +9,7 @@ import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { Observation } from '../domain/replies/observation';
-import { Later } from './later';
+import { Lazy } from './lazy';
 import { mergeInventories } from './merge-inventories';
 import type { RaftLogView } from './raft-log-view';
 import type { TopologyView } from './topology-view';
@@ -31,23 +31,23 @@ export interface ModelHostDeps {
 /** Folds observations and assembles the model: soon after what is urgent, and at least once a second. */
 export class ModelHost {
   readonly #deps: ModelHostDeps;
-  readonly #topology: Later<TopologyView>;
-  readonly #raftLog: Later<RaftLogView>;
+  readonly #topology: Lazy<TopologyView>;
+  readonly #raftLog: Lazy<RaftLogView>;
   #facts = emptyFacts();
-  #picture: ModelState = initialModelState(emptyInventory());
+  #state: ModelState = initialModelState(emptyInventory());
   #cancel: Cancel | null = null;
   #due = Number.POSITIVE_INFINITY;
   #stopped = false;
 
   constructor(deps: ModelHostDeps) {
     this.#deps = deps;
-    const later = <View>(load: () => Promise<View>) => new Later(load, () => this.flush(), deps.onError);
-    this.#topology = later(async () => new (await import('./topology-view')).TopologyView());
-    this.#raftLog = later(async () => new (await import('./raft-log-view')).RaftLogView());
+    const lazyView = <View>(load: () => Promise<View>) => new Lazy(load, () => this.flush(), deps.onError);
+    this.#topology = lazyView(async () => new (await import('./topology-view')).TopologyView());
+    this.#raftLog = lazyView(async () => new (await import('./raft-log-view')).RaftLogView());
   }
 
   get model(): ClusterModel | null {
-    return this.#picture.model;
+    return this.#state.model;
   }
 
   /** How the servers are joined, as of a model; `null` until what draws it is loaded. */
@@ -67,8 +67,8 @@ export class ModelHost {
 
   /** Adds what an earlier visit remembered, and tells of the whole: it may not change for long. */
   recall(remembered: Inventory): void {
-    const inventory = mergeInventories(this.#picture.inventory, remembered);
-    this.#picture = { ...this.#picture, inventory };
+    const inventory = mergeInventories(this.#state.inventory, remembered);
+    this.#state = { ...this.#state, inventory };
     this.#deps.onInventory(inventory);
     this.#schedule(batch);
   }
@@ -93,9 +93,9 @@ export class ModelHost {
   }
 
   #assemble(): void {
-    const previous = this.#picture;
+    const previous = this.#state;
     const next = advanceModel(previous, this.#facts, this.#deps.clock.now());
-    this.#picture = next;
+    this.#state = next;
     if (next.inventory !== previous.inventory) this.#deps.onInventory(next.inventory);
     this.#deps.onModel(next.model, previous.model);
   }

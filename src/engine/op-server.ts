@@ -6,8 +6,8 @@ import type { Transport } from '../transport/transport';
 import type { EngineDeps } from './deps';
 import type { EngineSession } from './engine-session';
 import { describe } from './fault';
-import { inTime } from './in-time';
 import type { ConnectRequest, FromEngine, InstallationSettings, OpName, Ops } from './protocol';
+import { withStorageTimeout } from './storage-timeout';
 
 export interface OpServerDeps {
   readonly post: (message: FromEngine) => void;
@@ -18,7 +18,7 @@ export interface OpServerDeps {
   readonly onChange: () => void;
 }
 
-type Handlers = {
+type OpHandlers = {
   readonly [Name in OpName]: (
     args: Ops[Name]['args'],
     signal: AbortSignal,
@@ -31,7 +31,7 @@ export class OpServer {
   readonly #engine: EngineDeps;
   readonly #deps: OpServerDeps;
   readonly #running = new Map<number, AbortController>();
-  readonly #handlers: Handlers;
+  readonly #handlers: OpHandlers;
   #session: EngineSession | null = null;
   /** Those of the login in use. */
   #settings: InstallationSettings = { accountPrefix: '' };
@@ -49,7 +49,7 @@ export class OpServer {
       reconnectSealed: async (sealed, signal) => {
         this.#keyName = sealed.keyName;
         const { unseal } = await import('./seal');
-        const request = engine.keys && (await inTime(engine.clock, unseal(engine.keys, sealed)));
+        const request = engine.keys && (await withStorageTimeout(engine.clock, unseal(engine.keys, sealed)));
         return request ? this.#connect(request, signal) : err({ code: 'notAvailable' });
       },
       seal: async () => {
@@ -62,7 +62,7 @@ export class OpServer {
       disconnect: async () => {
         this.#close();
         // Logged out is who asked for it, even where the browser is late to forget the key, or fails.
-        if (engine.keys) await inTime(engine.clock, engine.keys.clear(this.#keyName)).catch(deps.fault);
+        if (engine.keys) await withStorageTimeout(engine.clock, engine.keys.clear(this.#keyName)).catch(deps.fault);
         return ok(null);
       },
       settings: (settings) => {
@@ -92,9 +92,9 @@ export class OpServer {
       },
       accountAccess: () =>
         Promise.resolve(this.#session ? ok(this.#session.accountAccess()) : err({ code: 'notAvailable' as const })),
-      connectAccount: async (login, signal) => {
+      connectAccount: async (signIn, signal) => {
         const port = await this.#session?.commands();
-        return port ? port.connectAccount(login, signal) : err({ code: 'notAvailable' });
+        return port ? port.connectAccount(signIn, signal) : err({ code: 'notAvailable' });
       },
       clients: async (server) => {
         const port = await this.#session?.commands();
@@ -126,7 +126,7 @@ export class OpServer {
   }
 
   /** The same login from the beginning, at what answers now. Nothing of the picture so far is kept. */
-  loginAgain(): void {
+  signInAgain(): void {
     if (!this.#session) return;
     // A copy with the settings of this moment: the request itself follows those of the login in use.
     const request = { ...this.#session.request };

@@ -123,7 +123,7 @@ export interface EngineStatus {
   readonly nextAttemptIn: DurationMs | null;
   readonly traffic: { readonly requests: number; readonly bytesIn: number; readonly undecodable: number };
   /** What the journal of this browser lacks; `null`, or left out: nothing. */
-  readonly journal?: {
+  readonly auditLog?: {
     /** Changes made here that it does not have. */
     readonly unwritten: number;
     /** Those made earlier are not known yet. */
@@ -152,9 +152,9 @@ export interface ConnectRequest extends InstallationSettings {
 export interface Ops {
   readonly connect: { readonly args: ConnectRequest; readonly value: Identity };
   /** Log in again after an engine crash with the copy that only an engine can open. */
-  readonly reconnectSealed: { readonly args: SealedLogin; readonly value: Identity };
+  readonly reconnectSealed: { readonly args: SealedCredentials; readonly value: Identity };
   /** A sealed copy of the login in use; `null` where the browser offers no key store. */
-  readonly seal: { readonly args: null; readonly value: SealedLogin | null };
+  readonly seal: { readonly args: null; readonly value: SealedCredentials | null };
   readonly disconnect: { readonly args: null; readonly value: null };
   /** What the installation says now. Another way to accounts needs another login: then nothing is taken over. */
   readonly settings: { readonly args: InstallationSettings; readonly value: null };
@@ -177,7 +177,7 @@ export interface Ops {
 }
 export type OpName = keyof Ops;
 
-export interface SealedLogin {
+export interface SealedCredentials {
   /** In the key store. */
   readonly keyName: string;
   readonly iv: Uint8Array;

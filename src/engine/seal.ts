@@ -1,34 +1,34 @@
 import type { KeyStore } from './key-store';
-import type { ConnectRequest, SealedLogin } from './protocol';
+import type { ConnectRequest, SealedCredentials } from './protocol';
 
 const algorithm = 'AES-GCM';
 /** Bytes; never used twice with one key, being random at each sealing. */
 const ivLength = 12;
 
 /** Encrypts a login so that only an engine of this origin can open it. */
-export async function seal(keys: KeyStore, keyName: string, login: ConnectRequest): Promise<SealedLogin> {
+export async function seal(keys: KeyStore, keyName: string, request: ConnectRequest): Promise<SealedCredentials> {
   const key = (await keys.load(keyName)) ?? (await newKey(keys, keyName));
   const iv = crypto.getRandomValues(new Uint8Array(ivLength));
-  const plain = new TextEncoder().encode(JSON.stringify(login));
+  const plain = new TextEncoder().encode(JSON.stringify(request));
   return { keyName, iv, data: new Uint8Array(await crypto.subtle.encrypt({ name: algorithm, iv }, key, plain)) };
 }
 
 /** `null`: the key is gone, or this was not sealed with it. */
-export async function unseal(keys: KeyStore, sealed: SealedLogin): Promise<ConnectRequest | null> {
+export async function unseal(keys: KeyStore, sealed: SealedCredentials): Promise<ConnectRequest | null> {
   const key = await keys.load(sealed.keyName);
   if (!key) return null;
   try {
     const iv = new Uint8Array(sealed.iv);
     const plain = await crypto.subtle.decrypt({ name: algorithm, iv }, key, new Uint8Array(sealed.data));
-    const login: unknown = JSON.parse(new TextDecoder().decode(plain));
-    return isLogin(login) ? login : null;
+    const request: unknown = JSON.parse(new TextDecoder().decode(plain));
+    return isConnectRequest(request) ? request : null;
   } catch {
     return null;
   }
 }
 
 /** The encryption is authenticated: what opens is what `seal` made, perhaps in another version of this app. */
-function isLogin(value: unknown): value is ConnectRequest {
+function isConnectRequest(value: unknown): value is ConnectRequest {
   return (
     typeof value === 'object' && value !== null && 'urls' in value && 'credentials' in value && 'accountPrefix' in value
   );

@@ -1,6 +1,6 @@
 import { AuditBacklog } from './audit-backlog';
 import { Beat } from './beat';
-import type { EngineDeps, EnginePort } from './deps';
+import type { EngineDeps, WorkerPort } from './deps';
 import { EngineSession } from './engine-session';
 import { FaultReporter } from './fault';
 import { OpServer } from './op-server';
@@ -25,7 +25,7 @@ export const idleStatus: EngineStatus = {
 };
 
 /** Serves one page over a message port, until stopped. */
-export function startEngine(port: EnginePort, deps: EngineDeps): RunningEngine {
+export function startEngine(port: WorkerPort, deps: EngineDeps): RunningEngine {
   const post = (message: FromEngine) => port.postMessage(message);
   const faults = new FaultReporter(
     () => deps.clock.now(),
@@ -51,7 +51,7 @@ export function startEngine(port: EnginePort, deps: EngineDeps): RunningEngine {
         request,
         onView: (view) => board.show(view),
         onStatus: () => sendStatus(),
-        onOther: () => ops.loginAgain(),
+        onOther: () => ops.signInAgain(),
         onError: fault,
       });
       session.setVisible(visible);
@@ -68,9 +68,9 @@ export function startEngine(port: EnginePort, deps: EngineDeps): RunningEngine {
     const { identity, ...rest } = ops.session?.status ?? { ...idleStatus, problem: ops.problem };
     const status = { ...rest, identity: identity && { ...identity, readOnly: ops.isReadOnly } };
     const unwritten = audit.size + (ops.session?.waitingChanges ?? 0);
-    const isUnread = audit.isUnread || ops.session?.isJournalUnread === true;
-    const journal = unwritten > 0 || isUnread ? { unwritten, isUnread } : null;
-    post({ type: 'status', status: { ...status, journal } });
+    const isUnread = audit.isUnread || ops.session?.isAuditLogUnread === true;
+    const auditLog = unwritten > 0 || isUnread ? { unwritten, isUnread } : null;
+    post({ type: 'status', status: { ...status, auditLog } });
   };
 
   const beat = new Beat(

@@ -11,7 +11,7 @@ import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 
 /** Everything that topics show, as of one moment. */
-export interface View {
+export interface EngineView {
   readonly model: ClusterModel;
   readonly cluster: ClusterRow;
   readonly activity: ReadonlyMap<string, ActivityRow>;
@@ -25,12 +25,12 @@ export interface View {
   readonly lagHistory: (stream: StreamKey | undefined) => ReadonlyMap<string, LagSeries>;
 }
 
-export type Rows = ReadonlyMap<string, unknown>;
+export type TopicRows = ReadonlyMap<string, unknown>;
 
-const noRows: Rows = new Map();
+const noRows: TopicRows = new Map();
 
 /** The rows of a topic, by a key that stays with its row. Equal rows are identical from one view to the next. */
-export function rowsOf(view: View, topic: TopicName, filter: TopicFilter): Rows {
+export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter): TopicRows {
   switch (topic) {
     case 'activity':
     case 'audit':
@@ -56,7 +56,7 @@ export function rowsOf(view: View, topic: TopicName, filter: TopicFilter): Rows 
   }
 }
 
-function atMostOne(row: unknown): Rows {
+function atMostOne(row: unknown): TopicRows {
   return row === null ? noRows : new Map([['', row]]);
 }
 
@@ -95,12 +95,12 @@ export function clusterKey(name: string): string {
   return name.replace(/[^A-Za-z0-9_.-]/g, '_').slice(0, 64) || 'cluster';
 }
 
-function only(rows: Rows, key: string): Rows {
+function only(rows: TopicRows, key: string): TopicRows {
   const row = rows.get(key);
   return row === undefined ? noRows : new Map([[key, row]]);
 }
 
-function consumersOf(model: ClusterModel, stream: string): Rows {
+function consumersOf(model: ClusterModel, stream: string): TopicRows {
   return new Map([...model.consumers].filter(([, consumer]) => consumer.stream === stream));
 }
 

@@ -5,7 +5,7 @@ import { assembleTopology } from '../domain/cluster/topology/assemble';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 
 /** Words age: so long (ms) the last picture stands while nothing was said. */
-const stands: DurationMs = 2000;
+const maxReuseAge: DurationMs = 2000;
 
 /** Draws how servers are joined, when somebody asks; again only after something that matters to it changed. */
 export class TopologyView {
@@ -19,7 +19,7 @@ export class TopologyView {
     );
     const key = { words, servers: known.join('\n'), at: now };
     const last = this.#last;
-    const stale = last?.words !== words || last.servers !== key.servers || now - last.at >= stands;
+    const stale = last?.words !== words || last.servers !== key.servers || now - last.at >= maxReuseAge;
     if (this.#topology !== null && !stale) return this.#topology;
     this.#last = key;
     this.#topology = assembleTopology({ reports: words, servers, now }, this.#topology);

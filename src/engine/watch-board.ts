@@ -1,7 +1,7 @@
 import type { StreamKey } from '../domain/base/ids';
 import type { PatchMessage, TopicFilter, TopicName } from './protocol';
-import { rowsOf, type View } from './topics';
-import { Watch } from './watch';
+import { rowsOf, type EngineView } from './topics';
+import { TopicWatch } from './watch';
 
 /** Patches that may be on their way: a frozen page must not find hours of them. */
 const maxUnacknowledged = 2;
@@ -24,7 +24,7 @@ const order: readonly TopicName[] = [
 const whileHidden: readonly TopicName[] = ['cluster', 'activity'];
 
 /** What is on screen, as far as it is asked for only then. */
-export interface Watched {
+export interface WatchedData {
   /** Their accounts are polled with consumers. */
   readonly streams: readonly StreamKey[];
   /** Every account is polled with consumers. */
@@ -38,8 +38,8 @@ export interface Watched {
 /** All watches of one page, and the flow of patches to it. */
 export class WatchBoard {
   readonly #post: (patch: PatchMessage) => void;
-  readonly #watches = new Map<number, Watch>();
-  #view: View | null = null;
+  readonly #watches = new Map<number, TopicWatch>();
+  #view: EngineView | null = null;
   #unacknowledged = 0;
   #visible = true;
 
@@ -48,7 +48,7 @@ export class WatchBoard {
   }
 
   watch(id: number, topic: TopicName, filter: TopicFilter): void {
-    const watch = new Watch(id, topic, filter);
+    const watch = new TopicWatch(id, topic, filter);
     this.#watches.set(id, watch);
     if (this.#view) watch.update(rowsOf(this.#view, topic, filter));
     this.#pump();
@@ -65,7 +65,7 @@ export class WatchBoard {
   }
 
   /** What has to be asked for because somebody looks at it. */
-  watched(): Watched {
+  watched(): WatchedData {
     return {
       streams: this.watchedStreams(),
       consumers: [...this.#watches.values()].some(({ topic, filter }) => topic === 'consumers' && !filter.stream),
@@ -79,7 +79,7 @@ export class WatchBoard {
     return [...this.#watches.values()].some((watch) => watch.topic === topic);
   }
 
-  show(view: View): void {
+  show(view: EngineView): void {
     this.#view = view;
     for (const watch of this.#watches.values()) watch.update(rowsOf(view, watch.topic, watch.filter));
     this.#pump();
@@ -112,7 +112,7 @@ export class WatchBoard {
     }
   }
 
-  #next(): Watch | undefined {
+  #next(): TopicWatch | undefined {
     const due = [...this.#watches.values()].filter(
       ({ dirty, topic }) => dirty && (this.#visible || whileHidden.includes(topic)),
     );

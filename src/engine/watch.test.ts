@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Watch } from './watch';
+import { TopicWatch } from './watch';
 
 const row = (value: number) => ({ value });
 
 describe('a watch', () => {
   it('tells of an empty topic once', () => {
-    const watch = new Watch(1, 'streams', {});
+    const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map());
     expect(watch.next()).toMatchObject({
       watch: 1,
@@ -21,7 +21,7 @@ describe('a watch', () => {
   });
 
   it('sends what changed, by identity, under the same handle', () => {
-    const watch = new Watch(1, 'streams', {});
+    const watch = new TopicWatch(1, 'streams', {});
     const a = row(1);
     watch.update(
       new Map([
@@ -41,7 +41,7 @@ describe('a watch', () => {
   });
 
   it('names what is gone, and gives a new handle to what returns', () => {
-    const watch = new Watch(1, 'streams', {});
+    const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map([['a', row(1)]]));
     watch.next();
     watch.update(new Map());
@@ -51,7 +51,7 @@ describe('a watch', () => {
   });
 
   it('splits a large change into batches and says which is the last', () => {
-    const watch = new Watch(1, 'streams', {});
+    const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map(Array.from({ length: 1200 }, (_, i) => [String(i), row(i)])));
     const patches = [watch.next(), watch.next(), watch.next()];
     expect(patches.map((patch) => [patch?.seq, patch?.count, patch?.rows.length, patch?.last])).toEqual([
@@ -63,7 +63,7 @@ describe('a watch', () => {
   });
 
   it('merges what changes while batches wait: each row is sent as it is by then', () => {
-    const watch = new Watch(1, 'streams', {});
+    const watch = new TopicWatch(1, 'streams', {});
     const rows = new Map(Array.from({ length: 600 }, (_, i) => [String(i), row(i)]));
     watch.update(rows);
     watch.next();
@@ -78,7 +78,7 @@ describe('a watch', () => {
   });
 
   it('begins a new epoch with another connection, and sends everything again', () => {
-    const watch = new Watch(1, 'streams', {});
+    const watch = new TopicWatch(1, 'streams', {});
     const rows = new Map([['a', row(1)]]);
     watch.update(rows);
     expect(watch.next()).toMatchObject({ epoch: 0, seq: 1 });

@@ -1,16 +1,16 @@
 import type { PatchMessage, TopicFilter, TopicName } from './protocol';
-import type { Rows } from './topics';
+import type { TopicRows } from './topics';
 
 /** Rows in one patch. */
 const maxRows = 500;
 
 /** One watch of the page: what it has been sent, and under which handles. */
-export class Watch {
+export class TopicWatch {
   readonly id: number;
   readonly topic: TopicName;
   readonly filter: TopicFilter;
   readonly #sent = new Map<string, { readonly handle: number; readonly row: unknown }>();
-  #current: Rows = new Map();
+  #current: TopicRows = new Map();
   #nextHandle = 0;
   #epoch = 0;
   #seq = 0;
@@ -29,7 +29,7 @@ export class Watch {
     return this.#dirty;
   }
 
-  update(rows: Rows): void {
+  update(rows: TopicRows): void {
     if (rows === this.#current && !this.#fresh) return;
     this.#current = rows;
     this.#dirty = true;

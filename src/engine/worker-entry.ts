@@ -1,6 +1,6 @@
 import { connectTransport } from '../transport/connect';
 import { indexedDbAuditStore, memoryAuditStore } from './audit-store';
-import type { EngineDeps, EnginePort } from './deps';
+import type { EngineDeps, WorkerPort } from './deps';
 import { indexedDbInventoryStore, memoryInventoryStore } from './inventory-store';
 import { indexedDbKeyStore } from './key-store';
 import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './known-cluster-store';
@@ -12,8 +12,8 @@ import { systemClock } from './system-clock';
 declare const __BUILD__: string;
 
 /** What a worker's own scope offers, beside being a port. */
-interface WorkerScope extends EnginePort {
-  addEventListener: EnginePort['addEventListener'] &
+interface WorkerScope extends WorkerPort {
+  addEventListener: WorkerPort['addEventListener'] &
     ((type: 'error' | 'unhandledrejection', listener: (event: Event) => void) => void);
 }
 

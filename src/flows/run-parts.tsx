@@ -66,7 +66,7 @@ export function OutcomeView({ answer }: { readonly answer: Result<Outcome, OpErr
   const { t } = useTranslation();
   const { tone, text, state } = answerWords(t, answer);
   const notes = answer.ok ? rescuedWords(t, answer.value) : [];
-  const unwritten = useStatus()?.journal?.unwritten ?? 0;
+  const unwritten = useStatus()?.auditLog?.unwritten ?? 0;
   return (
     <div data-testid="outcome" data-state={state}>
       <Notice tone={tone} title={text} announce>

@@ -6,7 +6,7 @@ import {
   type FromEngine,
   type OpName,
   type Ops,
-  type SealedLogin,
+  type SealedCredentials,
   type TopicFilter,
   type TopicName,
 } from '../engine/protocol';
@@ -44,7 +44,7 @@ export class EngineClient {
   readonly #heart: Heart;
   #port: EnginePort | null = null;
   /** Of the login in use. Nobody waits for it who logs in: the browser's store may be slow. */
-  #sealed: Promise<SealedLogin | null> | null = null;
+  #sealed: Promise<SealedCredentials | null> | null = null;
   #recovering = false;
 
   constructor(spawn: SpawnEngine, build: string) {

@@ -90,8 +90,8 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
   if (status?.link === 'live' && status.identity?.readOnly === true && controls) {
     return <ReadOnlyBanner login={signInLink} />;
   }
-  if (status?.link === 'live' && status.journal && controls) {
-    const { unwritten } = status.journal;
+  if (status?.link === 'live' && status.auditLog && controls) {
+    const { unwritten } = status.auditLog;
     const title = unwritten > 0 ? t('shell:banner.unwritten', { count: unwritten }) : t('shell:banner.unread');
     return <Banner tone="warn" title={title} body={t('shell:banner.journalBody')} />;
   }

@@ -25,7 +25,7 @@ export function ActivityPage() {
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   const events = useActivity();
   // It is read once the cluster is recognised, and late where the browser's database does not answer.
-  const isUnread = useStatus()?.journal?.isUnread === true;
+  const isUnread = useStatus()?.auditLog?.isUnread === true;
   const isRead = useIsRecognised() && !isUnread;
   const save = () =>
     saveFile(new Blob([auditLines(rows, cluster)], { type: 'application/jsonl' }), `changes-${cluster}.jsonl`);

@@ -1,7 +1,7 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { OpError } from '../../domain/session/access/errors';
 import { memoryAuditStore } from '../../engine/audit-store';
-import type { EngineDeps, EnginePort } from '../../engine/deps';
+import type { EngineDeps, WorkerPort } from '../../engine/deps';
 import { memoryInventoryStore } from '../../engine/inventory-store';
 import { memoryKnownClusterStore } from '../../engine/known-cluster-store';
 import type {
@@ -161,7 +161,7 @@ export function only(rows: readonly ClusterRow[]): ClusterRow {
   return row;
 }
 
-function enginePort(port: MessagePort): EnginePort {
+function enginePort(port: MessagePort): WorkerPort {
   const wrapped = new Map<unknown, (data: unknown) => void>();
   return {
     postMessage: (message) => port.postMessage(message),

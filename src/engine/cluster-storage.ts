@@ -6,11 +6,11 @@ import { inheritLegacyInventory } from '../domain/cluster/known-clusters/legacy-
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
+import { ClusterIdentifier } from './cluster-identifier';
 import type { EngineDeps } from './deps';
-import { InventoryKeeper } from './inventory-keeper';
-import { Recognition } from './recognition';
+import { InventorySaver } from './inventory-saver';
 
-export interface RecollectionDeps {
+export interface ClusterStorageDeps {
   readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory'>;
   /** Begin of the login. */
   readonly since: LocalMs;
@@ -27,27 +27,27 @@ export interface RecollectionDeps {
 
 /** What this browser keeps of the cluster that a login is connected with. Nothing is read or written before it is recognised. */
 export class Recollection {
-  readonly #deps: RecollectionDeps;
-  readonly #recognition: Recognition;
+  readonly #deps: ClusterStorageDeps;
+  readonly #recognition: ClusterIdentifier;
   #store: string | null = null;
   /** Key of the journal and the inventory: the same, unless the database of the browser told of it too late. */
   #cluster: string | null = null;
-  #keeper: InventoryKeeper | null = null;
+  #keeper: InventorySaver | null = null;
   #latest: Inventory | null = null;
   /** Kept by name alone; `null`: there is none, or what is of this cluster was taken over. */
   #old: Inventory | null = null;
 
-  constructor(deps: RecollectionDeps) {
+  constructor(deps: ClusterStorageDeps) {
     const { engine, since, audit, onError } = deps;
     this.#deps = deps;
     const onKnown = (cluster: KnownCluster) => this.#known(cluster);
-    const onUntold = (store: string) => this.#named(store);
+    const onLookupFailed = (store: string) => this.#named(store);
     const onOther = ({ store }: KnownCluster) => {
       // What was changed on this connection was changed there.
       audit.setCluster(store);
       deps.onOther();
     };
-    this.#recognition = new Recognition({ ...engine, onKnown, onUntold, onOther, onError }, since);
+    this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, since);
   }
 
   /** Key of what the page keeps of this cluster; `null` while it is not known which one it is. Stays what it is. */
@@ -102,17 +102,17 @@ export class Recollection {
   async #recall(store: string, inherited: boolean): Promise<void> {
     const { engine, shared, recall, onError } = this.#deps;
     const saved = await engine.inventory.load(store);
-    this.#keeper = new InventoryKeeper(engine.clock, engine.inventory, store, saved, onError);
+    this.#keeper = new InventorySaver(engine.clock, engine.inventory, store, saved, onError);
     recall(saved);
     if (!inherited) this.#old = await engine.inventory.load(shared);
   }
 
   #inherit(old: Inventory, model: ClusterModel): void {
     const { engine, since, recall, onError } = this.#deps;
-    const sight = fingerprintOf(model, { since, first: true });
-    if (!sight.streamsReported) return;
+    const fingerprint = fingerprintOf(model, { since, first: true });
+    if (!fingerprint.streamsReported) return;
     this.#old = null;
-    recall(inheritLegacyInventory(old, sight, model.servers));
+    recall(inheritLegacyInventory(old, fingerprint, model.servers));
     const isOwn = ({ store }: KnownCluster) => store === this.#cluster;
     engine.clusters
       .settle((known) => known.filter(isOwn).map((own) => ({ ...own, inherited: true }))[0] ?? null)

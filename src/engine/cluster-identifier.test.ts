@@ -7,9 +7,9 @@ import { fakeClock } from '../testing/fakes/fake-clock';
 import { Replay } from '../testing/replay';
 import { Audit } from './audit';
 import { memoryAuditStore } from './audit-store';
+import { Recollection } from './cluster-storage';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
-import { Recollection } from './recollection';
 
 const names = ['n1', 'n2', 'n3'];
 const cluster = aCluster()

@@ -3,7 +3,7 @@ import { accountId, domainName, serverName, streamName } from '../domain/base/id
 import { localMs } from '../domain/base/time';
 import { blockKey, emptyInventory, type Inventory, type RememberedStream } from '../domain/cluster/inventory/inventory';
 import { fakeClock } from '../testing/fakes/fake-clock';
-import { InventoryKeeper } from './inventory-keeper';
+import { InventorySaver } from './inventory-saver';
 import { memoryInventoryStore } from './inventory-store';
 import { mergeInventories } from './merge-inventories';
 
@@ -43,7 +43,7 @@ function keeping() {
       return store.save(cluster, changed, gone);
     },
   };
-  const keeper = new InventoryKeeper(clock, counted, 'C1', emptyInventory(), (error) => {
+  const keeper = new InventorySaver(clock, counted, 'C1', emptyInventory(), (error) => {
     throw error;
   });
   return { clock, store, saves, keeper };

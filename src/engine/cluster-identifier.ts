@@ -9,29 +9,29 @@ import {
 import { identifyCluster } from '../domain/cluster/known-clusters/identify-cluster';
 import { newKnownCluster, updateKnownCluster, type KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import { inTime } from './in-time';
 import type { InventoryStore } from './inventory-store';
 import type { KnownClusterStore } from './known-cluster-store';
+import { withStorageTimeout } from './storage-timeout';
 
 /** Until the database is asked again after it failed (ms). */
 const retryAfter: DurationMs = 10_000;
 
-export interface RecognitionDeps {
+export interface ClusterIdentifierDeps {
   readonly clock: Clock;
   readonly clusters: KnownClusterStore;
   readonly inventory: Pick<InventoryStore, 'load'>;
   /** It is certain which cluster this is: for the first time, or again on another connection. */
   readonly onKnown: (cluster: KnownCluster) => void;
   /** The database of the browser does not tell, or not soon. What the page keeps for its tab needs a key all the same: this. */
-  readonly onUntold: (store: string) => void;
+  readonly onLookupFailed: (store: string) => void;
   /** The address leads to this cluster now, and to another one before. */
   readonly onOther: (cluster: KnownCluster) => void;
   readonly onError: (error: unknown) => void;
 }
 
 /** Finds out which of the clusters that this browser was shown a login is connected with, and whether it stays that one. */
-export class Recognition {
-  readonly #deps: RecognitionDeps;
+export class ClusterIdentifier {
+  readonly #deps: ClusterIdentifierDeps;
   readonly #inventories = new Map<string, Inventory>();
   #connection: ConnectionEpoch;
   #known: KnownCluster | null = null;
@@ -40,7 +40,7 @@ export class Recognition {
   #asked: ConnectionEpoch | null = null;
   #isStopped = false;
 
-  constructor(deps: RecognitionDeps, since: LocalMs) {
+  constructor(deps: ClusterIdentifierDeps, since: LocalMs) {
     this.#deps = deps;
     this.#connection = { since, first: true };
   }
@@ -68,20 +68,20 @@ export class Recognition {
 
   see(model: ClusterModel): void {
     if (this.#asked === this.#connection || model.link !== 'live') return;
-    const sight = fingerprintOf(model, this.#connection);
-    if (sight.runs.size === 0 || (this.#isCertain && this.#isWritten(sight))) return;
-    this.#ask(sight).catch(this.#deps.onError);
+    const fingerprint = fingerprintOf(model, this.#connection);
+    if (fingerprint.runs.size === 0 || (this.#isCertain && this.#isWritten(fingerprint))) return;
+    this.#ask(fingerprint).catch(this.#deps.onError);
   }
 
-  async #ask(sight: ClusterFingerprint): Promise<void> {
-    const { clock, onError, onUntold } = this.#deps;
+  async #ask(fingerprint: ClusterFingerprint): Promise<void> {
+    const { clock, onError, onLookupFailed } = this.#deps;
     const connection = this.#connection;
     this.#asked = connection;
     const isCurrent = () => !this.#isStopped && connection === this.#connection;
     const mayAskAgain = () => {
       if (this.#asked === connection) this.#asked = null;
     };
-    const answer = this.#recognise(sight).then(
+    const answer = this.#recognise(fingerprint).then(
       (found) => {
         mayAskAgain();
         if (found && isCurrent()) this.#found(found);
@@ -93,8 +93,8 @@ export class Recognition {
         return false;
       },
     );
-    const isTold = await inTime(clock, answer);
-    if (isTold !== true && this.#known === null && isCurrent()) onUntold(newKnownCluster(sight).store);
+    const didRespond = await withStorageTimeout(clock, answer);
+    if (didRespond !== true && this.#known === null && isCurrent()) onLookupFailed(newKnownCluster(fingerprint).store);
   }
 
   #isWritten({ runs, clusters }: ClusterFingerprint): boolean {
@@ -106,18 +106,18 @@ export class Recognition {
     );
   }
 
-  async #recognise(sight: ClusterFingerprint): Promise<KnownCluster | null> {
+  async #recognise(fingerprint: ClusterFingerprint): Promise<KnownCluster | null> {
     let unread: readonly string[] = [];
     const memories = { inventories: this.#inventories, followed: this.#known?.store ?? null };
     const found = await this.#deps.clusters.settle((known) => {
-      const recognised = identifyCluster(known, sight, memories);
+      const recognised = identifyCluster(known, fingerprint, memories);
       if (recognised.kind === 'open') unread = recognised.unread;
-      if (recognised.kind === 'known') return updateKnownCluster(recognised.cluster, sight);
-      return recognised.kind === 'new' ? newKnownCluster(sight) : null;
+      if (recognised.kind === 'known') return updateKnownCluster(recognised.cluster, fingerprint);
+      return recognised.kind === 'new' ? newKnownCluster(fingerprint) : null;
     });
     if (unread.length === 0) return found;
     for (const store of unread) this.#inventories.set(store, await this.#deps.inventory.load(store));
-    return this.#recognise(sight);
+    return this.#recognise(fingerprint);
   }
 
   #found(found: KnownCluster): void {
@@ -126,10 +126,10 @@ export class Recognition {
       this.#deps.onOther(found);
       return;
     }
-    const isNews = !this.#isCertain;
+    const isNewlyIdentified = !this.#isCertain;
     this.#known = found;
     this.#isCertain = true;
     this.#inventories.clear();
-    if (isNews) this.#deps.onKnown(found);
+    if (isNewlyIdentified) this.#deps.onKnown(found);
   }
 }

@@ -1,5 +1,5 @@
 /** Something that is loaded when somebody asks for it for the first time. */
-export class Later<T> {
+export class Lazy<T> {
   readonly #load: () => Promise<T>;
   readonly #loaded: () => void;
   readonly #onError: (error: unknown) => void;

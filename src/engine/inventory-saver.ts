@@ -9,7 +9,7 @@ const debounce: DurationMs = 2000;
 const spacing: DurationMs = 10_000;
 
 /** Writes down what changed of the inventory of one cluster, in the background. */
-export class InventoryKeeper {
+export class InventorySaver {
   readonly #clock: Clock;
   readonly #store: InventoryStore;
   readonly #cluster: string;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Later } from './later';
+import { Lazy } from './lazy';
 
 function asked(load: () => Promise<string>) {
   const seen = { loaded: 0, errors: [] as unknown[] };
-  const later = new Later(
+  const later = new Lazy(
     load,
     () => (seen.loaded += 1),
     (error) => seen.errors.push(error),
