@@ -22,12 +22,12 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
   const { t } = useTranslation();
   const form = useId();
   const { connect } = useAccountCalls();
-  const [login, setLogin] = useState(emptyLogin);
+  const [signInFields, setSignInFields] = useState(emptyLogin);
   const [urls, setUrls] = useState('');
   const [inboxPrefix, setInboxPrefix] = useState('');
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<OpError | null>(null);
-  const credentials = credentialsOf(login);
+  const credentials = credentialsOf(signInFields);
   const refused = busy ? t('connect:connecting') : credentials === null ? t('connect:required') : undefined;
 
   const submit = async (event: SubmitEvent) => {
@@ -65,18 +65,18 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
       }
     >
       <form id={form} noValidate onSubmit={(event) => void submit(event)} className="flex flex-col gap-4">
-        {problem !== null && <Notice tone="crit" announce title={problemWords(t, problem)} />}
+        {problem !== null && <Notice tone="crit" announce title={describeConnectError(t, problem)} />}
         <p className="text-text-2">{t('access:addLead')}</p>
         <Select
           label={t('connect:kind')}
-          value={login.kind}
+          value={signInFields.kind}
           options={loginKinds.map((kind) => ({ value: kind, label: t(`connect:kinds.${kind}`) }))}
-          onValue={(kind) => setLogin({ ...login, kind })}
+          onValue={(kind) => setSignInFields({ ...signInFields, kind })}
         />
-        {login.kind === 'anonymous' ? (
+        {signInFields.kind === 'anonymous' ? (
           <p className="text-text-2">{t('access:anonymousHint')}</p>
         ) : (
-          <LoginInputs fields={login} onChange={(change) => setLogin({ ...login, ...change })} />
+          <LoginInputs fields={signInFields} onChange={(change) => setSignInFields({ ...signInFields, ...change })} />
         )}
         <details>
           <summary className="text-text-2">{t('connect:advanced')}</summary>
@@ -91,7 +91,7 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
               onChange={(event) => {
                 const { addresses, login: found } = withoutLogin(event.target.value);
                 setUrls(addresses);
-                setLogin({ ...login, ...found });
+                setSignInFields({ ...signInFields, ...found });
               }}
             />
             <TextField
@@ -109,7 +109,7 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
   );
 }
 
-function problemWords(t: Translate, error: OpError): string {
+function describeConnectError(t: Translate, error: OpError): string {
   switch (error.code) {
     case 'connect':
       return t(`problems:connect.${error.problem.code}.title`, { url: literal(error.problem.url ?? '') });

@@ -6,38 +6,38 @@ import { isStuck } from '../domain/cluster/raft/leadership';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { literal } from '../widgets/literal';
-import { TakeOutLink } from './checklists/screens';
+import { DecommissionLink } from './checklists/screens';
 import { ConsumerLinks, StreamLinks } from './client/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';
-import { targetOf, useTargets } from './copy-targets';
 import { ServerEvacuation } from './evacuation/evacuation-button';
 import { LeadersButton } from './leaders-button';
 import { RepairButton } from './repair-button';
+import { serverTarget, useReplicaTargets } from './replica-targets';
 import { SealButton } from './stream-content/seal-button';
-import type { Target } from './target-choice';
+import type { TargetOption } from './target-choice';
 
 /** Nothing is given up until it is typed. */
-const nothing: AcceptedLoss = { streams: 0, accounts: [] };
+const nothingGivenUp: AcceptedLoss = { streams: 0, accounts: [] };
 
 /** What can be done to a meta group. */
 export function MetaActions({ meta }: { readonly meta: MetaGroup }) {
   const { t } = useTranslation();
   const now = useNow();
   const { domain } = meta;
-  const dead = meta.peers.flatMap(({ server, peer, presence }): readonly Target[] => {
+  const unresponsive = meta.peers.flatMap(({ server, peer, presence }): readonly TargetOption[] => {
     if (presence.kind === 'answering' || presence.kind === 'unknown') return [];
-    if (server !== null) return [targetOf(t, server, t(`model:presence.${presence.kind}`))];
+    if (server !== null) return [serverTarget(t, server, t(`model:presence.${presence.kind}`))];
     return peer === null ? [] : [{ target: { kind: 'peer', id: peer }, label: literal(peer) }];
   });
-  const [first] = dead;
+  const [first] = unresponsive;
   return (
     <div className="flex flex-wrap gap-2">
       <CommandButton command={{ kind: 'metaStepDown', domain, preferred: null }} name={domain} />
       <CommandButton
-        command={first ? { kind: 'serverRemove', domain, target: first.target, givenUp: nothing } : null}
+        command={first ? { kind: 'serverRemove', domain, target: first.target, givenUp: nothingGivenUp } : null}
         name={domain}
-        targets={dead}
+        targets={unresponsive}
       />
       <CommandButton
         command={isStuck(meta.leadership, now) ? { kind: 'metaRescue', domain, checks: [] } : null}
@@ -60,14 +60,14 @@ export function ConsumerActions({ consumer }: { readonly consumer: ConsumerModel
 /** What can be done to a server. */
 export function ServerActions({ server }: { readonly server: ServerModel }) {
   const leads = (server.leads ?? 0) > 0 || server.metaRole === 'leader';
-  const answers = server.presence.kind === 'answering';
+  const isResponding = server.presence.kind === 'answering';
   return (
     <>
       {/* Both stay, and with them what they have opened, when the server falls silent or leads nothing more. */}
-      <LeadersButton away={server.name} offered={answers && leads} />
+      <LeadersButton away={server.name} offered={isResponding && leads} />
       <ServerEvacuation server={server} />
-      {server.jetstream !== false && <TakeOutLink server={server.name} />}
-      {answers && <CommandButton command={{ kind: 'serverReload', server: server.name }} name={server.name} />}
+      {server.jetstream !== false && <DecommissionLink server={server.name} />}
+      {isResponding && <CommandButton command={{ kind: 'serverReload', server: server.name }} name={server.name} />}
     </>
   );
 }
@@ -92,10 +92,10 @@ export function BalanceActions() {
 /** What can be done to a stream: what cannot be done to one like it is not offered, what cannot be done now says why. */
 export function StreamActions({ stream }: { readonly stream: StreamModel }) {
   const { key, name } = stream;
-  const targets = useTargets(stream);
+  const targets = useReplicaTargets(stream);
   const first = targets[0]?.target;
   const changing = isChanging(stream);
-  const dead =
+  const unresponsive =
     stream.replicas.length > 1
       ? stream.replicas.find(({ presence }) => presence.kind === 'silent' || presence.kind === 'neverHeard')
       : undefined;
@@ -112,7 +112,9 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
         targets={targets}
       />
       <CommandButton
-        command={dead?.server != null ? { kind: 'streamPeerRemove', stream: key, server: dead.server } : null}
+        command={
+          unresponsive?.server != null ? { kind: 'streamPeerRemove', stream: key, server: unresponsive.server } : null
+        }
         name={name}
         targets={targets}
       />

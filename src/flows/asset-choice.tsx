@@ -6,15 +6,15 @@ import { serverMs } from '../domain/base/time';
 import { Select, TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 
-type Wish<Kind extends AssetCommand['kind']> = Extract<AssetCommand, { readonly kind: Kind }>;
+type AssetCommandOf<Kind extends AssetCommand['kind']> = Extract<AssetCommand, { readonly kind: Kind }>;
 
-interface ChoiceProps<Kind extends AssetCommand['kind']> {
-  readonly command: Wish<Kind>;
-  readonly onChange: (command: Wish<Kind>) => void;
+interface AssetChoiceProps<Kind extends AssetCommand['kind']> {
+  readonly command: AssetCommandOf<Kind>;
+  readonly onChange: (command: AssetCommandOf<Kind>) => void;
 }
 
 const minute = 60_000;
-const times = {
+const pauseDurations = {
   quarter: 15 * minute,
   hour: 60 * minute,
   shift: 8 * 60 * minute,
@@ -25,13 +25,13 @@ const timeIds = ['quarter', 'hour', 'shift', 'day', 'week', 'other'] as const;
 type TimeId = (typeof timeIds)[number];
 
 /** How long nothing is to be delivered; the moment is worked out once, when it is chosen. */
-export function PauseChoice({ command, onChange }: ChoiceProps<'consumerPause'>) {
+export function PauseChoice({ command, onChange }: AssetChoiceProps<'consumerPause'>) {
   const { t } = useTranslation();
   const [chosen, setChosen] = useState<TimeId>('hour');
   const options = timeIds.map((value) => ({ value, label: t(`effects:pick.pauseTimes.${value}`) }));
   const choose = (id: TimeId) => {
     setChosen(id);
-    if (id !== 'other') onChange({ ...command, until: serverMs(Date.now() + times[id]) });
+    if (id !== 'other') onChange({ ...command, until: serverMs(Date.now() + pauseDurations[id]) });
   };
   return (
     <>
@@ -62,7 +62,7 @@ export function ResetChoice({
   command,
   plan,
   onChange,
-}: ChoiceProps<'consumerReset'> & { readonly plan: Plan | null }) {
+}: AssetChoiceProps<'consumerReset'> & { readonly plan: Plan | null }) {
   const { t } = useTranslation();
   const options = [
     { value: 'floor', label: t('effects:pick.resetFloor') },
@@ -89,7 +89,7 @@ export function ResetChoice({
 }
 
 /** Which messages go: of a subject, before a sequence, or all but the newest. */
-export function PurgeChoice({ command, onChange }: ChoiceProps<'streamPurge'>) {
+export function PurgeChoice({ command, onChange }: AssetChoiceProps<'streamPurge'>) {
   const { t } = useTranslation();
   const { filter, upToSequence, keep } = command;
   const what = upToSequence !== null ? 'upTo' : keep !== null ? 'keep' : 'all';
@@ -134,7 +134,7 @@ export function PurgeChoice({ command, onChange }: ChoiceProps<'streamPurge'>) {
 }
 
 /** Whether its bytes are overwritten. */
-export function EraseChoice({ command, onChange }: ChoiceProps<'messageDelete'>) {
+export function EraseChoice({ command, onChange }: AssetChoiceProps<'messageDelete'>) {
   const { t } = useTranslation();
   const options = [
     { value: 'plain', label: t('effects:pick.deletePlain') },

@@ -10,7 +10,7 @@ import { EngineProvider } from '../state/engine-context';
 import { stubWindowSize } from '../testing/window-size';
 import { englishWords, speakEnglish } from '../testing/words';
 import { ClientsPanel } from './clients-panel';
-import { effectWords } from './command-words';
+import { describeEffect } from './command-text';
 
 const connection = (cid: number, kind: string, name: string) =>
   ({ cid, kind, name, account: accountId('APP'), user: 'app', pendingBytes: 0, rtt: null }) as ConnectionFacts;
@@ -60,7 +60,7 @@ it('a leaf node is told as such, and is not asked to leave, which its server can
 it('who closes the connection of a leaf node is told what is cut off', async () => {
   const t = await englishWords();
   const words = (one: ConnectionFacts) =>
-    effectWords(
+    describeEffect(
       t,
       {
         command: { kind: 'clientClose', server, cid: one.cid },

@@ -3,13 +3,13 @@ import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { wordOf } from '../widgets/command-words';
 import { useOpenCommand } from './command-host';
-import type { Target } from './target-choice';
+import type { TargetOption } from './target-choice';
 
 export interface CommandButtonProps {
   /** `null`: not offered now. */
   readonly command: Command | null;
   readonly name: string;
-  readonly targets?: readonly Target[];
+  readonly targets?: readonly TargetOption[];
   readonly size?: 'normal' | 'small';
   /** Instead of the word for its kind. */
   readonly label?: string;

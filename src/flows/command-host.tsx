@@ -1,7 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import { createContext, lazy, Suspense, useContext, useState, type PropsWithChildren } from 'react';
 import type { Command } from '../domain/actions/commands/command';
-import type { Target } from './target-choice';
+import type { TargetOption } from './target-choice';
 
 const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));
 
@@ -9,7 +9,7 @@ const CommandDialog = lazy(async () => ({ default: (await import('./command-dial
 export interface OpenedCommand {
   readonly command: Command;
   readonly name: string;
-  readonly targets: readonly Target[];
+  readonly targets: readonly TargetOption[];
   /** It was sent, whatever came of it, and its dialog was closed. */
   readonly onSent?: (() => void) | undefined;
 }

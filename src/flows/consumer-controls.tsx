@@ -25,7 +25,7 @@ export function ConsumerControls({ consumer, isPaused }: Omit<PauseProps, 'size'
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { key, name, group } = consumer;
-  const canReset = useKnows()(resetSince);
+  const canReset = useSupportsVersion()(resetSince);
   return (
     <div className="flex flex-wrap gap-2">
       <ConsumerLinks consumer={consumer} size="normal" />
@@ -46,10 +46,10 @@ export function ConsumerControls({ consumer, isPaused }: Omit<PauseProps, 'size'
 /** Pauses for an hour unless told otherwise, or ends a pause; nothing where the servers do not know it (2.11+). */
 export function PauseButton({ consumer: { key, name }, isPaused, size = 'normal' }: PauseProps) {
   const until = serverMs(useNow() + hour);
-  const isKnown = useKnows()(pauseSince);
+  const isSupported = useSupportsVersion()(pauseSince);
   return (
     <CommandButton
-      command={isKnown ? { kind: 'consumerPause', consumer: key, until: isPaused ? null : until } : null}
+      command={isSupported ? { kind: 'consumerPause', consumer: key, until: isPaused ? null : until } : null}
       name={name}
       size={size}
     />
@@ -68,7 +68,7 @@ export function UnpinAction({ consumer, group }: { readonly consumer: ConsumerKe
 }
 
 /** Whether every server that answers is at least so new. */
-function useKnows(): (since: Version) => boolean {
+function useSupportsVersion(): (since: Version) => boolean {
   const servers = useServers().rows;
   const lowest = lowestVersion(servers);
   return (since) => lowest !== null && compareVersions(lowest, since) >= 0;

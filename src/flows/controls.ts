@@ -1,13 +1,13 @@
-import { later } from './later';
+import { lazyComponent } from './lazy-component';
 
 /** What can be done on the screens: none of it is needed to log in. */
-export const AccountActions = later(async () => (await import('./account-actions')).AccountActions);
-export const BalanceActions = later(async () => (await import('./actions')).BalanceActions);
-export const ConsumerActions = later(async () => (await import('./actions')).ConsumerActions);
-export const ConsumerControls = later(async () => (await import('./consumer-controls')).ConsumerControls);
-export const CopyActions = later(async () => (await import('./copy-actions')).CopyActions);
-export const MetaActions = later(async () => (await import('./actions')).MetaActions);
-export const ServerActions = later(async () => (await import('./actions')).ServerActions);
-export const ServerClients = later(async () => (await import('./actions')).ServerClients);
-export const StreamActions = later(async () => (await import('./actions')).StreamActions);
-export const UnpinAction = later(async () => (await import('./consumer-controls')).UnpinAction);
+export const AccountActions = lazyComponent(async () => (await import('./account-actions')).AccountActions);
+export const BalanceActions = lazyComponent(async () => (await import('./actions')).BalanceActions);
+export const ConsumerActions = lazyComponent(async () => (await import('./actions')).ConsumerActions);
+export const ConsumerControls = lazyComponent(async () => (await import('./consumer-controls')).ConsumerControls);
+export const ReplicaActions = lazyComponent(async () => (await import('./replica-actions')).ReplicaActions);
+export const MetaActions = lazyComponent(async () => (await import('./actions')).MetaActions);
+export const ServerActions = lazyComponent(async () => (await import('./actions')).ServerActions);
+export const ServerClients = lazyComponent(async () => (await import('./actions')).ServerClients);
+export const StreamActions = lazyComponent(async () => (await import('./actions')).StreamActions);
+export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);

@@ -20,7 +20,7 @@ export interface LeaderStepRowProps {
 /** One leadership: of what, from whom, to whom, and how far it is. */
 export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps) {
   const { t } = useTranslation();
-  const { mark, word } = words(t, state);
+  const { mark, word } = stepStatus(t, state);
   const from = <Name text={step.from} />;
   return (
     <li
@@ -68,7 +68,7 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
   );
 }
 
-function words(t: Translate, state: SequenceStepState): { readonly mark: HealthMark; readonly word: string } {
+function stepStatus(t: Translate, state: SequenceStepState): { readonly mark: HealthMark; readonly word: string } {
   switch (state.kind) {
     case 'waiting':
       return { mark: 'unknown', word: '' };
@@ -79,11 +79,11 @@ function words(t: Translate, state: SequenceStepState): { readonly mark: HealthM
     case 'skipped':
       return { mark: 'ok', word: t('leaders:skipped') };
     case 'stopped':
-      return { mark: state.why.kind === 'failed' ? 'crit' : 'warn', word: stopWords(t, state.why) };
+      return { mark: state.why.kind === 'failed' ? 'crit' : 'warn', word: describeStopReason(t, state.why) };
   }
 }
 
-function stopWords(t: Translate, why: StopReason): string {
+function describeStopReason(t: Translate, why: StopReason): string {
   switch (why.kind) {
     case 'refused':
       return t(`actions:refused.${why.reason}`);

@@ -32,7 +32,7 @@ export interface LeadersDialogProps {
 }
 
 /** What was agreed to, and how far it is. */
-interface Agreed {
+interface ConfirmedRun {
   readonly plan: LeaderPlan;
   readonly steps: readonly SequenceStep[];
   readonly states: readonly SequenceStepState[];
@@ -49,9 +49,9 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
     onClose();
   };
   const shown = agreed ?? { plan, steps, states: [], ended: false };
-  const refused = refusalWords();
+  const refused = describeRefusal();
 
-  function refusalWords(): string | null {
+  function describeRefusal(): string | null {
     if (!loaded) return t('actions:planning');
     if (away === null && !steers) return t('leaders:tooOld');
     return steps.length === 0 ? t('leaders:nothing') : null;
@@ -119,13 +119,13 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   );
 }
 
-function stateOf(agreed: Agreed | null): string {
+function stateOf(agreed: ConfirmedRun | null): string {
   if (agreed === null) return 'plan';
   if (!agreed.ended) return 'running';
   return agreed.states.some(({ kind }) => kind === 'stopped') ? 'stopped' : 'done';
 }
 
-function Ended({ agreed }: { readonly agreed: Agreed }) {
+function Ended({ agreed }: { readonly agreed: ConfirmedRun }) {
   const { t } = useTranslation();
   const isStopped = agreed.states.some(({ kind }) => kind === 'stopped');
   const count = agreed.states.filter(({ kind }) => kind === 'verified').length;
@@ -173,37 +173,37 @@ function Loads({ plan }: { readonly plan: LeaderPlan }) {
 }
 
 /** Between two looks at what one slow round may have made so (ms). */
-const between: DurationMs = 500;
-const pause = () => new Promise<void>((resolve) => setTimeout(resolve, between));
+const recheckDelay: DurationMs = 500;
+const pause = () => new Promise<void>((resolve) => setTimeout(resolve, recheckDelay));
 
 /** Runs what was agreed to, watching the cluster meanwhile. */
 function useSequence() {
   const { plan: ask, run } = useCommand();
   const cluster = useCluster();
   const { rows: servers } = useServers();
-  const [agreed, setAgreed] = useState<Agreed | null>(null);
-  const called = useRef(false);
+  const [agreed, setAgreed] = useState<ConfirmedRun | null>(null);
+  const stopRequested = useRef(false);
   const seen = useRef<{ readonly cluster: ClusterRow | null; readonly silent: ReadonlySet<ServerName> }>({
     cluster,
     silent: new Set(),
   });
   useEffect(() => {
-    const silent = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
-    seen.current = { cluster, silent: new Set(silent) };
+    const notResponding = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
+    seen.current = { cluster, silent: new Set(notResponding) };
   }, [cluster, servers]);
   // Leaving the page stops it as well.
-  useEffect(() => () => void (called.current = true), []);
+  useEffect(() => () => void (stopRequested.current = true), []);
 
   function start(plan: LeaderPlan, steps: readonly SequenceStep[]): void {
     const before = seen.current.silent;
     const alarm = (): StopReason | null => {
-      if (called.current) return { kind: 'called' };
+      if (stopRequested.current) return { kind: 'called' };
       const link = seen.current.cluster?.link;
       if (link !== 'live' && link !== 'stale') return { kind: 'refused', reason: 'linkNotLive' };
       const server = [...seen.current.silent].find((name) => !before.has(name));
       return server === undefined ? null : { kind: 'silent', server };
     };
-    called.current = false;
+    stopRequested.current = false;
     setAgreed({ plan, steps, states: [], ended: false });
     const onStep = (index: number, state: SequenceStepState) =>
       setAgreed((now) => now && { ...now, states: steps.map((_, at) => (at === index ? state : stateAt(now, at))) });
@@ -213,9 +213,9 @@ function useSequence() {
       setAgreed((now) => now && { ...now, ended: true });
     });
   }
-  return { agreed, start, stop: () => void (called.current = true) };
+  return { agreed, start, stop: () => void (stopRequested.current = true) };
 }
 
-function stateAt({ states }: Agreed, index: number): SequenceStepState {
+function stateAt({ states }: ConfirmedRun, index: number): SequenceStepState {
   return states[index] ?? { kind: 'waiting' };
 }

@@ -11,7 +11,7 @@ import { useTranslation, type Translate } from '../ui/translate';
 import { literal, shorten } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
-import { effectWords } from './command-words';
+import { describeEffect } from './command-text';
 
 /** What will happen, what was checked, and the request as it will be sent. */
 export function PlanView({ plan }: { readonly plan: Plan }) {
@@ -24,7 +24,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   return (
     <div className="flex flex-col gap-4">
       {permit.kind === 'refused' && <Refused command={plan.command} reason={permit.reason} />}
-      {effectWords(t, plan, nameOf).map((sentence) => (
+      {describeEffect(t, plan, nameOf).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
       {effect.kind === 'serverGoes' && <Lost streams={effect.lost} />}
@@ -35,14 +35,14 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
           text={sent}
         />
       )}
-      {plan.cli !== '' && <Request label={sameWords(t, effect)} text={plan.cli} />}
+      {plan.cli !== '' && <Request label={cliLabel(t, effect)} text={plan.cli} />}
       {olderCli !== '' && <Request label={t('actions:cliOlder')} text={olderCli} />}
     </div>
   );
 }
 
 /** The tool asks for the quorum of a rescue itself. */
-function sameWords(t: Translate, effect: Plan['effect']): string {
+function cliLabel(t: Translate, effect: Plan['effect']): string {
   return effect.kind === 'quorumLowers' ? t('actions:cliQuorum', { need: effect.need }) : t('actions:cli');
 }
 
@@ -89,7 +89,7 @@ function Lost({ streams }: { readonly streams: readonly LostStream[] }) {
 /** What the permit was given for; read again right before sending. */
 function Checked({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
-  const words = checkedWords(t, plan);
+  const words = describeChecks(t, plan);
   if (words.length === 0) return null;
   return (
     <div className="flex flex-col gap-1">
@@ -101,7 +101,7 @@ function Checked({ plan }: { readonly plan: Plan }) {
   );
 }
 
-function checkedWords(t: Translate, { basis, effect }: Plan): readonly string[] {
+function describeChecks(t: Translate, { basis, effect }: Plan): readonly string[] {
   const leads = basis.leader === null ? [] : [t('actions:preflight.leader', { leader: literal(basis.leader) })];
   if (effect.kind === 'leaderChanges')
     return [...leads, t('actions:preflight.successors', { count: effect.candidates.length })];

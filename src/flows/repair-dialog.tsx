@@ -6,9 +6,9 @@ import { Dialog } from '../ui/dialog';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
 import { literal } from '../widgets/literal';
-import { Confirm, OutcomeView, Planned, Sending } from './run-parts';
-import { Typed } from './typed';
-import { useRun } from './use-run';
+import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
+import { ConfirmationFields } from './confirmation-fields';
+import { useCommandRun } from './use-command-run';
 
 export interface RepairDialogProps {
   readonly stream: StreamKey;
@@ -78,22 +78,27 @@ interface ScaleProps {
 }
 
 function Scale({ stream, replicas, onVerified }: ScaleProps) {
-  const { command, answer, plan, phase, typed, type, send } = useRun(
+  const { command, answer, plan, phase, typed, type, send } = useCommandRun(
     { kind: 'streamScale', stream, replicas },
     (came) => {
       if (came.ok && came.value.kind === 'verified') onVerified();
     },
   );
-  if (phase.kind === 'sending') return <Sending isSent={phase.isSent} />;
+  if (phase.kind === 'sending') return <SendingStatus isSent={phase.isSent} />;
   if (phase.kind === 'done') return <OutcomeView answer={phase.answer} />;
   return (
     <>
-      <Planned answer={answer} />
+      <PlanOrPlaceholder answer={answer} />
       {plan !== null && (
         <>
-          <Typed plan={plan} typed={typed} onType={type} />
+          <ConfirmationFields plan={plan} typed={typed} onType={type} />
           <div className="flex justify-end">
-            <Confirm plan={plan} command={command} typed={typed} onConfirm={(agreed) => void send(agreed)} />
+            <ConfirmCommandButton
+              plan={plan}
+              command={command}
+              typed={typed}
+              onConfirm={(agreed) => void send(agreed)}
+            />
           </div>
         </>
       )}

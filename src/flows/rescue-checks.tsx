@@ -1,11 +1,11 @@
 import { rescueChecks, type Command } from '../domain/actions/commands/command';
 import { useTranslation } from '../ui/translate';
 
-type MetaRescue = Extract<Command, { kind: 'metaRescue' }>;
+type RescueChecksCommand = Extract<Command, { kind: 'metaRescue' }>;
 
 export interface RescueChecksProps {
-  readonly command: MetaRescue;
-  readonly onChange: (command: MetaRescue) => void;
+  readonly command: RescueChecksCommand;
+  readonly onChange: (command: RescueChecksCommand) => void;
 }
 
 /** What only a person can see to: that the missing servers are off, and stay off. */

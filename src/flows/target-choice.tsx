@@ -15,7 +15,7 @@ import { nameList } from './name-list';
 import { RescueChecks } from './rescue-checks';
 
 /** A server that a command may be aimed at. */
-export interface Target {
+export interface TargetOption {
   readonly target: PeerTarget;
   /** As the list shows it, with what tells it from the others. */
   readonly label: string;
@@ -24,7 +24,7 @@ export interface Target {
 export interface TargetChoiceProps {
   readonly command: Command;
   readonly plan: Plan | null;
-  readonly targets: readonly Target[];
+  readonly targets: readonly TargetOption[];
   readonly onChange: (command: Command) => void;
 }
 
@@ -47,15 +47,17 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
       return <Select label={t('actions:preferred')} value={chosen ?? ''} options={options} onValue={choose} />;
     }
     case 'streamPeerRemove': {
-      const choose = ({ target }: Target) => target.kind === 'server' && onChange({ ...command, server: target.name });
-      return <Among label={t('actions:replicaOn')} value={command.server} targets={targets} onChoose={choose} />;
+      const choose = ({ target }: TargetOption) =>
+        target.kind === 'server' && onChange({ ...command, server: target.name });
+      return <TargetSelect label={t('actions:replicaOn')} value={command.server} targets={targets} onChoose={choose} />;
     }
     case 'streamMove': {
       const { kind, stream, from } = command;
-      const choose = ({ target }: Target) => target.kind === 'server' && onChange({ kind, stream, from: target.name });
+      const choose = ({ target }: TargetOption) =>
+        target.kind === 'server' && onChange({ kind, stream, from: target.name });
       return (
         <>
-          <Among label={t('actions:replicaOn')} value={from} targets={targets} onChoose={choose} />
+          <TargetSelect label={t('actions:replicaOn')} value={from} targets={targets} onChoose={choose} />
           <PlaceChoice command={command} plan={plan} onChange={onChange} />
         </>
       );
@@ -67,9 +69,10 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
       return <Select label={t('actions:replicaCount')} value={value} options={options} onValue={choose} />;
     }
     case 'serverRemove': {
-      const choose = ({ target }: Target) => onChange({ ...command, target, givenUp: { streams: 0, accounts: [] } });
+      const choose = ({ target }: TargetOption) =>
+        onChange({ ...command, target, givenUp: { streams: 0, accounts: [] } });
       const value = targetText(command.target);
-      return <Among label={t('actions:targetServer')} value={value} targets={targets} onChoose={choose} />;
+      return <TargetSelect label={t('actions:targetServer')} value={value} targets={targets} onChoose={choose} />;
     }
     case 'metaRescue':
       return <RescueChecks command={command} onChange={onChange} />;
@@ -121,7 +124,7 @@ function PlaceChoice({ command, plan, onChange }: PlaceProps) {
       value: tag,
       label: t(servers.length === 0 ? 'moves:anyWithTag' : 'moves:serverWithTag', {
         tag: literal(tag),
-        servers: nameList(servers, most, 'comma'),
+        servers: nameList(servers, maxNamesShown, 'comma'),
       }),
     })),
   ];
@@ -130,14 +133,14 @@ function PlaceChoice({ command, plan, onChange }: PlaceProps) {
 }
 
 /** Names written out before the rest is counted. */
-const most = 4;
+const maxNamesShown = 4;
 
-type MetaStepDown = Extract<Command, { kind: 'metaStepDown' }>;
+type MetaStepDownChoice = Extract<Command, { kind: 'metaStepDown' }>;
 
 interface MetaLeaderProps {
-  readonly command: MetaStepDown;
+  readonly command: MetaStepDownChoice;
   readonly plan: Plan | null;
-  readonly onChange: (command: MetaStepDown) => void;
+  readonly onChange: (command: MetaStepDownChoice) => void;
 }
 
 /** One server, or one of a cluster or with a tag. */
@@ -145,14 +148,14 @@ function MetaLeaderChoice({ command, plan, onChange }: MetaLeaderProps) {
   const { t } = useTranslation();
   const effect = plan?.effect.kind === 'leaderChanges' ? plan.effect : null;
   const { kind, domain } = command;
-  const anyone: MetaStepDown = { kind, domain, preferred: null };
+  const anyone: MetaStepDownChoice = { kind, domain, preferred: null };
   const choices = [
     { choice: anyone, label: t('actions:anyPeer') },
     ...(effect?.places ?? []).map((within) => ({ choice: { ...anyone, within }, label: placeText(t, within) })),
     // While a cluster or a tag is chosen, its servers alone are the candidates.
     ...(effect?.candidates ?? []).map((name) => ({ choice: { ...anyone, preferred: name }, label: literal(name) })),
   ];
-  const valueOf = ({ preferred, within }: MetaStepDown) => JSON.stringify([preferred, within ?? null]);
+  const valueOf = ({ preferred, within }: MetaStepDownChoice) => JSON.stringify([preferred, within ?? null]);
   const options = choices.map(({ choice, label }) => ({ value: valueOf(choice), label }));
   const known = options.some(({ value }) => value === valueOf(command));
   const chosen = {
@@ -180,14 +183,14 @@ function placeText(t: Translate, within: LeaderPlacement): string {
 
 const allReplicas = Array.from({ length: maxStreamReplicas }, (_, less) => String(less + 1));
 
-interface AmongProps {
+interface TargetSelectProps {
   readonly label: string;
   readonly value: string;
-  readonly targets: readonly Target[];
-  readonly onChoose: (target: Target) => void;
+  readonly targets: readonly TargetOption[];
+  readonly onChoose: (target: TargetOption) => void;
 }
 
-function Among({ label, value, targets, onChoose }: AmongProps) {
+function TargetSelect({ label, value, targets, onChoose }: TargetSelectProps) {
   const options = targets.map((one): Option<string> => ({ value: targetText(one.target), label: one.label }));
   const choose = (text: string) => {
     const chosen = targets.find(({ target }) => targetText(target) === text);

@@ -23,7 +23,7 @@ export interface LeaderSteps {
   readonly steers: boolean;
 }
 
-class RateReader {
+class LeaderRateReader {
   #streams: readonly StreamModel[] | null = null;
   #readings: RateSamples = new Map();
 
@@ -41,13 +41,13 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const { rows: consumers } = useAllConsumers();
   const cluster = useCluster();
   const isReached = useReached();
-  const [reader] = useState(() => new RateReader());
+  const [reader] = useState(() => new LeaderRateReader());
   const readings = useMemo(() => reader.read(streams), [reader, streams]);
   return useMemo(() => {
     const now = cluster?.now ?? localMs(0);
     const rateOf = (stream: StreamModel['key']) => rateAt(readings, stream, now);
     const input = { servers, streams, consumers, rateOf, isReached };
-    const steers = canSteer(servers);
+    const steers = supportsPreferredLeader(servers);
     const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
     const metas = (cluster?.metas ?? []).filter(
       ({ leadership }) => leadership.kind === 'led' && leadership.by === away,
@@ -64,7 +64,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   }, [away, cluster, consumers, isReached, loaded, readings, servers, streams]);
 }
 
-function canSteer(servers: readonly ServerModel[]): boolean {
+function supportsPreferredLeader(servers: readonly ServerModel[]): boolean {
   const version = lowestVersion(servers);
   return version !== null && compareVersions(version, preferredSince) >= 0;
 }

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode } from 'react';
 import engineUrl from '../../engine/full.ts?worker&url';
-import { FleetActions, RestartScreen, TakeOutScreen } from '../../flows/checklists/screens';
+import { DecommissionScreen, FleetActions, RestartScreen } from '../../flows/checklists/screens';
 import {
   ConsumerFetch,
   ConsumerFetchScreen,
@@ -15,14 +15,14 @@ import {
   BalanceActions,
   ConsumerActions,
   ConsumerControls,
-  CopyActions,
   MetaActions,
+  ReplicaActions,
   ServerActions,
   ServerClients,
   StreamActions,
   UnpinAction,
 } from '../../flows/controls';
-import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-inside';
+import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import { FlowsProvider } from '../../state/flows';
 import { loadScreenWords, loadWizardWords } from '../i18n/start';
 import { ConsoleShell } from '../shell/console-shell';
@@ -57,7 +57,7 @@ await start(
       EditConsumer,
       EditStream,
       ConsumerControls,
-      CopyActions,
+      CopyActions: ReplicaActions,
       FleetActions,
       ConsumerFetch,
       ConsumerFetchScreen,
@@ -69,7 +69,7 @@ await start(
       ServerActions,
       ServerClients,
       StreamActions,
-      TakeOutScreen,
+      TakeOutScreen: DecommissionScreen,
       StreamPublish,
       StreamMessages,
       StreamSubjects,

@@ -33,14 +33,14 @@ export function RestartPage() {
   const cluster = useEvacuationCluster();
   const isReached = useReached();
   const domain = domainName(place);
-  const since = momentOf(text);
+  const since = parseServerTime(text);
   const list = useMemo(
     () => cluster && rollingRestart(cluster, domain, since, isReached),
     [cluster, domain, since, isReached],
   );
   const newest = cluster === null ? null : newestStart(cluster, domain);
-  const isWhole = list?.steps.every(({ state }) => state === 'done') === true;
-  const refused = newest === null ? t('checks:unknown') : isWhole ? undefined : t('checks:restart.notReady');
+  const isHealthy = list?.steps.every(({ state }) => state === 'done') === true;
+  const refused = newest === null ? t('checks:unknown') : isHealthy ? undefined : t('checks:restart.notReady');
   return (
     <Page
       title={t('checks:restart.title')}
@@ -61,7 +61,7 @@ export function RestartPage() {
                 {t('checks:restart.endedBody')}
               </Notice>
             )}
-            <Turn list={list} />
+            <CurrentServerSteps list={list} />
             {since === null && (
               <div className="flex flex-col items-start gap-2">
                 <p className="max-w-prose text-text-2">{t('checks:restart.beginBody')}</p>
@@ -89,7 +89,7 @@ export function RestartPage() {
 }
 
 /** Whose turn it is; without anybody, whether all is whole. */
-function Turn({ list: { current, steps } }: { readonly list: RollingRestart }) {
+function CurrentServerSteps({ list: { current, steps } }: { readonly list: RollingRestart }) {
   const { t } = useTranslation();
   const title =
     current === null ? t('checks:restart.overall') : t('checks:restart.current', { server: literal(current) });
@@ -145,7 +145,7 @@ function tallyOf({ servers }: RollingRestart): string {
 }
 
 /** Whatever is written into an address: what is no moment is none. */
-function momentOf(text: string): ServerMs | null {
+function parseServerTime(text: string): ServerMs | null {
   const ms = text === '' ? Number.NaN : Date.parse(text);
   return Number.isNaN(ms) ? null : serverMs(ms);
 }

@@ -6,11 +6,13 @@ import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
 /** Check-lists made of several changes, as screens of their own. */
-export const TakeOutScreen = lazy(async () => ({ default: (await import('./take-out-page')).TakeOutPage }));
+export const DecommissionScreen = lazy(async () => ({
+  default: (await import('./decommission-page')).DecommissionPage,
+}));
 export const RestartScreen = lazy(async () => ({ default: (await import('./restart-page')).RestartPage }));
 
 /** The way to the check-list of one server. */
-export function TakeOutLink({ server }: { readonly server: ServerName }) {
+export function DecommissionLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();
   const key = useClusterKey();
   return <ButtonLink href={paths.takeOut(key, server)}>{t('checks:decommission.link')}</ButtonLink>;

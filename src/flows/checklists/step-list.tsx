@@ -8,7 +8,7 @@ import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { literal } from '../../widgets/literal';
-import { stepTone, stepWords } from './step-words';
+import { describeChecklistStep, stepTone } from './checklist-step-text';
 
 export interface StepListProps {
   /** Whom the steps are about; `null`: all of them. */
@@ -47,7 +47,7 @@ function Step({ server, step, number, children }: StepProps) {
   const { id, state } = step;
   const tone = stepTone[state];
   const isNow = state === 'open' || state === 'busy' || state === 'blocked';
-  const words = stepWords(t, step, { server, now });
+  const sentences = describeChecklistStep(t, step, { server, now });
   return (
     <li
       data-testid="check-step"
@@ -75,12 +75,12 @@ function Step({ server, step, number, children }: StepProps) {
             {t(`checks:state.${state}`)}
           </span>
         </div>
-        {words.map((sentence) => (
+        {sentences.map((sentence) => (
           <p key={sentence} className="max-w-prose text-text-2">
             {sentence}
           </p>
         ))}
-        {id === 'stop' && state === 'open' && <Signal server={server} />}
+        {id === 'stop' && state === 'open' && <LameDuckCommand server={server} />}
         <div className="flex flex-wrap gap-2 empty:hidden">{children}</div>
       </div>
     </li>
@@ -88,7 +88,7 @@ function Step({ server, step, number, children }: StepProps) {
 }
 
 /** What is done outside of this console. */
-function Signal({ server }: { readonly server: ServerName | null }) {
+function LameDuckCommand({ server }: { readonly server: ServerName | null }) {
   const { t } = useTranslation();
   return (
     <CodeBlock

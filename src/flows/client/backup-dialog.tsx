@@ -97,7 +97,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
             <BackupState stream={stream} job={job} isChecked={check && canCheck} />
           </>
         )}
-        <Tool stream={stream} account={accountName} isFirst={own !== 'live'} />
+        <CliCommands stream={stream} account={accountName} isFirst={own !== 'live'} />
       </div>
     </Dialog>
   );
@@ -123,14 +123,14 @@ function Amount({ model }: { readonly model: StreamModel | null }) {
   );
 }
 
-interface ToolProps {
+interface CliCommandsProps {
   readonly stream: StreamKey;
   readonly account: string;
   readonly isFirst: boolean;
 }
 
 /** The same with the nats tool. */
-function Tool({ stream, account, isFirst }: ToolProps) {
+function CliCommands({ stream, account, isFirst }: CliCommandsProps) {
   const { t } = useTranslation();
   const commands = backupCommands(streamPlace(stream));
   const copy = { copy: t('ui:copy'), copied: t('ui:copied') };

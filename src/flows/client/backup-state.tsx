@@ -14,7 +14,7 @@ import { useTranslation } from '../../ui/translate';
 import { useSaveOnce } from '../../ui/use-save-once';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
-import { backupFaultWords, failureWords } from './failure-words';
+import { describeBackupFault, describeQueryFailure } from './failure-text';
 
 interface BackupStateProps {
   readonly stream: StreamKey;
@@ -56,7 +56,7 @@ function Running({ report, isChecked, onStop }: RunningProps) {
   const { t } = useTranslation();
   const stage = report?.stage === 'receiving' ? 'receiving' : isChecked ? 'checking' : 'asking';
   const size = report?.holding?.bytes ?? 0;
-  const words = t('backup:progress', {
+  const progressText = t('backup:progress', {
     read: formatBytes(report?.unpacked ?? 0),
     size: formatBytes(size),
     bytes: formatBytes(report?.bytes ?? 0),
@@ -74,8 +74,8 @@ function Running({ report, isChecked, onStop }: RunningProps) {
       </div>
       {stage === 'receiving' && (
         <>
-          <Bar label={words} used={report?.unpacked ?? 0} limit={approximate(size)} />
-          <p className="type-small text-text-3">{words}</p>
+          <Bar label={progressText} used={report?.unpacked ?? 0} limit={approximate(size)} />
+          <p className="type-small text-text-3">{progressText}</p>
         </>
       )}
     </div>
@@ -139,7 +139,7 @@ function Stopped() {
 
 interface FailedProps {
   readonly report: BackupReport | null;
-  readonly failure: Parameters<typeof failureWords>[1] | null;
+  readonly failure: Parameters<typeof describeQueryFailure>[1] | null;
 }
 
 function Failed({ report, failure }: FailedProps) {
@@ -147,7 +147,11 @@ function Failed({ report, failure }: FailedProps) {
   const fault = report?.fault ?? null;
   return (
     <Notice tone="crit" title={t('backup:failed')} announce>
-      {fault !== null ? backupFaultWords(t, fault) : failure === null ? t('client:jobLost') : failureWords(t, failure)}
+      {fault !== null
+        ? describeBackupFault(t, fault)
+        : failure === null
+          ? t('client:jobLost')
+          : describeQueryFailure(t, failure)}
     </Notice>
   );
 }

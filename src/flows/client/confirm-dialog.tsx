@@ -6,7 +6,7 @@ import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 
 export interface ConfirmDialogProps {
   readonly title: string;
@@ -46,7 +46,7 @@ export function ConfirmDialog({ title, body, confirm, onConfirm, onClose }: Conf
       }
     >
       <div className="flex flex-col gap-3">
-        {problem !== null && <Notice tone="crit" announce title={failureWords(t, problem)} />}
+        {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <p className="text-text-2">{body}</p>
       </div>
     </Dialog>

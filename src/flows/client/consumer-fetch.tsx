@@ -12,7 +12,7 @@ import { formatDuration } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { ConnectionNotice } from './connection-notice';
 import { DeliveryRow } from './delivery-row';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 import { FetchForm } from './fetch-form';
 import { useDeliveries, type FetchOutcome } from './use-deliveries';
 
@@ -41,7 +41,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
         {pushedTo !== null ? (
           <Notice tone="unknown" title={t('client:fetch.push', { subject: literal(pushedTo) })} />
         ) : (
-          <p className="text-text-2">{policyWords(t, model)}</p>
+          <p className="text-text-2">{describeAckPolicy(t, model)}</p>
         )}
         {detail?.facts.priorityPolicy === 'pinned_client' && (
           <p className="text-text-2">
@@ -68,7 +68,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
           )}
         </FetchForm>
         <p role="status" data-testid="fetch-outcome" data-state={isFetching ? 'fetching' : (outcome?.kind ?? 'none')}>
-          {isFetching ? t('client:fetch.fetching') : outcome !== null && outcomeWords(t, outcome)}
+          {isFetching ? t('client:fetch.fetching') : outcome !== null && describeFetchOutcome(t, outcome)}
         </p>
       </div>
       {rows.length === 0 ? (
@@ -95,7 +95,7 @@ function hasBackOff(model: ConsumerModel | undefined): boolean {
   return Array.isArray(backOff) && backOff.length > 0;
 }
 
-function policyWords(t: Translate, model: ConsumerModel | undefined): string {
+function describeAckPolicy(t: Translate, model: ConsumerModel | undefined): string {
   const config = model?.config ?? null;
   if (config === null) return t('client:fetch.policy.unknown');
   const { ackWait } = config;
@@ -112,9 +112,9 @@ function policyWords(t: Translate, model: ConsumerModel | undefined): string {
   }
 }
 
-function outcomeWords(t: Translate, outcome: FetchOutcome): string {
+function describeFetchOutcome(t: Translate, outcome: FetchOutcome): string {
   if (outcome.kind === 'givenUp') return t('client:fetch.cancelled');
-  if (outcome.kind === 'failed') return failureWords(t, outcome.failure);
+  if (outcome.kind === 'failed') return describeQueryFailure(t, outcome.failure);
   const { end, count, text } = outcome;
   switch (end) {
     case 'complete':

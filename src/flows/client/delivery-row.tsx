@@ -12,7 +12,7 @@ import { formatAge, formatBytes, formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 import type { DeliveryItem, DeliveryState } from './use-deliveries';
 
 export interface DeliveryRowProps {
@@ -24,7 +24,7 @@ export interface DeliveryRowProps {
 }
 
 /** Later than at once, in ms. */
-const later = 30_000;
+const nakDelayMs = 30_000;
 
 const verdicts: readonly {
   readonly word: AckResponse['kind'] | 'negativeDelayed';
@@ -32,7 +32,7 @@ const verdicts: readonly {
 }[] = [
   { word: 'acknowledge', verdict: { kind: 'acknowledge' } },
   { word: 'negative', verdict: { kind: 'negative', delay: 0 } },
-  { word: 'negativeDelayed', verdict: { kind: 'negative', delay: later } },
+  { word: 'negativeDelayed', verdict: { kind: 'negative', delay: nakDelayMs } },
   { word: 'terminate', verdict: { kind: 'terminate', reason: '' } },
   { word: 'inProgress', verdict: { kind: 'inProgress' } },
 ];
@@ -63,13 +63,13 @@ export const DeliveryRow = memo(function DeliveryRow({ row, canSettle, ackWait, 
         {isOpen && ackWait !== null && <Due at={row.since + ackWait} />}
         {state.kind !== 'open' && (
           <span className="ml-auto">
-            <StateWords t={t} state={state} />
+            <DeliveryStatus t={t} state={state} />
           </span>
         )}
       </div>
       {state.kind === 'failed' && (
         <p role="alert" className="text-warn-ink">
-          {failureWords(t, state.failure)}
+          {describeQueryFailure(t, state.failure)}
         </p>
       )}
       <Headers headers={delivery.headers} />
@@ -104,7 +104,7 @@ function Due({ at }: { readonly at: number }) {
   );
 }
 
-function StateWords({ t, state }: { readonly t: Translate; readonly state: DeliveryState }) {
+function DeliveryStatus({ t, state }: { readonly t: Translate; readonly state: DeliveryState }) {
   switch (state.kind) {
     case 'open':
       return null;

@@ -8,7 +8,7 @@ import { formatNumber, joinSentences, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 
-export interface FetchOrder {
+export interface FetchParams {
   readonly batch: number;
   readonly wait: DurationMs;
   /** The priority group; `null`: the consumer has none. */
@@ -21,7 +21,7 @@ interface FormProps {
   /** Nothing can be fetched. */
   readonly disabled: boolean;
   readonly isFetching: boolean;
-  readonly onFetch: (order: FetchOrder) => void;
+  readonly onFetch: (order: FetchParams) => void;
   readonly onGiveUp: () => void;
   /** More buttons. */
   readonly children: ReactNode;
@@ -36,8 +36,8 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
   const limits = fetchLimits(config);
   const batchText = batch ?? String(Math.min(10, limits.batch));
   const waitText = wait ?? String(Math.min(5, limits.wait));
-  const wanted = whole(batchText, 1, limits.batch);
-  const seconds = whole(waitText, 0, limits.wait);
+  const wanted = parseIntInRange(batchText, 1, limits.batch);
+  const seconds = parseIntInRange(waitText, 0, limits.wait);
   const groups = config?.priorityGroups ?? [];
   const group = groups.find((name) => name === chosen) ?? groups[0] ?? null;
   return (
@@ -99,7 +99,7 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
   );
 }
 
-function whole(text: string, least: number, most: number): number | null {
+function parseIntInRange(text: string, minValue: number, maxValue: number): number | null {
   const number = /^\d{1,4}$/.test(text.trim()) ? Number(text) : null;
-  return number !== null && number >= least && number <= most ? number : null;
+  return number !== null && number >= minValue && number <= maxValue ? number : null;
 }

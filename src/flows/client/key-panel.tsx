@@ -17,7 +17,7 @@ import { BodyView } from '../../widgets/body/body-view';
 import { PreviewText } from '../../widgets/body/preview-text';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 import { KeyRemoveDialog } from './key-remove-dialog';
 import { KeyWriteDialog } from './key-write-dialog';
 
@@ -30,7 +30,7 @@ export interface KeyPanelProps {
 }
 
 /** ms; a key may change a thousand times a second. */
-const askedAgain = 2000;
+const refetchThrottleMs = 2000;
 
 type Open = 'write' | 'delete' | 'purge' | null;
 
@@ -39,11 +39,11 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const { t } = useTranslation();
   const [open, setOpen] = useState<Open>(null);
   // The watch's revision stands in the question, so that a change asks anew: each time a consumer is made for it.
-  const seen = useCalm(revision === null ? '' : String(revision), askedAgain);
+  const seen = useCalm(revision === null ? '' : String(revision), refetchThrottleMs);
   const answer = useInside('keyHistory', { stream, key: name, seen }, { enabled: canWrite });
   const entries = answer?.ok === true ? answer.value : null;
   const newest = entries?.[0];
-  const isThere = newest !== undefined && newest.operation === 'put';
+  const keyExists = newest !== undefined && newest.operation === 'put';
   const close = () => {
     setOpen(null);
     // Of a key that is not among those watched nothing else tells that it was written.
@@ -59,14 +59,14 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
           data-testid="key-value"
           data-revision={newest === undefined ? '' : String(newest.revision)}
         >
-          {answer === null && <Unread canWrite={canWrite} />}
+          {answer === null && <ValuePlaceholder canWrite={canWrite} />}
           {answer?.ok === false && (
             <p role="alert" className="text-warn-ink">
-              {failureWords(t, answer.error)}
+              {describeQueryFailure(t, answer.error)}
             </p>
           )}
-          {answer?.ok === true && !isThere && <p className="text-text-2">{t('buckets:keys.gone')}</p>}
-          {isThere && (
+          {answer?.ok === true && !keyExists && <p className="text-text-2">{t('buckets:keys.gone')}</p>}
+          {keyExists && (
             <>
               <KeyValues
                 items={[
@@ -84,14 +84,14 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
             <Button refused={refused} onClick={() => setOpen('write')}>
               {t('buckets:keys.edit')}
             </Button>
-            {isThere && (
+            {keyExists && (
               <Button onClick={() => saveFile(new Blob([new Uint8Array(newest.value)]), name)}>
                 {t('client:body.save')}
               </Button>
             )}
             {newest !== undefined && canWrite && (
               <>
-                {isThere && <Button onClick={() => setOpen('delete')}>{t('buckets:keys.delete')}</Button>}
+                {keyExists && <Button onClick={() => setOpen('delete')}>{t('buckets:keys.delete')}</Button>}
                 <Button onClick={() => setOpen('purge')}>{t('buckets:keys.purge')}</Button>
               </>
             )}
@@ -105,7 +105,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
         <KeyWriteDialog
           stream={stream}
           name={name}
-          current={isThere ? newest.value : null}
+          current={keyExists ? newest.value : null}
           revision={newest?.revision ?? 0}
           onClose={close}
         />
@@ -118,7 +118,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
 }
 
 /** A skeleton only while something is on its way. */
-function Unread({ canWrite }: { readonly canWrite: boolean }) {
+function ValuePlaceholder({ canWrite }: { readonly canWrite: boolean }) {
   const { t } = useTranslation();
   return canWrite ? (
     <Skeleton label={t('model:loading')} lines={3} />

@@ -13,10 +13,10 @@ import { TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { BodyFileField } from './body-file-field';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 
 /** Bytes that are shown in a field: a longer text would stop the page. */
-const mostText = 256 * 1024;
+const maxTextBytes = 256 * 1024;
 
 export interface KeyWriteDialogProps {
   readonly stream: StreamKey;
@@ -35,7 +35,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const form = useId();
   const ask = useAskInside();
   const [key, setKey] = useState(name);
-  const [initial] = useState(() => (current === null || current.length > mostText ? null : textOf(current)));
+  const [initial] = useState(() => (current === null || current.length > maxTextBytes ? null : textOf(current)));
   const [value, setValue] = useState(initial ?? '');
   const [file, setFile] = useState<BodyFile | null>(null);
   const [expected, setExpected] = useState(String(revision));
@@ -81,7 +81,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           if (refused === undefined && !busy) void write();
         }}
       >
-        {problem !== null && <Notice tone="crit" announce title={failureWords(t, problem)} />}
+        {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <TextField
           label={t('buckets:keys.key')}
           mono

@@ -23,7 +23,7 @@ import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { StreamGone, useIncarnation } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 import { KeyPanel } from './key-panel';
 import { KeyWriteDialog } from './key-write-dialog';
 
@@ -96,7 +96,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
           }
           right={
             <span className="type-small text-text-3">
-              {(own === 'live' || isKnown) && t(`buckets:keys.${stateWord(own === 'live', isOver, keys.complete)}`)}
+              {(own === 'live' || isKnown) && t(`buckets:keys.${watchStateKey(own === 'live', isOver, keys.complete)}`)}
             </span>
           }
           padding="none"
@@ -139,7 +139,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
           </div>
           {failure !== null && (
             <p role="alert" className="px-3 py-2 text-warn-ink">
-              {failureWords(t, failure)}
+              {describeQueryFailure(t, failure)}
             </p>
           )}
           {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: maxKeys })}</p>}
@@ -160,7 +160,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
             onSort={(sort) => set({ sort: sortText(sort) })}
             filter={at.filter}
             filterText={({ key }) => key}
-            empty={<EmptyState title={t(`buckets:keys.${emptyWord(isKnown, keys.rows.length)}`)} />}
+            empty={<EmptyState title={t(`buckets:keys.${emptyStateKey(isKnown, keys.rows.length)}`)} />}
           />
         </Panel>
         {at.key === '' ? (
@@ -183,13 +183,13 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   );
 }
 
-function stateWord(isLive: boolean, isOver: boolean, isComplete: boolean) {
+function watchStateKey(isLive: boolean, isOver: boolean, isComplete: boolean) {
   if (isOver || !isLive) return 'ended';
   return isComplete ? 'watching' : 'loading';
 }
 
 /** Silence is no answer: only a bucket that was read to its end has no keys. */
-function emptyWord(isKnown: boolean, known: number) {
+function emptyStateKey(isKnown: boolean, known: number) {
   if (!isKnown) return 'unknown';
   return known === 0 ? 'none' : 'noneFiltered';
 }

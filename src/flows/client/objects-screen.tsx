@@ -24,9 +24,9 @@ import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { StreamGone } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 import { ObjectPanel } from './object-panel';
-import { OwnerlessPieces } from './ownerless-pieces';
+import { OrphanedChunksNotice } from './orphaned-chunks';
 import { Transfers } from './transfers';
 import { UploadDialog } from './upload-dialog';
 
@@ -42,11 +42,11 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   const [at, set] = usePageSearch(search);
   const [isUploading, setUploading] = useState(false);
   const isLive = own === 'live';
-  const { answer: list, told } = useToldInside('objectList', { stream }, { enabled: isLive, every: 5000 });
+  const { answer: list, told: lastResult } = useToldInside('objectList', { stream }, { enabled: isLive, every: 5000 });
   const upload = useJob('upload', stream).view.state;
   const isBusy = upload === 'starting' || upload === 'running';
   const columns = useMemo(() => objectColumns(t), [t]);
-  const found = told?.value ?? null;
+  const found = lastResult?.value ?? null;
   const rows = found?.objects ?? [];
   const chosen = rows.find(({ entry }) => entry === at.object);
   const bucket = bucketOf(place.name)?.name ?? place.name;
@@ -72,16 +72,16 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
       <StreamGone stream={stream} />
       <ConnectionNotice account={place.account} name={accountName} own={own} />
       <Transfers stream={stream} />
-      {isLive && <OwnerlessPieces stream={stream} />}
+      {isLive && <OrphanedChunksNotice stream={stream} />}
       <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
         <Panel
           title={t('buckets:objects.list')}
           meta={formatCount(found === null ? null : rows.length)}
           right={
             <>
-              {told !== null && (
+              {lastResult !== null && (
                 <span className="type-small text-text-3">
-                  <Age at={told.at} ago />
+                  <Age at={lastResult.at} ago />
                 </span>
               )}
               <FilterField
@@ -95,7 +95,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
         >
           {list?.ok === false && (
             <p role="alert" className="px-3 py-2 text-warn-ink">
-              {failureWords(t, list.error)}
+              {describeQueryFailure(t, list.error)}
             </p>
           )}
           {found !== null && (found.unreadable > 0 || found.cut) && (
@@ -121,13 +121,15 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
               onSort={(sort) => set({ sort: sortText(sort) })}
               filter={at.filter}
               filterText={({ name, description }) => `${name} ${description}`}
-              empty={<EmptyState title={t(`buckets:objects.${emptyWord(found === null ? null : rows.length)}`)} />}
+              empty={<EmptyState title={t(`buckets:objects.${emptyStateKey(found === null ? null : rows.length)}`)} />}
             />
           )}
         </Panel>
         {chosen === undefined ? (
           <Panel title={t('buckets:objects.details')} padding="none">
-            <EmptyState title={t(`buckets:objects.${at.object === '' || told === null ? 'choose' : 'noneChosen'}`)} />
+            <EmptyState
+              title={t(`buckets:objects.${at.object === '' || lastResult === null ? 'choose' : 'noneChosen'}`)}
+            />
           </Panel>
         ) : (
           <ObjectPanel key={chosen.entry} stream={stream} object={chosen} canChange={isLive} />
@@ -141,7 +143,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
 }
 
 /** Silence is no answer: only a store that was read has no objects. */
-function emptyWord(known: number | null) {
+function emptyStateKey(known: number | null) {
   if (known === null) return 'unknown';
   return known === 0 ? 'none' : 'noneFiltered';
 }

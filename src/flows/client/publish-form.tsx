@@ -36,7 +36,7 @@ export function PublishForm(props: PublishFormProps) {
       />
       <SubjectField {...props} />
       <BodyField {...props} />
-      {draft.mode === 'many' && <ManyFields {...props} />}
+      {draft.mode === 'many' && <BulkFields {...props} />}
       <Headers {...props} />
       <Checks {...props} />
     </>
@@ -105,7 +105,7 @@ function BodyField({ draft, onChange }: PublishFormProps) {
   );
 }
 
-function ManyFields({ draft, faults, onChange }: PublishFormProps) {
+function BulkFields({ draft, faults, onChange }: PublishFormProps) {
   const { t } = useTranslation();
   const { fields } = faults;
   const number = t('client:publish.numberInvalid');

@@ -6,16 +6,16 @@ import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 
 export interface PublishProgressProps {
   readonly control: JobControl<'publishMany'>;
   /** Publishes so many more, from a number on; `null`: not now. */
-  readonly onGoOn: ((from: number, count: number) => void) | null;
+  readonly onContinue: ((from: number, count: number) => void) | null;
 }
 
 /** Many publications: how many are sent, stored, not stored, and unknown. */
-export function PublishProgress({ control, onGoOn }: PublishProgressProps) {
+export function PublishProgress({ control, onContinue: onGoOn }: PublishProgressProps) {
   const { t } = useTranslation();
   const { view } = control;
   if (view.state === 'idle') return null;
@@ -81,12 +81,12 @@ export function PublishProgress({ control, onGoOn }: PublishProgressProps) {
         )}
         {view.state === 'ended' && view.end.kind === 'failed' && (
           <p role="alert" className="text-warn-ink">
-            {failureWords(t, view.end.failure)}
+            {describeQueryFailure(t, view.end.failure)}
           </p>
         )}
         {view.state === 'lost' && (
           <p role="alert" className="text-warn-ink">
-            {view.failure === null ? t('client:jobLost') : failureWords(t, view.failure)}
+            {view.failure === null ? t('client:jobLost') : describeQueryFailure(t, view.failure)}
           </p>
         )}
       </div>

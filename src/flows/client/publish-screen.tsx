@@ -32,7 +32,7 @@ import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { StreamGone } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 import { PublishForm } from './publish-form';
 import { PublishProgress } from './publish-progress';
 
@@ -40,10 +40,10 @@ import { PublishProgress } from './publish-progress';
 const drafts = new Map<string, PublishDraft>();
 
 /** Answers that stay on screen. */
-const mostAnswers = 50;
+const maxResultsShown = 50;
 
 /** One publication and what came of it. */
-interface Answer {
+interface PublishResultEntry {
   readonly number: number;
   readonly at: number;
   readonly result: Result<PublishAck, AccountQueryFailure | OpError>;
@@ -95,9 +95,9 @@ interface PublisherProps {
 function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const { t } = useTranslation();
   const ask = useAskInside();
-  const many = useJob('publishMany', stream);
+  const bulkJob = useJob('publishMany', stream);
   const [draft, setDraft] = useState(() => drafts.get(draftKey) ?? firstDraft(model));
-  const [answers, setAnswers] = useState<readonly Answer[]>([]);
+  const [answers, setAnswers] = useState<readonly PublishResultEntry[]>([]);
   const [sending, setSending] = useState(false);
   const faults = faultsOf(draft);
   const change = (part: Partial<PublishDraft>) => {
@@ -111,12 +111,12 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
     const result = await ask('publish', { stream, publication: publicationOf(draft) });
     setSending(false);
     setAnswers((before) =>
-      [{ number: (before[0]?.number ?? 0) + 1, at: Date.now(), result }, ...before].slice(0, mostAnswers),
+      [{ number: (before[0]?.number ?? 0) + 1, at: Date.now(), result }, ...before].slice(0, maxResultsShown),
     );
   };
-  const isRunning = many.view.state === 'running' || many.view.state === 'starting';
+  const isRunning = bulkJob.view.state === 'running' || bulkJob.view.state === 'starting';
   const start = (part: { readonly from?: number; readonly count?: number } = {}) =>
-    many.start({ kind: 'publishMany', args: { stream, ...publishManyArgsOf(draft), ...part } });
+    bulkJob.start({ kind: 'publishMany', args: { stream, ...publishManyArgsOf(draft), ...part } });
   const refused = refusalOf(t, { canSend, isRunning, faults });
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
@@ -142,14 +142,14 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
         </form>
       </Panel>
       <div className="flex min-w-0 flex-col gap-4">
-        {many.view.state !== 'idle' && (
+        {bulkJob.view.state !== 'idle' && (
           <PublishProgress
-            control={many}
-            onGoOn={canSend && isFaultless(faults) ? (from, count) => start({ from, count }) : null}
+            control={bulkJob}
+            onContinue={canSend && isFaultless(faults) ? (from, count) => start({ from, count }) : null}
           />
         )}
         <Panel title={t('client:publish.results')} padding="none">
-          <Answers answers={answers} />
+          <PublishResults answers={answers} />
         </Panel>
       </div>
     </div>
@@ -167,7 +167,7 @@ function refusalOf(
   return isFaultless(now.faults) ? undefined : t('client:publish.faulty');
 }
 
-function Answers({ answers }: { readonly answers: readonly Answer[] }) {
+function PublishResults({ answers }: { readonly answers: readonly PublishResultEntry[] }) {
   const { t } = useTranslation();
   if (answers.length === 0) return <EmptyState title={t('client:publish.nothingYet')} />;
   return (
@@ -182,7 +182,7 @@ function Answers({ answers }: { readonly answers: readonly Answer[] }) {
         >
           <span className="flex min-w-0 gap-2">
             <Mark tone={result.ok ? 'ok' : 'warn'} className="mt-1" />
-            <span className="min-w-0 wrap-anywhere">{answerWords(t, result)}</span>
+            <span className="min-w-0 wrap-anywhere">{describePublishResult(t, result)}</span>
           </span>
           <span className="type-small shrink-0 text-text-3">
             <Age at={at} ago />
@@ -193,8 +193,8 @@ function Answers({ answers }: { readonly answers: readonly Answer[] }) {
   );
 }
 
-function answerWords(t: Translate, result: Answer['result']): string {
-  if (!result.ok) return failureWords(t, result.error);
+function describePublishResult(t: Translate, result: PublishResultEntry['result']): string {
+  if (!result.ok) return describeQueryFailure(t, result.error);
   const { stream, sequence, duplicate } = result.value;
   const values = { stream: literal(stream), sequence: formatCount(sequence) };
   return t(duplicate ? 'client:publish.duplicate' : 'client:publish.stored', values);

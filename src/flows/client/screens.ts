@@ -1,5 +1,5 @@
 import type { ConsumerKey, StreamKey } from '../../domain/base/ids';
-import { later } from '../later';
+import { lazyComponent } from '../lazy-component';
 
 interface OfStream {
   readonly stream: StreamKey;
@@ -8,11 +8,11 @@ interface OfConsumer {
   readonly consumer: ConsumerKey;
 }
 
-export const StreamPublish = later<OfStream>(async () => (await import('./publish-screen')).PublishScreen);
-export const ConsumerFetch = later<OfConsumer>(async () => (await import('./consumer-fetch')).ConsumerFetch);
-export const KeyValueBucket = later<OfStream>(async () => (await import('./keys-screen')).KeysScreen);
-export const ObjectStore = later<OfStream>(async () => (await import('./objects-screen')).ObjectsScreen);
-export const UnfinishedRestores = later<Partial<OfStream>>(
+export const StreamPublish = lazyComponent<OfStream>(async () => (await import('./publish-screen')).PublishScreen);
+export const ConsumerFetch = lazyComponent<OfConsumer>(async () => (await import('./consumer-fetch')).ConsumerFetch);
+export const KeyValueBucket = lazyComponent<OfStream>(async () => (await import('./keys-screen')).KeysScreen);
+export const ObjectStore = lazyComponent<OfStream>(async () => (await import('./objects-screen')).ObjectsScreen);
+export const UnfinishedRestores = lazyComponent<Partial<OfStream>>(
   async () => (await import('../restore/unfinished-restores')).UnfinishedRestores,
 );
-export const ConsumerFetchScreen = later<OfConsumer>(async () => (await import('./fetch-screen')).FetchScreen);
+export const ConsumerFetchScreen = lazyComponent<OfConsumer>(async () => (await import('./fetch-screen')).FetchScreen);

@@ -9,7 +9,7 @@ import { useTranslation } from '../../ui/translate';
 import { useSaveOnce } from '../../ui/use-save-once';
 import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
-import { failureWords } from './failure-words';
+import { describeQueryFailure } from './failure-text';
 
 /** Files on their way to a store and from it, and what came of the last ones. */
 export function Transfers({ stream }: { readonly stream: StreamKey }) {
@@ -51,7 +51,7 @@ function Transfer({ kind, control }: TransferProps) {
       <div className="flex items-start gap-2">
         <Mark tone={state === 'done' ? 'ok' : isOver ? 'warn' : 'busy'} className="mt-1" />
         <span role="status" className="min-w-0 flex-1 wrap-anywhere">
-          {t(`buckets:objects.transfer.${transferWord(kind, view)}`, values)}
+          {t(`buckets:objects.transfer.${transferStateKey(kind, view)}`, values)}
         </span>
         {isOver ? (
           <Button size="small" onClick={clear}>
@@ -77,7 +77,7 @@ function Transfer({ kind, control }: TransferProps) {
           </p>
         </>
       )}
-      {failure !== null && <p className="text-warn-ink">{failureWords(t, failure)}</p>}
+      {failure !== null && <p className="text-warn-ink">{describeQueryFailure(t, failure)}</p>}
       {view.state === 'lost' && view.failure === null && <p className="text-warn-ink">{t('client:jobLost')}</p>}
       {left !== undefined && state !== 'done' && (
         <p data-left={left} className="text-text-2">
@@ -89,7 +89,7 @@ function Transfer({ kind, control }: TransferProps) {
 }
 
 /** How it stands. Of an upload that nothing is heard of any more nobody knows what is stored; the list tells. */
-function transferWord(kind: TransferReport['kind'], view: Exclude<JobView<TransferReport>, { state: 'idle' }>) {
+function transferStateKey(kind: TransferReport['kind'], view: Exclude<JobView<TransferReport>, { state: 'idle' }>) {
   const isUpload = kind === 'upload';
   if (view.state === 'starting') return 'starting';
   if (view.state === 'running') return view.report.left ? 'clearing' : isUpload ? 'uploading' : 'downloading';

@@ -5,7 +5,7 @@ import { compare } from '../../domain/base/count';
 import type { ConsumerKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { useAskInside } from '../../state/use-inside';
-import type { FetchOrder } from './fetch-form';
+import type { FetchParams } from './fetch-form';
 
 /** What was said of a delivery from here. */
 export type DeliveryState =
@@ -32,7 +32,7 @@ export interface Deliveries {
   readonly rows: readonly DeliveryItem[];
   readonly isFetching: boolean;
   readonly outcome: FetchOutcome | null;
-  readonly fetch: (order: FetchOrder) => Promise<void>;
+  readonly fetch: (order: FetchParams) => Promise<void>;
   readonly giveUp: () => void;
   readonly settle: (row: DeliveryItem, verdict: AckResponse) => Promise<void>;
   /** Each by itself, the first delivered first. */
@@ -41,7 +41,7 @@ export interface Deliveries {
 }
 
 /** Deliveries that stay on screen. */
-const mostRows = 500;
+const maxDeliveriesShown = 500;
 
 /** What was fetched of a consumer while the screen is open, and what was said of each: with `allBefore` also of those before it. */
 export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allBefore'): Deliveries {
@@ -65,7 +65,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
     setRows((before) => before.map((row) => (row.id === id ? { ...row, state: { kind: 'open' }, since } : row)));
   }, []);
   const fetch = useCallback(
-    async ({ batch, wait, group }: FetchOrder) => {
+    async ({ batch, wait, group }: FetchParams) => {
       const abort = new AbortController();
       fetching.current = abort;
       setFetching(true);
@@ -88,7 +88,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
         last.current += 1;
         return { id: last.current, delivery, state: { kind: 'open' }, since };
       });
-      setRows((before) => [...fresh.reverse(), ...before].slice(0, mostRows));
+      setRows((before) => [...fresh.reverse(), ...before].slice(0, maxDeliveriesShown));
     },
     [ask, consumer],
   );

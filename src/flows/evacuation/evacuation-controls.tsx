@@ -8,7 +8,7 @@ import { alarmIn } from '../../domain/actions/evacuation/next-step';
 import { useAccountNames } from '../../state/use-account-names';
 import { Button } from '../../ui/button';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { alarmWords, tallyOf } from './evacuation-words';
+import { countByPhase, describeEvacuationAlarm } from './evacuation-text';
 
 export interface EvacuationControlsProps {
   readonly place: Pick<EvacuationRun, 'server' | 'domain'>;
@@ -22,21 +22,21 @@ export interface EvacuationControlsProps {
 export function EvacuationControls({ place, cluster, known, run, onAsk }: EvacuationControlsProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
-  const moving = tallyOf(known.rows).moving > 0;
+  const moving = countByPhase(known.rows).moving > 0;
   const state = run?.state.kind;
   const isDriven = state === 'running' || state === 'cancelling';
-  const refused = isDriven ? null : refusalWords(t, place, cluster, known, nameOf);
-  const goesOn = moving || state === 'paused' || state === 'stopped';
-  const takeBack = moving && state !== 'cancelling';
+  const refused = isDriven ? null : describeRefusal(t, place, cluster, known, nameOf);
+  const isResume = moving || state === 'paused' || state === 'stopped';
+  const canCancel = moving && state !== 'cancelling';
   return (
     <>
-      {takeBack && <Button onClick={() => onAsk('cancel')}>{t('evacuate:cancel')}</Button>}
+      {canCancel && <Button onClick={() => onAsk('cancel')}>{t('evacuate:cancel')}</Button>}
       {state === 'running' && run?.pace === 'paced' && (
         <Button onClick={() => onAsk('pause')}>{t('evacuate:pause')}</Button>
       )}
       {!isDriven && known.verdict.kind !== 'safe' && (
         <Button look="primary" {...(refused === null ? {} : { refused })} onClick={() => onAsk('start')}>
-          {t(goesOn ? 'evacuate:resume' : 'evacuate:start')}
+          {t(isResume ? 'evacuate:resume' : 'evacuate:start')}
         </Button>
       )}
     </>
@@ -44,7 +44,7 @@ export function EvacuationControls({ place, cluster, known, run, onAsk }: Evacua
 }
 
 /** Why it cannot begin now; the engine asks itself the same before it does. */
-function refusalWords(
+function describeRefusal(
   t: Translate,
   { domain }: EvacuationControlsProps['place'],
   cluster: EvacuationCluster,
@@ -53,7 +53,7 @@ function refusalWords(
 ): string | null {
   const moving = rows.filter(({ phase }) => phase.kind === 'moves' || phase.kind === 'fills');
   const alarm = alarmIn(cluster, domain, new Set(moving.map(({ stream }) => stream.key)));
-  if (alarm !== null) return alarmWords(t, alarm, nameOf);
+  if (alarm !== null) return describeEvacuationAlarm(t, alarm, nameOf);
   const leads = verdict.kind === 'left' && verdict.leadsMeta;
   const open = rows.some(({ phase }) => phase.kind === 'waits') || moving.length > 0 || leads;
   return open ? null : t('evacuate:nothing');

@@ -14,7 +14,7 @@ import { literal } from '../../widgets/literal';
 import { EvacuationControls } from './evacuation-controls';
 import { BeforeStart, Progress, VerdictView } from './evacuation-parts';
 import { EvacuationTable } from './evacuation-table';
-import { alarmWords } from './evacuation-words';
+import { describeEvacuationAlarm } from './evacuation-text';
 
 export interface EvacuationDialogProps {
   readonly server: ServerName;
@@ -65,7 +65,7 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
           <VerdictView server={server} known={known} run={run} />
           {refused !== null && (
             <Notice tone="warn" title={t('evacuate:refused')} announce>
-              {alarmWords(t, refused, nameOf)}
+              {describeEvacuationAlarm(t, refused, nameOf)}
             </Notice>
           )}
           <Progress known={known} run={run} />

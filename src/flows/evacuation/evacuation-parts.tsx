@@ -15,7 +15,7 @@ import { Segmented } from '../../ui/segmented';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
-import { alarmWords, leftWords, tallyOf } from './evacuation-words';
+import { countByPhase, describeEvacuationAlarm, describeRemaining } from './evacuation-text';
 
 interface KnownProps {
   readonly known: Evacuation;
@@ -28,7 +28,7 @@ export function VerdictView({ server, known: { verdict }, run }: KnownProps & { 
   const name = { server: literal(server) };
   const body =
     verdict.kind === 'left'
-      ? leftWords(t, verdict)
+      ? describeRemaining(t, verdict)
       : t(verdict.kind === 'safe' ? 'evacuate:safeBody' : 'evacuate:unknownBody', name);
   const tone: Tone = verdict.kind === 'safe' ? 'ok' : verdict.kind === 'notKnown' ? 'unknown' : 'warn';
   return (
@@ -47,9 +47,9 @@ export function VerdictView({ server, known: { verdict }, run }: KnownProps & { 
 export function Progress({ known: { rows }, run }: KnownProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
-  const tally = tallyOf(rows);
+  const tally = countByPhase(rows);
   const state = run?.state.kind ?? (tally.moving > 0 ? 'found' : 'plan');
-  const words = t('evacuate:tally', tally);
+  const tallyText = t('evacuate:tally', tally);
   const staying = rows.filter(({ phase }) => phase.kind === 'stays').length;
   return (
     <div className="flex flex-col gap-2">
@@ -65,12 +65,14 @@ export function Progress({ known: { rows }, run }: KnownProps) {
         <span role="status" className="type-strong">
           {t(`evacuate:state.${state}`)}
         </span>
-        <span className="text-text-2">{words}</span>
+        <span className="text-text-2">{tallyText}</span>
       </p>
-      {run !== null && <Bar label={words} used={tally.gone} reserved={tally.gone + tally.moving} limit={rows.length} />}
+      {run !== null && (
+        <Bar label={tallyText} used={tally.gone} reserved={tally.gone + tally.moving} limit={rows.length} />
+      )}
       {run?.state.kind === 'stopped' && (
         <Notice tone="crit" title={t('evacuate:state.stopped')} announce>
-          {alarmWords(t, run.state.alarm, nameOf)}
+          {describeEvacuationAlarm(t, run.state.alarm, nameOf)}
         </Notice>
       )}
       {staying > 0 && (

@@ -11,7 +11,7 @@ import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
-import { phaseWords } from './evacuation-words';
+import { describeEvacuationPhase } from './evacuation-text';
 
 export interface EvacuationTableProps {
   readonly server: ServerName;
@@ -71,7 +71,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       header: t('evacuate:column.phase'),
       width: 'minmax(9rem, 4fr)',
       cell: ({ phase }) => {
-        const { tone, text } = phaseWords(t, phase);
+        const { tone, text } = describeEvacuationPhase(t, phase);
         return (
           <span title={text}>
             <Status mark={tone} word={text} />
@@ -84,7 +84,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       header: t('evacuate:column.replicas'),
       width: '9rem',
       priority: 2,
-      cell: (row) => <Copies row={row} />,
+      cell: (row) => <ReplicasCell row={row} />,
     },
     {
       id: 'size',
@@ -104,11 +104,14 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
   ];
 }
 
-function Copies({ row: { stream, leads } }: { readonly row: EvacuationRow }) {
+function ReplicasCell({ row: { stream, leads } }: { readonly row: EvacuationRow }) {
   const { t } = useTranslation();
-  const copies = stream.configuredReplicas ?? stream.replicas.length;
-  const notes = [...(copies === 1 ? [t('evacuate:only')] : []), ...(leads && copies > 1 ? [t('evacuate:leader')] : [])];
-  return <>{joinFacts([`R${String(copies)}`, ...notes])}</>;
+  const replicaCount = stream.configuredReplicas ?? stream.replicas.length;
+  const notes = [
+    ...(replicaCount === 1 ? [t('evacuate:only')] : []),
+    ...(leads && replicaCount > 1 ? [t('evacuate:leader')] : []),
+  ];
+  return <>{joinFacts([`R${String(replicaCount)}`, ...notes])}</>;
 }
 
 function candidateText(t: Translate, [first, ...rest]: readonly ServerName[]): string {

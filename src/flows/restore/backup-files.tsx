@@ -7,9 +7,9 @@ import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 
 /** Files of a dropped folder: the backups of an account with some thousand streams. */
-const mostFiles = 20_000;
+const maxFiles = 20_000;
 /** Names written out before the rest is counted. */
-const mostNames = 4;
+const maxNamesShown = 4;
 
 interface BackupFilesProps {
   /** Those of the last choice. */
@@ -23,7 +23,7 @@ export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
   const { t } = useTranslation();
   const [isOver, setOver] = useState(false);
   const drop = async (transfer: DataTransfer) => {
-    const dropped = await droppedFiles(transfer, mostFiles).catch(() => 'unreadable' as const);
+    const dropped = await droppedFiles(transfer, maxFiles).catch(() => 'unreadable' as const);
     if (dropped === 'unreadable') onFault(dropped);
     else if (dropped === null) onFault('mixed');
     else onFiles(dropped);
@@ -62,8 +62,8 @@ export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
           {t('restore:chosen', {
             names: formatList(
               [
-                ...files.slice(0, mostNames).map(({ name }) => shorten(literal(name), 60)),
-                ...(files.length > mostNames ? [`+${formatNumber(files.length - mostNames)}`] : []),
+                ...files.slice(0, maxNamesShown).map(({ name }) => shorten(literal(name), 60)),
+                ...(files.length > maxNamesShown ? [`+${formatNumber(files.length - maxNamesShown)}`] : []),
               ],
               'comma',
             ),

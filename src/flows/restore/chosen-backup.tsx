@@ -16,17 +16,17 @@ import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
-import { backupFaultWords } from '../client/failure-words';
+import { describeBackupFault } from '../client/failure-text';
 import { BackupFiles } from './backup-files';
 import { RestoreForm } from './restore-form';
 
-export interface Place {
+export interface RestoreDestination {
   readonly account: AccountId;
   readonly domain: DomainName;
 }
 
 interface ChosenBackupProps {
-  readonly place: Place;
+  readonly place: RestoreDestination;
   /** Not while it is sent. */
   readonly isShown: boolean;
   /** There is a connection of the account. */
@@ -38,18 +38,18 @@ interface ChosenBackupProps {
   readonly onStart: (args: RestoreArgs) => void;
 }
 
-type Read =
+type BackupReadState =
   | { readonly kind: 'reading' }
   | { readonly kind: 'several' }
   | { readonly kind: 'fault'; readonly fault: BackupFault }
   | { readonly kind: 'facts'; readonly facts: BackupFacts };
 
-interface Choice {
+interface BackupSelection {
   readonly files: readonly ChosenFile[];
   /** The backups that there are to choose from, and the one that was chosen; none: there is one alone. */
   readonly several: readonly BackupFolder[];
   readonly folder: string;
-  readonly read: Read;
+  readonly read: BackupReadState;
   /** Another choice begins anew. */
   readonly number: number;
 }
@@ -58,20 +58,21 @@ interface Choice {
 export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart }: ChosenBackupProps) {
   const { t } = useTranslation();
   const ask = useAskInside();
-  const [choice, setChoice] = useState<Choice | null>(null);
+  const [choice, setChoice] = useState<BackupSelection | null>(null);
   const count = useRef(0);
   const take = async (files: readonly ChosenFile[], several: readonly BackupFolder[] = [], folder = '') => {
     count.current += 1;
     const number = count.current;
-    const tell = (read: Read, among = { several, folder }) => {
+    const setReadState = (read: BackupReadState, among = { several, folder }) => {
       if (count.current === number) setChoice({ files, ...among, read, number });
     };
-    tell({ kind: 'reading' });
+    setReadState({ kind: 'reading' });
     const answer = await ask('readBackup', { files });
-    if (!answer.ok) tell({ kind: 'fault', fault: 'unreadable' });
-    else if ('several' in answer.value) tell({ kind: 'several' }, { several: answer.value.several, folder: '' });
-    else if ('fault' in answer.value) tell({ kind: 'fault', fault: answer.value.fault });
-    else tell({ kind: 'facts', facts: answer.value.facts });
+    if (!answer.ok) setReadState({ kind: 'fault', fault: 'unreadable' });
+    else if ('several' in answer.value)
+      setReadState({ kind: 'several' }, { several: answer.value.several, folder: '' });
+    else if ('fault' in answer.value) setReadState({ kind: 'fault', fault: answer.value.fault });
+    else setReadState({ kind: 'facts', facts: answer.value.facts });
   };
   const refuse = (fault: BackupFault) => {
     count.current += 1;
@@ -108,7 +109,7 @@ export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart
         {choice?.read.kind === 'fault' && (
           <div className="pt-3">
             <Notice tone="crit" title={t('restore:unusable')} announce>
-              {backupFaultWords(t, choice.read.fault)}
+              {describeBackupFault(t, choice.read.fault)}
             </Notice>
           </div>
         )}

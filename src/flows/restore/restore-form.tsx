@@ -20,14 +20,14 @@ import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
-import { Confirm, Planned } from '../run-parts';
-import { nothingTyped } from '../typed-words';
-import { BackupHolds } from './backup-holds';
-import type { Place } from './chosen-backup';
+import { ConfirmCommandButton, PlanOrPlaceholder } from '../command-run-parts';
+import { nothingTyped } from '../typed-confirmation';
+import { BackupSummary } from './backup-summary';
+import type { RestoreDestination } from './chosen-backup';
 import { WithKey } from './with-key';
 
 interface RestoreFormProps {
-  readonly place: Place;
+  readonly place: RestoreDestination;
   readonly isShown: boolean;
   readonly canSend: boolean;
   readonly facts: BackupFacts;
@@ -43,7 +43,7 @@ export function RestoreForm({ place, isShown, canSend, facts, before, onStart }:
   const isRefused = isTooNew(facts, useLowestVersion());
   return (
     <>
-      <BackupHolds facts={facts} />
+      <BackupSummary facts={facts} />
       {isRefused ? (
         <Notice tone="crit" title={t('restore:tooNew')}>
           {t('restore:tooNewBody')}
@@ -54,7 +54,7 @@ export function RestoreForm({ place, isShown, canSend, facts, before, onStart }:
             <Fields facts={facts} draft={draft} onChange={(part) => setDraft({ ...draft, ...part })} />
           </Panel>
           {/* Its plan is made anew every two seconds. */}
-          {isShown && <Sending place={place} canSend={canSend} facts={facts} draft={draft} onStart={onStart} />}
+          {isShown && <RestorePlan place={place} canSend={canSend} facts={facts} draft={draft} onStart={onStart} />}
         </>
       )}
     </>
@@ -71,7 +71,7 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
   const { t } = useTranslation();
   const { config } = facts;
   const isOther = draft.name !== config.name;
-  const where = placementWords(t, facts);
+  const where = describePlacement(t, facts);
   return (
     <div className="flex flex-col gap-4">
       <div className="grid gap-4 @xl:grid-cols-[1fr_11rem]">
@@ -127,7 +127,7 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
   );
 }
 
-function placementWords(t: Translate, { config: { placement } }: BackupFacts): string | null {
+function describePlacement(t: Translate, { config: { placement } }: BackupFacts): string | null {
   if (placement === null) return null;
   const { cluster, tags } = placement;
   return joinFacts([
@@ -136,12 +136,12 @@ function placementWords(t: Translate, { config: { placement } }: BackupFacts): s
   ]);
 }
 
-interface SendingProps extends Omit<RestoreFormProps, 'isShown' | 'before'> {
+interface RestorePlanProps extends Omit<RestoreFormProps, 'isShown' | 'before'> {
   readonly draft: RestoreDraft;
 }
 
 /** The plan, and the button that starts it. */
-function Sending({ place, canSend, facts, draft, onStart }: SendingProps) {
+function RestorePlan({ place, canSend, facts, draft, onStart }: RestorePlanProps) {
   const { t } = useTranslation();
   const command = restoreCommand(facts, draft, place);
   const answer = usePlan(command);
@@ -149,11 +149,11 @@ function Sending({ place, canSend, facts, draft, onStart }: SendingProps) {
   return (
     <Panel title={t('restore:plan')}>
       <div className="flex flex-col gap-4" data-testid="restore-plan">
-        <Planned answer={answer} />
+        <PlanOrPlaceholder answer={answer} />
         {plan !== null && (
           <div className="flex flex-wrap items-center gap-3">
             {canSend ? (
-              <Confirm plan={plan} command={command} typed={nothingTyped} onConfirm={onStart} />
+              <ConfirmCommandButton plan={plan} command={command} typed={nothingTyped} onConfirm={onStart} />
             ) : (
               <Button look="primary" refused={t('client:connection.refused')}>
                 {t('actions:button.streamRestore')}

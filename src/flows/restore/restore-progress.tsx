@@ -15,8 +15,8 @@ import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
-import { backupFaultWords, failureWords } from '../client/failure-words';
-import { OutcomeView } from '../run-parts';
+import { describeBackupFault, describeQueryFailure } from '../client/failure-text';
+import { OutcomeView } from '../command-run-parts';
 
 interface RestoreProgressProps {
   readonly job: JobControl<'restore'>;
@@ -46,14 +46,14 @@ export function RestoreProgress({ job }: RestoreProgressProps) {
             ) : (
               <Notice tone="crit" title={t(view.state === 'lost' ? 'client:jobLost' : 'restore:notSent')} announce>
                 {report?.fault != null
-                  ? backupFaultWords(t, report.fault)
-                  : failure !== null && failureWords(t, failure)}
+                  ? describeBackupFault(t, report.fault)
+                  : failure !== null && describeQueryFailure(t, failure)}
               </Notice>
             )}
-            {report?.fault != null && report.outcome !== null && <p>{backupFaultWords(t, report.fault)}</p>}
+            {report?.fault != null && report.outcome !== null && <p>{describeBackupFault(t, report.fault)}</p>}
             {report?.left != null && <p data-left={report.left}>{t(`restore:left.${report.left}`)}</p>}
             {report?.expected != null && report.outcome !== null && report.left === null && (
-              <Compared expected={report.expected} found={report.found} />
+              <RestoreComparison expected={report.expected} found={report.found} />
             )}
             <div className="flex flex-wrap gap-2">
               {report?.found != null && (
@@ -102,13 +102,13 @@ function Stage({ report, onStop }: { readonly report: RestoreReport | null; read
   );
 }
 
-interface ComparedProps {
+interface RestoreComparisonProps {
   readonly expected: StreamTotals;
   readonly found: StreamTotals | null;
 }
 
 /** Backup and stream, number by number. */
-function Compared({ expected, found }: ComparedProps) {
+function RestoreComparison({ expected, found }: RestoreComparisonProps) {
   const { t } = useTranslation();
   if (found === null) return <p className="text-text-2">{t('restore:unread')}</p>;
   const rows = [

@@ -16,8 +16,8 @@ import { ConfirmDialog } from '../client/confirm-dialog';
 import { CommandButton } from '../command-button';
 
 /** Each is asked about as long as it is on screen. */
-const most = 5;
-const every = 10_000;
+const maxEntriesShown = 5;
+const refreshIntervalMs = 10_000;
 
 interface UnfinishedRestoresProps {
   readonly stream?: StreamKey;
@@ -33,7 +33,7 @@ export function UnfinishedRestores({ stream, isAgain = false }: UnfinishedRestor
     ({ id, command }) => !dismissed.includes(id) && (stream === undefined || restoredStream(command) === stream),
   );
   return open
-    .slice(0, most)
+    .slice(0, maxEntriesShown)
     .map((entry) => (
       <Unfinished key={entry.id} entry={entry} isHere={stream !== undefined} isAgain={isAgain} onDismiss={dismiss} />
     ));
@@ -51,7 +51,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { id, at, command } = entry;
-  const answer = useInside('restoreRemains', { command }, { every });
+  const answer = useInside('restoreRemains', { command }, { every: refreshIntervalMs });
   const stream = restoredStream(command);
   const place = streamPlace(stream);
   // Where nobody could be asked there is nothing to say: the login only reads, or the account is not reached.
@@ -66,7 +66,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
     messages: formatCount(isPart ? remains.found.messages : null),
     count: command.holding.messages,
   };
-  const word = isPart && !remains.isSure ? 'unsure' : remains.kind;
+  const bodyKey = isPart && !remains.isSure ? 'unsure' : remains.kind;
   return (
     <div data-testid="unfinished-restore" data-state={remains.kind} data-stream={place.name}>
       <Notice
@@ -94,7 +94,10 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
           </>
         }
       >
-        {joinSentences([t('backup:unfinished.since', { time: formatMoment(at) }), t(`backup:unfinished.${word}Body`)])}
+        {joinSentences([
+          t('backup:unfinished.since', { time: formatMoment(at) }),
+          t(`backup:unfinished.${bodyKey}Body`),
+        ])}
       </Notice>
     </div>
   );

@@ -21,14 +21,14 @@ import { formatBytes, formatCount, readBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { CommandButton } from '../command-button';
-import { InsideProblem } from './problem';
-import type { Row } from './rows';
+import { AccountQueryErrorNotice } from './account-query-error';
+import type { MessageListRow } from './message-rows';
 
 interface MessageReaderProps {
   readonly stream: StreamKey;
   readonly seq: Count;
   /** The list beside it, whose messages the keys go through. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly MessageListRow[];
   readonly onSelect: (seq: Count | null) => void;
   /** A deletion was sent, whatever came of it. */
   readonly onChanged: () => void;
@@ -77,13 +77,13 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
         {answer === null ? (
           <Skeleton label={t('ui:loading')} lines={6} />
         ) : !answer.ok ? (
-          <InsideProblem problem={answer.error} account={streamPlace(stream).account} />
+          <AccountQueryErrorNotice problem={answer.error} account={streamPlace(stream).account} />
         ) : answer.value === null ? (
           <Notice tone="unknown" title={t('messages:noMessage', { seq: formatCount(seq) })}>
             <p>{t('messages:noMessageBody')}</p>
           </Notice>
         ) : (
-          <Whole message={answer.value} stream={stream} />
+          <MessageDetails message={answer.value} stream={stream} />
         )}
         <div className="flex shrink-0 justify-end">
           <CommandButton
@@ -105,7 +105,7 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
   );
 }
 
-function Whole({ message, stream }: { readonly message: StoredMessage; readonly stream: StreamKey }) {
+function MessageDetails({ message, stream }: { readonly message: StoredMessage; readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const { subject, time, timeText, body, opened, headers } = message;
   const file = (bytes: Uint8Array, ending: string) =>
@@ -150,7 +150,7 @@ function Whole({ message, stream }: { readonly message: StoredMessage; readonly 
           <p className="text-text-2">{t('messages:body.none')}</p>
         ) : (
           <>
-            {opened !== null && <OpenedWords opened={opened} packed={body.length} />}
+            {opened !== null && <DecompressionNote opened={opened} packed={body.length} />}
             <BodyView
               key={String(message.seq)}
               body={opened?.kind === 'opened' ? opened.bytes : body}
@@ -172,7 +172,7 @@ function Whole({ message, stream }: { readonly message: StoredMessage; readonly 
 }
 
 /** What was done about the packing of a body. */
-function OpenedWords({
+function DecompressionNote({
   opened,
   packed,
 }: {
@@ -223,7 +223,7 @@ function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
 }
 
 /** Messages before and after it in the list. */
-function neighbours(rows: readonly Row[], seq: Count) {
+function neighbours(rows: readonly MessageListRow[], seq: Count) {
   const sequences = rows.flatMap((row) => (row.kind === 'message' ? [row.message.seq] : []));
   const at = sequences.indexOf(seq);
   return {

@@ -9,11 +9,11 @@ import { Age } from '../../widgets/age';
 import { PreviewText } from '../../widgets/body/preview-text';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import type { Row } from './rows';
-import type { MessagesSearch } from './search';
+import type { MessageListRow } from './message-rows';
+import type { MessagesSearch } from './messages-search-params';
 
 interface MessageTableProps {
-  readonly rows: readonly Row[];
+  readonly rows: readonly MessageListRow[];
   readonly selected: Count | null;
   readonly href: (message: string) => string;
   readonly onEnd?: (() => void) | undefined;
@@ -57,7 +57,7 @@ function Empty({ search, state }: Pick<MessageTableProps, 'search' | 'state'>) {
   );
 }
 
-function messageColumns(t: Translate): readonly Column<Row>[] {
+function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
   return [
     {
       id: 'seq',
@@ -100,11 +100,11 @@ function messageColumns(t: Translate): readonly Column<Row>[] {
   ];
 }
 
-function sequenceText(row: Row): string {
+function sequenceText(row: MessageListRow): string {
   if (row.kind === 'message') return formatCount(row.message.seq);
   return row.from === row.to ? formatCount(row.from) : `${formatCount(row.from)}–${formatCount(row.to)}`;
 }
 
-function goneText(t: Translate, { kind, from, to }: Exclude<Row, { kind: 'message' }>): string {
+function goneText(t: Translate, { kind, from, to }: Exclude<MessageListRow, { kind: 'message' }>): string {
   return t(kind === 'deleted' ? 'messages:deleted' : 'messages:live.skipped', { count: add(subtract(to, from), 1) });
 }

@@ -19,14 +19,14 @@ import { Name } from '../../widgets/name';
 import { StreamTabs } from '../../widgets/stream-tabs';
 import { CommandButton } from '../command-button';
 import { StreamGone, useIncarnation } from '../stream-gone';
+import { AccountQueryErrorNotice } from './account-query-error';
 import { MessageReader } from './message-reader';
+import type { MessageListRow } from './message-rows';
 import { MessageTable } from './message-table';
-import { InsideProblem } from './problem';
+import { messagesSearch, sequenceOf, type MessagesSearch } from './messages-search-params';
+import { MessagesToolbar } from './messages-toolbar';
 import { RangePanel } from './range-panel';
-import type { Row } from './rows';
-import { messagesSearch, sequenceOf, type MessagesSearch } from './search';
-import { Toolbar } from './toolbar';
-import { mostListed, usePages, type ListQuery, type MessageList } from './use-pages';
+import { maxListedMessages, useMessagePages, type ListQuery, type MessageList } from './use-message-pages';
 import { useTail } from './use-tail';
 
 /** The messages of a stream: a list from any place on, and the one that is read. */
@@ -37,10 +37,10 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
   const [search, set] = usePageSearch(messagesSearch);
   const incarnation = useIncarnation(stream);
   const start = useStart(stream, search);
-  const isFit = search.subject === '' || isSubject(search.subject);
+  const isValidFilter = search.subject === '' || isSubject(search.subject);
   // After a change, whatever came of it, and when somebody wants it, what is listed is read again.
-  const [turn, setTurn] = useState(0);
-  const onChanged = useCallback(() => setTurn((before) => before + 1), []);
+  const [reloadCount, setReloadCount] = useState(0);
+  const onChanged = useCallback(() => setReloadCount((before) => before + 1), []);
   const common = { stream, search, set, onChanged } as const;
   return (
     <Page
@@ -54,7 +54,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
           command={{
             kind: 'streamPurge',
             stream,
-            filter: search.subject === '' || !isFit ? null : search.subject,
+            filter: search.subject === '' || !isValidFilter ? null : search.subject,
             upToSequence: null,
             keep: null,
           }}
@@ -65,15 +65,15 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
     >
       <StreamTabs current="messages" hrefs={streamHrefs(cluster, place)} />
       <StreamGone stream={stream} />
-      <Toolbar search={search} set={set} onAgain={onChanged} />
-      {!isFit ? (
+      <MessagesToolbar search={search} set={set} onAgain={onChanged} />
+      {!isValidFilter ? (
         <EmptyState title={t('messages:badSubject')}>{t('messages:badSubjectBody')}</EmptyState>
       ) : search.live === 'on' ? (
         <Live key={[stream, search.subject, incarnation].join('\n')} {...common} />
       ) : start.kind === 'looking' ? (
         <Skeleton label={t('ui:loading')} lines={10} />
       ) : start.kind === 'failed' ? (
-        <InsideProblem problem={start.problem} account={place.account} />
+        <AccountQueryErrorNotice problem={start.problem} account={place.account} />
       ) : start.kind === 'none' ? (
         <EmptyState
           title={t('messages:noneSince')}
@@ -81,7 +81,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
         />
       ) : (
         <Listed
-          key={[stream, search.order, search.subject, String(start.seq), turn, incarnation].join('\n')}
+          key={[stream, search.order, search.subject, String(start.seq), reloadCount, incarnation].join('\n')}
           {...common}
           query={{ stream, order: search.order, filter: search.subject, from: start.seq }}
         />
@@ -110,13 +110,13 @@ interface PartProps {
 
 function Listed({ query, ...common }: PartProps & { readonly query: ListQuery }) {
   const { t } = useTranslation();
-  const list = usePages(query);
+  const list = useMessagePages(query);
   const { account } = streamPlace(common.stream);
   if (list.last === null) {
     return list.failure === null ? (
       <Skeleton label={t('ui:loading')} lines={10} />
     ) : (
-      <InsideProblem problem={list.failure} account={account} onRetry={list.more} />
+      <AccountQueryErrorNotice problem={list.failure} account={account} onRetry={list.more} />
     );
   }
   return (
@@ -126,7 +126,11 @@ function Listed({ query, ...common }: PartProps & { readonly query: ListQuery })
       last={list.last}
       onEnd={list.more}
       status={<ListStatus list={list} {...common} />}
-      problem={list.failure !== null && <InsideProblem problem={list.failure} account={account} onRetry={list.more} />}
+      problem={
+        list.failure !== null && (
+          <AccountQueryErrorNotice problem={list.failure} account={account} onRetry={list.more} />
+        )
+      }
     />
   );
 }
@@ -135,11 +139,13 @@ function ListStatus({ list, search, set }: Pick<PartProps, 'search' | 'set'> & {
   const { t } = useTranslation();
   const { last, messages, loading } = list;
   if (last === null) return null;
-  const isFull = messages >= mostListed;
+  const isFull = messages >= maxListedMessages;
   return (
     <>
       <span data-testid="listed">{t('messages:count', { count: messages })}</span>
-      <span>{loading ? t('ui:loading') : isFull ? t('messages:ended.many') : endWords(t, last, search.order)}</span>
+      <span>
+        {loading ? t('ui:loading') : isFull ? t('messages:ended.many') : describeListEnd(t, last, search.order)}
+      </span>
       {!loading && (isFull || last.ended !== 'end') && (
         <Button size="small" onClick={isFull ? () => set({ seq: String(last.next), time: '' }) : list.more}>
           {t('messages:loadMore')}
@@ -149,7 +155,7 @@ function ListStatus({ list, search, set }: Pick<PartProps, 'search' | 'set'> & {
   );
 }
 
-function endWords(t: Translate, { ended, next }: MessagePage, order: MessagesSearch['order']): string {
+function describeListEnd(t: Translate, { ended, next }: MessagePage, order: MessagesSearch['order']): string {
   switch (ended) {
     case 'full':
       return '';
@@ -166,13 +172,13 @@ function endWords(t: Translate, { ended, next }: MessagePage, order: MessagesSea
 function Live(common: PartProps) {
   const { t } = useTranslation();
   const tail = useTail(common.stream, common.search.subject, true);
-  const [held, hold] = useState<readonly Row[] | null>(null);
+  const [held, hold] = useState<readonly MessageListRow[] | null>(null);
   const onScroll = useCallback(
     (top: number) => hold((before) => (top < 32 ? null : (before ?? tail.rows))),
     [tail.rows],
   );
   const { account } = streamPlace(common.stream);
-  const problem = tail.failure !== null && <InsideProblem problem={tail.failure} account={account} />;
+  const problem = tail.failure !== null && <AccountQueryErrorNotice problem={tail.failure} account={account} />;
   if (tail.last === null) return problem || <Skeleton label={t('ui:loading')} lines={10} />;
   const rows = held ?? tail.rows;
   const waiting = held === null ? 0 : newer(tail.rows, held);
@@ -197,13 +203,13 @@ function Live(common: PartProps) {
   );
 }
 
-function newer(rows: readonly Row[], held: readonly Row[]): number {
+function newer(rows: readonly MessageListRow[], held: readonly MessageListRow[]): number {
   const at = rows.findIndex(({ key }) => key === held[0]?.key);
   return at < 0 ? rows.length : at;
 }
 
-interface BodyProps extends PartProps {
-  readonly rows: readonly Row[];
+interface MessagesBodyProps extends PartProps {
+  readonly rows: readonly MessageListRow[];
   readonly last: MessagePage;
   readonly onEnd?: () => void;
   readonly onScroll?: (top: number) => void;
@@ -212,7 +218,7 @@ interface BodyProps extends PartProps {
 }
 
 /** The list, and beside it the message that is read; on a phone one or the other. */
-function Body({ stream, search, set, onChanged, rows, last, onEnd, onScroll, status, problem }: BodyProps) {
+function Body({ stream, search, set, onChanged, rows, last, onEnd, onScroll, status, problem }: MessagesBodyProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const place = streamPlace(stream);
@@ -263,6 +269,6 @@ function Body({ stream, search, set, onChanged, rows, last, onEnd, onScroll, sta
   );
 }
 
-function firstOf(rows: readonly Row[]): Count | null {
+function firstOf(rows: readonly MessageListRow[]): Count | null {
   return rows.find((row) => row.kind === 'message')?.message.seq ?? null;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageListItem } from '../../domain/account/queries/messages';
 import { serverMs } from '../../domain/base/time';
+import { toMessageRows } from './message-rows';
 import { positionOf } from './position';
-import { rowsOf } from './rows';
 
 const now = Date.UTC(2026, 10, 21, 12);
 
@@ -36,13 +36,13 @@ describe('the rows of a list', () => {
   });
 
   it('tell what is missing between two messages, in either order', () => {
-    const upwards = rowsOf([head(1), head(2), head(6)], 'oldest', true);
+    const upwards = toMessageRows([head(1), head(2), head(6)], 'oldest', true);
     expect(upwards.map(({ kind }) => kind)).toEqual(['message', 'message', 'deleted', 'message']);
     expect(upwards[2]).toMatchObject({ from: 3, to: 5 });
-    expect(rowsOf([head(6), head(2)], 'newest', true)[1]).toMatchObject({ kind: 'deleted', from: 3, to: 5 });
+    expect(toMessageRows([head(6), head(2)], 'newest', true)[1]).toMatchObject({ kind: 'deleted', from: 3, to: 5 });
   });
 
   it('do not take what was filtered away for deleted', () => {
-    expect(rowsOf([head(1), head(6)], 'oldest', false)).toHaveLength(2);
+    expect(toMessageRows([head(1), head(6)], 'oldest', false)).toHaveLength(2);
   });
 });

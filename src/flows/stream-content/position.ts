@@ -1,5 +1,5 @@
 import type { Count } from '../../domain/base/count';
-import { sequenceOf } from './search';
+import { sequenceOf } from './messages-search-params';
 
 /** Where somebody wants to go. */
 export type Position =

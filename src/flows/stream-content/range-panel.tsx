@@ -20,12 +20,12 @@ interface RangePanelProps {
 /** Steps from the first sequence to the last that the slider knows. */
 const steps = 1000;
 /** Where deleted messages are, asked for again that often (ms): the list of them may be long. */
-const every = 30_000;
+const refreshIntervalMs = 30_000;
 
 /** The sequences of the stream from the first to the last, what is deleted of them, and a way to go to any. */
 export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
   const { t } = useTranslation();
-  const answer = useInside('deleted', { stream }, { every, enabled: state.deleted > 0 });
+  const answer = useInside('deleted', { stream }, { every: refreshIntervalMs, enabled: state.deleted > 0 });
   const known = state.deleted > 0 && answer?.ok === true ? answer.value : null;
   if (state.messages === 0 && state.deleted === 0) return null;
   const span = subtract(state.lastSeq, state.firstSeq);

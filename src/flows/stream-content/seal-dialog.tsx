@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/dialog';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { CommandDialog } from '../command-dialog';
-import { InsideProblem } from './problem';
+import { AccountQueryErrorNotice } from './account-query-error';
 
 interface SealDialogProps {
   readonly stream: StreamKey;
@@ -15,15 +15,15 @@ interface SealDialogProps {
 }
 
 /** As often as the plan is made anew (ms). */
-const pause = 2_000;
+const refreshIntervalMs = 2_000;
 
 /** Sealing is an update of the whole configuration, as the leader tells it now: read on, until it is sent. */
 export function SealDialog({ stream, onClose }: SealDialogProps) {
   const { t } = useTranslation();
-  const { answer, told } = useToldInside('streamConfig', { stream }, { every: pause });
+  const { answer, told: lastResult } = useToldInside('streamConfig', { stream }, { every: refreshIntervalMs });
   const { name, account } = streamPlace(stream);
-  if (told !== null) {
-    const { config, unknown } = told.value;
+  if (lastResult !== null) {
+    const { config, unknown } = lastResult.value;
     const textOf = (one: StreamConfig) => jsonText(streamRequest(one, unknown));
     const sealed = textOf({ ...config, sealed: true });
     const initial = { kind: 'streamUpdate', stream, config: sealed, present: textOf(config) } as const;
@@ -34,7 +34,7 @@ export function SealDialog({ stream, onClose }: SealDialogProps) {
       {answer === null || answer.ok ? (
         <Skeleton label={t('ui:loading')} lines={4} />
       ) : (
-        <InsideProblem problem={answer.error} account={account} />
+        <AccountQueryErrorNotice problem={answer.error} account={account} />
       )}
     </Dialog>
   );

@@ -23,7 +23,7 @@ import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { StreamTabs } from '../../widgets/stream-tabs';
 import { StreamGone, useIncarnation } from '../stream-gone';
-import { InsideProblem } from './problem';
+import { AccountQueryErrorNotice } from './account-query-error';
 import { SubjectsStatus } from './subjects-status';
 import { useSubjects, type SubjectsQuery } from './use-subjects';
 
@@ -103,12 +103,12 @@ function Branch({ query, place, cluster, onRead }: BranchProps) {
     [t, whole, cluster, place],
   );
   if (failure !== null && last === null) {
-    return <InsideProblem problem={failure} account={place.account} onRetry={more} />;
+    return <AccountQueryErrorNotice problem={failure} account={place.account} onRetry={more} />;
   }
   if (last === null) return <Skeleton label={t('ui:loading')} lines={10} />;
   return (
     <>
-      {failure !== null && <InsideProblem problem={failure} account={place.account} onRetry={more} />}
+      {failure !== null && <AccountQueryErrorNotice problem={failure} account={place.account} onRetry={more} />}
       <div className="flex min-h-60 flex-1 flex-col rounded-panel border border-line bg-panel">
         <DataTable
           fill

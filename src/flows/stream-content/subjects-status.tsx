@@ -5,9 +5,9 @@ import { useAskInside } from '../../state/use-inside';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { InsideProblem } from './problem';
-import type { Problem } from './use-paged';
-import { mostRows, type SubjectsQuery } from './use-subjects';
+import { AccountQueryErrorNotice } from './account-query-error';
+import type { PageLoadError } from './use-paged';
+import { maxSubjectRows, type SubjectsQuery } from './use-subjects';
 
 interface StatusProps {
   readonly query: SubjectsQuery;
@@ -27,7 +27,7 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
   const isPartial = last.total > last.read;
   return (
     <>
-      {failure !== null && <InsideProblem problem={failure} account={account} onRetry={readMore} />}
+      {failure !== null && <AccountQueryErrorNotice problem={failure} account={account} onRetry={readMore} />}
       <p
         className="type-small flex min-h-8 flex-wrap items-center gap-x-3 pt-1 text-text-3"
         data-testid="subjects-status"
@@ -43,7 +43,9 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
           </Button>
         )}
         {rows < last.count && (
-          <span>{t(rows >= mostRows ? 'messages:tree.many' : 'messages:tree.shown', { rows, total: last.count })}</span>
+          <span>
+            {t(rows >= maxSubjectRows ? 'messages:tree.many' : 'messages:tree.shown', { rows, total: last.count })}
+          </span>
         )}
         <span>{loading ? t('ui:loading') : <Age at={last.asOf} ago />}</span>
       </p>
@@ -55,7 +57,7 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
 function useReadMore(query: SubjectsQuery, read: number, onRead: (subjects: number) => void) {
   const ask = useAskInside();
   const [isReading, setReading] = useState(false);
-  const [failure, setFailure] = useState<Problem | null>(null);
+  const [failure, setFailure] = useState<PageLoadError | null>(null);
   const readMore = async () => {
     setReading(true);
     setFailure(null);

@@ -4,12 +4,12 @@ import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { passes, patience } from '../../state/use-inside';
 
-export type Problem = AccountQueryFailure | OpError;
+export type PageLoadError = AccountQueryFailure | OpError;
 
 /** Pages that were read one after the other. */
 export interface Paged<Page> {
   readonly pages: readonly Page[];
-  readonly failure: Problem | null;
+  readonly failure: PageLoadError | null;
   readonly loading: boolean;
   /** Reads on from there; nothing while something is being read. */
   readonly readFrom: (cursor: Cursor) => void;
@@ -18,19 +18,19 @@ export interface Paged<Page> {
 /** Where a page begins; `null`: at the beginning. */
 type Cursor = number | bigint | null;
 
-interface State<Page> {
+interface PagedState<Page> {
   readonly pages: readonly Page[];
-  readonly failure: Problem | null;
+  readonly failure: PageLoadError | null;
   /** What is being read; `null`: nothing. */
   readonly wanted: { readonly cursor: Cursor } | null;
 }
 
 /** Reads page after page as they are wanted. `read` is another function for another list, which is another component. */
 export function usePaged<Page>(
-  read: (cursor: Cursor, signal: AbortSignal) => Promise<Result<Page, Problem>>,
+  read: (cursor: Cursor, signal: AbortSignal) => Promise<Result<Page, PageLoadError>>,
   first: Cursor,
 ): Paged<Page> {
-  const [{ pages, failure, wanted }, setState] = useState<State<Page>>({
+  const [{ pages, failure, wanted }, setState] = useState<PagedState<Page>>({
     pages: [],
     failure: null,
     wanted: { cursor: first },
@@ -49,12 +49,12 @@ export function usePaged<Page>(
     return () => abort.abort();
   }, [read, wanted]);
   // What is not reached yet, right after a log-in, or not now: tried again until it is.
-  const isPassing = failure !== null && pages.length === 0 && passes(failure);
+  const isTransientFailure = failure !== null && pages.length === 0 && passes(failure);
   useEffect(() => {
-    if (!isPassing || wanted !== null) return;
+    if (!isTransientFailure || wanted !== null) return;
     const timer = setTimeout(() => setState((before) => ({ ...before, wanted: { cursor: first } })), patience);
     return () => clearTimeout(timer);
-  }, [isPassing, wanted, first]);
+  }, [isTransientFailure, wanted, first]);
   const readFrom = useCallback((cursor: Cursor) => {
     setState((before) => (before.wanted === null ? { ...before, wanted: { cursor } } : before));
   }, []);

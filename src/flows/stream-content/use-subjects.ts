@@ -1,16 +1,16 @@
 import { useCallback, useMemo } from 'react';
 import type { SubjectRow, SubjectsRequest, SubjectsResult } from '../../domain/account/queries/subjects';
 import { useAskInside } from '../../state/use-inside';
-import { usePaged, type Problem } from './use-paged';
+import { usePaged, type PageLoadError } from './use-paged';
 
 const pageSize = 500;
-export const mostRows = 10_000;
+export const maxSubjectRows = 10_000;
 
 export interface SubjectsListing {
   readonly rows: readonly SubjectRow[];
   /** The newest page; `null`: none yet. */
   readonly last: SubjectsResult | null;
-  readonly failure: Problem | null;
+  readonly failure: PageLoadError | null;
   readonly loading: boolean;
   readonly more: () => void;
 }
@@ -38,7 +38,7 @@ export function useSubjects({
   const { pages, failure, loading, readFrom } = usePaged<SubjectsResult>(read, 0);
   const rows = useMemo(() => pages.flatMap((page) => page.rows), [pages]);
   const last = pages.at(-1) ?? null;
-  const isAll = last !== null && (rows.length >= last.count || rows.length >= mostRows);
+  const isAll = last !== null && (rows.length >= last.count || rows.length >= maxSubjectRows);
   const more = useCallback(() => {
     if (!isAll) readFrom(rows.length);
   }, [isAll, rows.length, readFrom]);

@@ -5,37 +5,37 @@ import { add, approximate, compare, max, subtract, type Count } from '../../doma
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { useAskInside, type AskInside, type Inside } from '../../state/use-inside';
-import { rowsOf, type Row } from './rows';
+import { toMessageRows, type MessageListRow } from './message-rows';
 
 /** Between two looks (ms); after a look that brought all it could, the next comes sooner. */
-const pause = 1000;
-const shortPause = 350;
+const fetchIntervalMs = 1000;
+const catchUpIntervalMs = 350;
 /** Messages of one look, and of the list. */
 const batch = 100;
-const mostKept = 500;
+const maxRowsKept = 500;
 /** Sequences behind from which on the rest is stepped over. */
-const mostBehind = 1000;
+const maxLag = 1000;
 
 export interface Tail {
   /** The newest first. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly MessageListRow[];
   readonly last: MessagePage | null;
   readonly failure: AccountQueryFailure | OpError | null;
 }
 
-const nothing: Tail = { rows: [], last: null, failure: null };
+const emptyTail: Tail = { rows: [], last: null, failure: null };
 
 /** New messages as they are stored, looked for once a second while the page can be seen. */
 export function useTail(stream: StreamKey, filter: string, on: boolean): Tail {
   const ask = useAskInside();
-  const [tail, setTail] = useState<Tail>(nothing);
+  const [tail, setTail] = useState<Tail>(emptyTail);
   useEffect(() => {
     if (!on) return;
     const abort = new AbortController();
     void follow(ask, { stream, filter }, abort.signal, setTail);
     return () => {
       abort.abort();
-      setTail(nothing);
+      setTail(emptyTail);
     };
   }, [ask, stream, filter, on]);
   return tail;
@@ -58,32 +58,32 @@ async function follow(
     if (!isWanted(signal)) return;
     if (!answer.ok) {
       show((before) => ({ ...before, failure: answer.error }));
-      await seen(signal, pause);
+      await waitUntilVisible(signal, fetchIntervalMs);
       continue;
     }
-    if (next !== null && isMadeAnew(answer.value, next)) {
+    if (next !== null && wasRecreated(answer.value, next)) {
       next = null;
-      show(() => nothing);
+      show(() => emptyTail);
       continue;
     }
-    const step: Step = stepOf(answer.value, order, what.filter);
-    show(({ rows }) => ({ rows: [...step.rows, ...rows].slice(0, mostKept), last: answer.value, failure: null }));
+    const step: TailStep = stepOf(answer.value, order, what.filter);
+    show(({ rows }) => ({ rows: [...step.rows, ...rows].slice(0, maxRowsKept), last: answer.value, failure: null }));
     next = step.next;
-    await seen(signal, step.isBehind ? shortPause : pause);
+    await waitUntilVisible(signal, step.isBehind ? catchUpIntervalMs : fetchIntervalMs);
   }
 }
 
 const isWanted = (signal: AbortSignal) => !signal.aborted;
 
-interface Step {
+interface TailStep {
   /** The newest first. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly MessageListRow[];
   readonly next: Count;
   readonly isBehind: boolean;
 }
 
-function stepOf(page: MessagePage, order: Order, filter: string): Step {
-  const found = rowsOf(page.messages, order, filter === '' || filter === '>');
+function stepOf(page: MessagePage, order: Order, filter: string): TailStep {
+  const found = toMessageRows(page.messages, order, filter === '' || filter === '>');
   if (order === 'newest') return { rows: found, next: after(page), isBehind: false };
   const rows = found.toReversed();
   const skipped = skippedBy(page);
@@ -92,7 +92,7 @@ function stepOf(page: MessagePage, order: Order, filter: string): Step {
 }
 
 /** Its sequences begin below those that were seen: deleted and made again, it will not come to them for long. */
-function isMadeAnew({ state }: MessagePage, next: Count): boolean {
+function wasRecreated({ state }: MessagePage, next: Count): boolean {
   return compare(add(state.lastSeq, 1), next) < 0;
 }
 
@@ -102,14 +102,14 @@ function after({ messages: [newest], state }: MessagePage): Count {
 }
 
 /** What is given up to keep up; `null`: nothing. */
-function skippedBy({ ended, next, state }: MessagePage): Extract<Row, { kind: 'skipped' }> | null {
-  if (ended === 'end' || approximate(subtract(state.lastSeq, next)) < mostBehind) return null;
+function skippedBy({ ended, next, state }: MessagePage): Extract<MessageListRow, { kind: 'skipped' }> | null {
+  if (ended === 'end' || approximate(subtract(state.lastSeq, next)) < maxLag) return null;
   const to = max(subtract(state.lastSeq, batch), next);
   return { kind: 'skipped', key: `s${String(next)}`, from: next, to };
 }
 
 /** That long, and until the page can be seen. */
-async function seen(signal: AbortSignal, wait: number): Promise<void> {
+async function waitUntilVisible(signal: AbortSignal, wait: number): Promise<void> {
   await new Promise((resolve) => {
     setTimeout(resolve, wait);
   });

@@ -3,9 +3,9 @@ import type { ConfigFields } from '../../domain/config/schema/field';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { describeConfigValue } from './config-value-text';
 import { FieldTable } from './field-table';
-import type { FormWords } from './form/words';
-import { valueWords } from './value-words';
+import type { FormTexts } from './form/form-texts';
 
 /** One field that is another one than before, or than its default. */
 interface Difference {
@@ -17,7 +17,7 @@ interface Difference {
 
 interface DifferencesProps {
   readonly fields: ConfigFields;
-  readonly words: FormWords;
+  readonly words: FormTexts;
   /** Against what is there, or against the defaults. */
   readonly against: 'present' | 'defaults';
   readonly differences: readonly Difference[];
@@ -42,7 +42,7 @@ export function Differences({ fields, words, against, differences }: Differences
           rows={differences.flatMap(({ field, before, after, mark }) => {
             const shape = fields[field];
             if (shape === undefined) return [];
-            const cells = [before, after].map((value) => valueWords(t, words, field, shape, value));
+            const cells = [before, after].map((value) => describeConfigValue(t, words, field, shape, value));
             return [{ field, label: <Label text={words.label(field)} mark={mark} />, cells, mark: mark.kind }];
           })}
         />
@@ -53,7 +53,7 @@ export function Differences({ fields, words, against, differences }: Differences
 
 function Label({ text, mark }: { readonly text: string; readonly mark: ChangeMark }) {
   const { t } = useTranslation();
-  const effect = markWords(t, mark);
+  const effect = describeChangeMark(t, mark);
   if (effect === null) return text;
   const isRefused = mark.kind === 'cannotChange';
   return (
@@ -67,7 +67,7 @@ function Label({ text, mark }: { readonly text: string; readonly mark: ChangeMar
   );
 }
 
-function markWords(t: Translate, mark: ChangeMark): string | null {
+function describeChangeMark(t: Translate, mark: ChangeMark): string | null {
   switch (mark.kind) {
     case 'free':
       return null;

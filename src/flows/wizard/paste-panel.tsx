@@ -16,7 +16,7 @@ import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
-import { faultWords, infoCommand, pathsText } from './fault-words';
+import { describeImportFault, infoCommand, pathsText } from './import-fault-text';
 
 interface PastePanelProps<What extends Asset> {
   readonly what: What;
@@ -71,7 +71,7 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
           <TextArea
             label={t('wizard:start.pasteLabel')}
             hint={t('wizard:start.pasteHelp', { command: infoCommand[what] })}
-            error={shown === null ? undefined : faultWords(t, shown, what)}
+            error={shown === null ? undefined : describeImportFault(t, shown, what)}
             mono
             rows={6}
             value={text}
@@ -83,11 +83,11 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
             onChange={({ target }) => take(target.value)}
           />
         </div>
-        {start !== null && <Read start={start} name={nameOf(start.config)} isKept={isKept} onKeep={setKept} />}
+        {start !== null && <ImportSummary start={start} name={nameOf(start.config)} isKept={isKept} onKeep={setKept} />}
         <div className="flex flex-wrap items-center gap-3">
           <Button
             look="primary"
-            {...(start === null ? { refused: faultWords(t, shown ?? { kind: 'empty' }, what) } : {})}
+            {...(start === null ? { refused: describeImportFault(t, shown ?? { kind: 'empty' }, what) } : {})}
             onClick={() => {
               if (start !== null) onUse(isKept ? start : { ...start, unknown: [] });
             }}
@@ -122,7 +122,7 @@ async function textOf([file, ...others]: FileList | readonly File[]): Promise<Re
   return text.trim() === '' ? err({ kind: 'empty' }) : ok(text);
 }
 
-interface ReadProps {
+interface ImportSummaryProps {
   readonly start: Pick<ImportedConfig<unknown>, 'unknown' | 'set'>;
   readonly name: string;
   readonly isKept: boolean;
@@ -130,7 +130,7 @@ interface ReadProps {
 }
 
 /** What was understood of it, and what becomes of the rest. */
-function Read({ start: { unknown, set: count }, name, isKept, onKeep }: ReadProps) {
+function ImportSummary({ start: { unknown, set: count }, name, isKept, onKeep }: ImportSummaryProps) {
   const { t } = useTranslation();
   return (
     <Notice

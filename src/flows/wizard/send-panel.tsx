@@ -6,16 +6,16 @@ import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { Confirm, OutcomeView, Planned, Sending } from '../run-parts';
-import { Typed } from '../typed';
-import { useRun } from '../use-run';
-import type { Progress } from './wizard-form';
+import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '../command-run-parts';
+import { ConfirmationFields } from '../confirmation-fields';
+import { useCommandRun } from '../use-command-run';
+import type { WizardProgress } from './wizard-form';
 
 interface SendPanelProps {
   readonly command: Command;
   /** Why nothing can be sent as it stands; `null`: it can. */
   readonly refusal: string | null;
-  readonly onProgress: (to: Progress) => void;
+  readonly onProgress: (to: WizardProgress) => void;
   /** Where to go when something came of it. */
   readonly after: ReactNode;
 }
@@ -38,19 +38,19 @@ export function SendPanel({ refusal, onProgress, ...rest }: SendPanelProps) {
 
 function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'refusal'>) {
   const { t } = useTranslation();
-  const { command, answer, plan, phase, typed, type, send, again } = useRun(initial, (came) => {
-    if (came.ok && came.value.kind === 'verified') onProgress('done');
+  const { command, answer, plan, phase, typed, type, send, again } = useCommandRun(initial, (result) => {
+    if (result.ok && result.value.kind === 'verified') onProgress('done');
   });
   return (
     <Panel title={t('wizard:review.send')}>
       <div className="flex flex-col gap-4" data-testid="wizard-send" data-phase={phase.kind}>
         {phase.kind === 'plan' && (
           <>
-            <Planned answer={answer} />
-            {plan !== null && <Typed plan={plan} typed={typed} onType={type} />}
+            <PlanOrPlaceholder answer={answer} />
+            {plan !== null && <ConfirmationFields plan={plan} typed={typed} onType={type} />}
             <div className="flex flex-wrap items-center gap-3">
               {plan !== null && (
-                <Confirm
+                <ConfirmCommandButton
                   plan={plan}
                   command={command}
                   typed={typed}
@@ -64,12 +64,12 @@ function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'ref
             </div>
           </>
         )}
-        {phase.kind === 'sending' && <Sending isSent={phase.isSent} />}
+        {phase.kind === 'sending' && <SendingStatus isSent={phase.isSent} />}
         {phase.kind === 'done' && (
           <>
             <OutcomeView answer={phase.answer} />
             <div className="flex flex-wrap gap-2">
-              {isUndone(phase.answer) ? (
+              {wasNotApplied(phase.answer) ? (
                 <Button
                   look="primary"
                   onClick={() => {
@@ -91,6 +91,6 @@ function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'ref
 }
 
 /** It was not sent, or the server refused it. What nobody knows the end of is another matter. */
-function isUndone(answer: Result<Outcome, OpError>): boolean {
+function wasNotApplied(answer: Result<Outcome, OpError>): boolean {
   return answer.ok && (answer.value.kind === 'aborted' || answer.value.kind === 'failed');
 }

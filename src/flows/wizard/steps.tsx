@@ -6,12 +6,12 @@ import { useTranslation } from '../../ui/translate';
 export const createSteps = ['start', 'essentials', 'more', 'review'] as const;
 export const editSteps = ['essentials', 'more', 'review'] as const;
 export const bucketSteps = ['essentials', 'review'] as const;
-export type Step = (typeof createSteps)[number];
+export type WizardStep = (typeof createSteps)[number];
 
 interface StepsProps {
-  readonly steps: readonly Step[];
-  readonly current: Step;
-  readonly hrefOf: (step: Step) => string;
+  readonly steps: readonly WizardStep[];
+  readonly current: WizardStep;
+  readonly hrefOf: (step: WizardStep) => string;
 }
 
 const bar = 'wizard-steps';

@@ -6,12 +6,12 @@ import type { ConfigFields } from '../../domain/config/schema/field';
 import type { UnknownField } from '../../domain/config/schema/read';
 import { isRecord } from '../../lib/is-record';
 import { keptDraft, type DraftKeys } from '../../state/kept-drafts';
-import { useKeeping } from './use-keeping';
-import type { Beginning, WizardForm } from './wizard-form';
+import { useDraftPersistence } from './use-draft-persistence';
+import type { InitialConfig, WizardForm } from './wizard-form';
 
 export interface NewForm<F extends ConfigFields> extends WizardForm<F> {
   /** Puts something else in the place of all that is typed, which `undo` brings back once. */
-  readonly replace: (beginning: Beginning<F>) => void;
+  readonly replace: (beginning: InitialConfig<F>) => void;
 }
 
 interface Typed {
@@ -20,7 +20,11 @@ interface Typed {
 }
 
 /** What is typed of something new, kept for a reload. */
-export function useNewForm<F extends ConfigFields>(fields: F, beginning: Beginning<F>, keys: DraftKeys): NewForm<F> {
+export function useNewForm<F extends ConfigFields>(
+  fields: F,
+  beginning: InitialConfig<F>,
+  keys: DraftKeys,
+): NewForm<F> {
   const first = useMemo(() => draftsOf(fields, beginning.config), [fields, beginning]);
   const [kept] = useState(() => keptDraft(keys.own) ?? keptDraft(keys.released));
   const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
@@ -36,7 +40,7 @@ export function useNewForm<F extends ConfigFields>(fields: F, beginning: Beginni
   const typed = useMemo(() => restoreDrafts(fields, values, first), [fields, values, first]);
   const isDone = done !== null && deepEqual(done, typed);
   const isTouched = !deepEqual(typed, first) || unknown !== beginning.unknown;
-  useKeeping(
+  useDraftPersistence(
     useMemo(() => [keys.own, keys.released], [keys]),
     useMemo(
       () => (isTouched && !isDone ? { drafts: typed, beside: unknown } : null),

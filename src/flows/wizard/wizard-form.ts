@@ -4,13 +4,13 @@ import type { ConfigFields, ConfigOf } from '../../domain/config/schema/field';
 import type { UnknownField } from '../../domain/config/schema/read';
 
 /** A configuration, and what is sent beside it though this console does not know it. */
-export interface Beginning<F extends ConfigFields> {
+export interface InitialConfig<F extends ConfigFields> {
   readonly config: ConfigOf<F>;
   readonly unknown: readonly UnknownField[];
 }
 
 /** How far what is typed has come: `done` is there, and as asked for. */
-export type Progress = 'typing' | 'sent' | 'done';
+export type WizardProgress = 'typing' | 'sent' | 'done';
 
 /** What is typed into a wizard, whether it makes something or changes it. */
 export interface WizardForm<F extends ConfigFields> {
@@ -32,7 +32,7 @@ export interface WizardForm<F extends ConfigFields> {
   /** Back to the beginning; what is kept of it is forgotten. */
   readonly restart: () => void;
   /** What was done is forgotten, until something else is typed. */
-  readonly progress: (to: Progress) => void;
+  readonly progress: (to: WizardProgress) => void;
   /** What is typed is there: it stands in its own way now, and that is no problem. */
   readonly isDone: boolean;
 }

@@ -13,16 +13,16 @@ import { FormFrameProvider, type FormFrame } from './form/frame';
 import { FieldGrid, GroupList } from './form/group-list';
 import { fieldOf } from './form/path';
 import { ProblemSummary } from './form/problem-summary';
-import { focusStep, StepBar, StepLinks, type Step } from './steps';
+import { focusStep, StepBar, StepLinks, type WizardStep } from './steps';
 import type { WizardForm } from './wizard-form';
 
 interface WizardPageProps {
   readonly title: ReactNode;
   readonly lead?: ReactNode;
-  readonly steps: readonly Step[];
-  readonly step: Step;
-  readonly hrefOf: (step: Step) => string;
-  readonly onStep: (step: Step) => void;
+  readonly steps: readonly WizardStep[];
+  readonly step: WizardStep;
+  readonly hrefOf: (step: WizardStep) => string;
+  readonly onStep: (step: WizardStep) => void;
   readonly frame: FormFrame;
   /** Fields of the first page. */
   readonly essentials: readonly string[];
@@ -64,7 +64,7 @@ export function WizardPage(props: WizardPageProps) {
       <FormFrameProvider frame={frame}>
         <Page title={title} lead={lead}>
           <StepBar steps={steps} current={step} hrefOf={hrefOf} />
-          <Kept {...wizard} />
+          <DraftNotice {...wizard} />
           {notice}
           <div
             className={step === 'start' ? 'max-w-5xl' : 'grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_22rem]'}
@@ -100,7 +100,7 @@ export function WizardPage(props: WizardPageProps) {
 }
 
 /** That something typed before is here again, or was replaced. */
-function Kept({ restoredAt, undo, restart }: Pick<WizardForm<ConfigFields>, 'restoredAt' | 'undo' | 'restart'>) {
+function DraftNotice({ restoredAt, undo, restart }: Pick<WizardForm<ConfigFields>, 'restoredAt' | 'undo' | 'restart'>) {
   const { t } = useTranslation();
   if (undo !== null)
     return (

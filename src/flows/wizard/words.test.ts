@@ -21,9 +21,9 @@ import { streamBreakages } from '../../testing/asset-config/stream-breakages';
 import { contextOf, worldLimits } from '../../testing/asset-config/stream-world';
 import { englishWords } from '../../testing/words';
 import type { Translate } from '../../ui/translate';
-import { consumerOptions, consumerWords } from './consumer/consumer-words';
+import { consumerFormTexts, consumerOptions } from './consumer/consumer-form-text';
 import { partFields } from './form/part-fields';
-import { streamOptions, streamWords } from './stream/stream-words';
+import { streamFormTexts, streamOptions } from './stream/stream-form-text';
 
 let t: Translate;
 beforeAll(async () => {
@@ -86,15 +86,15 @@ describe('every rule has words', () => {
   });
 
   it('with singular and plural forms where they count something', () => {
-    const backoff = (steps: number) => consumerWords(t).rule('backoffLongerThanDeliveries', { steps });
+    const backoff = (steps: number) => consumerFormTexts(t).rule('backoffLongerThanDeliveries', { steps });
     expect(backoff(1)).toBe('With 1 backoff interval, “Maximum deliveries” must be at least 1.');
     expect(backoff(4)).toBe('With 4 backoff intervals, “Maximum deliveries” must be at least 4.');
-    expect(streamWords(t).rule('placementUnknown', { unknown: 1 })).toContain('of 1 server is');
-    expect(streamWords(t).rule('placementUnknown', { unknown: 2 })).toContain('of 2 servers is');
+    expect(streamFormTexts(t).rule('placementUnknown', { unknown: 1 })).toContain('of 1 server is');
+    expect(streamFormTexts(t).rule('placementUnknown', { unknown: 2 })).toContain('of 2 servers is');
   });
 
   it('with the reason why a destination is invalid as a second sentence', () => {
-    expect(streamWords(t).rule('transformDestination', { fault: 'noSuchWildcard', token: '$2' })).toBe(
+    expect(streamFormTexts(t).rule('transformDestination', { fault: 'noSuchWildcard', token: '$2' })).toBe(
       'The destination is invalid. “$2” refers to a wildcard that the source does not have.',
     );
   });
@@ -107,7 +107,7 @@ describe('every rule has words', () => {
   const isWhole = (text: string) => text !== '' && !/[{}]|undefined|NaN|\[object/.test(text);
 
   it.each(Object.keys(streamBreakages) as (keyof typeof streamBreakages)[])('streams, broken: %s', (rule) => {
-    const words = streamWords(t);
+    const words = streamFormTexts(t);
     for (let seed = 1; seed <= 10; seed += 1) {
       const tried = brokenStream(rule, new Random(seed));
       for (const found of validateStream(tried.config, contextOf(tried, worldLimits, room, '2.15.1'))) {
@@ -120,7 +120,7 @@ describe('every rule has words', () => {
   });
 
   it.each(Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[])('consumers, broken: %s', (rule) => {
-    const words = consumerWords(t);
+    const words = consumerFormTexts(t);
     for (let seed = 1; seed <= 10; seed += 1) {
       const tried = brokenConsumer(rule, new Random(seed));
       const context = consumerContext(tried, worldLimits[accountOf(tried.home)], '2.15.1');

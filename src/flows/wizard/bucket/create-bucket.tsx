@@ -23,7 +23,6 @@ import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
 import { shownProblems } from '../form/problems';
-import { KeysFirst } from '../keys-first';
 import { bucketSearch } from '../search';
 import { bucketSteps } from '../steps';
 import { AccountChoice } from '../stream/account-choice';
@@ -32,9 +31,10 @@ import { PlacementPreview } from '../stream/placement-preview';
 import { StreamReview } from '../stream/stream-review';
 import { useStreamContext } from '../stream/use-stream-context';
 import { useNewForm } from '../use-new-form';
-import type { Beginning } from '../wizard-form';
+import { WithDraftKeys } from '../with-draft-keys';
+import type { InitialConfig } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
-import { bucketWords } from './bucket-words';
+import { bucketFormTexts } from './bucket-form-text';
 
 /** A new key-value bucket or object store: `/c/$cluster/create/kv?account=…` and `/create/objects`. */
 export function CreateBucket({ kind }: { readonly kind: BucketKind }) {
@@ -52,34 +52,34 @@ export function CreateBucket({ kind }: { readonly kind: BucketKind }) {
     );
   const place = [domain, account].join('\n');
   return (
-    <KeysFirst what={kind} place={place} title={t(`bucket-fields:title.${kind}`)}>
+    <WithDraftKeys what={kind} place={place} title={t(`bucket-fields:title.${kind}`)}>
       {(keys) =>
         kind === 'keyValue' ? (
-          <Wizard kind={kind} fields={keyValueFields} beginning={noKeys} streamOf={keyValueStream} keys={keys} />
+          <BucketWizard kind={kind} fields={keyValueFields} beginning={noKeys} streamOf={keyValueStream} keys={keys} />
         ) : (
-          <Wizard kind={kind} fields={objectFields} beginning={noObjects} streamOf={objectStream} keys={keys} />
+          <BucketWizard kind={kind} fields={objectFields} beginning={noObjects} streamOf={objectStream} keys={keys} />
         )
       }
-    </KeysFirst>
+    </WithDraftKeys>
   );
 }
 
 const noKeys = { config: emptyBuckets.keyValue, unknown: [] };
 const noObjects = { config: emptyBuckets.objects, unknown: [] };
 
-interface WizardProps<F extends ConfigFields> {
+interface BucketWizardProps<F extends ConfigFields> {
   readonly kind: BucketKind;
   readonly fields: F;
-  readonly beginning: Beginning<F>;
+  readonly beginning: InitialConfig<F>;
   readonly streamOf: (config: ConfigOf<F>) => StreamConfig;
   readonly keys: DraftKeys;
 }
 
-function Wizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, keys }: WizardProps<F>) {
+function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, keys }: BucketWizardProps<F>) {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [search, set] = usePageSearch(bucketSearch);
-  const words = useMemo(() => bucketWords(t), [t]);
+  const words = useMemo(() => bucketFormTexts(t), [t]);
   const wizard = useNewForm(fields, beginning, keys);
   const account = accountId(search.account);
   const domain = domainName(search.domain);
@@ -104,7 +104,7 @@ function Wizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, key
       hrefOf={(step) => paths.createBucket(cluster.key, kind, { ...search, step })}
       onStep={(step) => set({ step: step === 'review' ? step : 'essentials' })}
       wizard={wizard}
-      frame={{ fields, words, problems, locks: none, version: known.context.version, isTouched: wizard.isTouched }}
+      frame={{ fields, words, problems, locks: noLocks, version: known.context.version, isTouched: wizard.isTouched }}
       essentials={Object.keys(fields)}
       gaps={known.gaps}
       start={null}
@@ -129,7 +129,7 @@ function Wizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, key
   );
 }
 
-const none = new Map<string, never>();
+const noLocks = new Map<string, never>();
 
 /** What servers and clients would refuse, each at the field of the bucket that it comes from. */
 function problemsOf(

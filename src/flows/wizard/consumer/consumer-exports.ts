@@ -9,12 +9,12 @@ import { printable } from '../../../lib/plain-json';
 import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
-import type { FormWords } from '../form/words';
+import type { FormTexts } from '../form/form-texts';
 
 /** A consumer's configuration in the forms of other tools. */
 export function consumerExports(
   t: Translate,
-  words: FormWords,
+  words: FormTexts,
   stream: string,
   config: ConsumerConfig,
   unknown: readonly UnknownField[],

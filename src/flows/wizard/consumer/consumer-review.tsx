@@ -13,9 +13,9 @@ import { literal, shorten } from '../../../widgets/literal';
 import { Differences } from '../differences';
 import { ExportsPanel } from '../exports-panel';
 import { useFormFrame } from '../form/frame';
-import { KeptUnknown } from '../kept-unknown';
 import { SendPanel } from '../send-panel';
-import type { Progress } from '../wizard-form';
+import { UnknownFieldsNotice } from '../unknown-fields-notice';
+import type { WizardProgress } from '../wizard-form';
 import { consumerExports } from './consumer-exports';
 
 interface ConsumerReviewProps {
@@ -25,7 +25,7 @@ interface ConsumerReviewProps {
   readonly leaveOut: (() => void) | null;
   readonly context: ConsumerContext;
   readonly command: Command;
-  readonly onProgress: (to: Progress) => void;
+  readonly onProgress: (to: WizardProgress) => void;
   readonly href: string;
 }
 
@@ -51,7 +51,7 @@ export function ConsumerReview(props: ConsumerReviewProps) {
         against={edited === null ? 'defaults' : 'present'}
         differences={differences}
       />
-      <KeptUnknown unknown={unknown} leaveOut={leaveOut} />
+      <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
       <ExportsPanel exports={consumerExports(t, words, name, config, unknown, edited !== null)} command={command} />
       <SendPanel
         command={command}

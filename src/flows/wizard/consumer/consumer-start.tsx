@@ -6,11 +6,11 @@ import { useFormFrame } from '../form/frame';
 import { FieldGrid } from '../form/group-list';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
-import type { Beginning } from '../wizard-form';
+import type { InitialConfig } from '../wizard-form';
 
 interface ConsumerStartProps {
   readonly typed: ConsumerConfig;
-  readonly onStart: (beginning: Beginning<typeof consumerFields>) => void;
+  readonly onStart: (beginning: InitialConfig<typeof consumerFields>) => void;
 }
 
 /** Where to begin: a name, then a template or a configuration. */

@@ -10,12 +10,12 @@ import { jsonText } from '../../../domain/config/schema/json-text';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
 import { shownProblems } from '../form/problems';
-import { createSteps, editSteps, type Step } from '../steps';
+import { createSteps, editSteps, type WizardStep } from '../steps';
 import type { WizardForm } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
+import { consumerFormTexts } from './consumer-form-text';
 import { ConsumerReview } from './consumer-review';
-import { consumerWords } from './consumer-words';
-import { DeliveryPicture } from './delivery-picture';
+import { DeliveryPreviewPanel } from './delivery-preview';
 import { useConsumerContext } from './use-consumer-context';
 
 interface ConsumerWizardProps {
@@ -27,9 +27,9 @@ interface ConsumerWizardProps {
   readonly wizard: WizardForm<typeof consumerFields>;
   /** `null`: it is to be made. */
   readonly edited: ConsumerConfig | null;
-  readonly step: Step;
-  readonly hrefOf: (step: Step) => string;
-  readonly onStep: (step: Step) => void;
+  readonly step: WizardStep;
+  readonly hrefOf: (step: WizardStep) => string;
+  readonly onStep: (step: WizardStep) => void;
   /** The first page, where there is one. */
   readonly start?: ReactNode;
   readonly notice?: ReactNode;
@@ -46,7 +46,7 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
   const { title, lead, stream, streamConfig, wizard, edited, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;
   const { t } = useTranslation();
-  const words = useMemo(() => consumerWords(t), [t]);
+  const words = useMemo(() => consumerFormTexts(t), [t]);
   const { context, gaps } = useConsumerContext(stream, streamConfig, edited);
   const { config, faults, unknown, isDone } = wizard;
   const problems = useMemo(
@@ -90,7 +90,7 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
       gaps={gaps}
       start={start}
       review={around?.(review) ?? review}
-      aside={<DeliveryPicture config={effectiveConsumer(config, context)} />}
+      aside={<DeliveryPreviewPanel config={effectiveConsumer(config, context)} />}
     />
   );
 }

@@ -8,16 +8,16 @@ import { paths } from '../../../state/paths';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
-import { KeysFirst } from '../keys-first';
-import { ReadFirst } from '../read-first';
 import { createStep } from '../search';
 import { useNewForm } from '../use-new-form';
-import type { Beginning } from '../wizard-form';
+import { WithDraftKeys } from '../with-draft-keys';
+import { WithInitialData } from '../with-initial-data';
+import type { InitialConfig } from '../wizard-form';
 import { ConsumerStart } from './consumer-start';
 import { ConsumerWizard } from './consumer-wizard';
 
 /** What most clients mean: without it the server takes none, whatever their libraries call their default. */
-const empty: Beginning<typeof consumerFields> = {
+const empty: InitialConfig<typeof consumerFields> = {
   config: { ...defaults(consumerFields), ackPolicy: 'explicit' },
   unknown: [],
 };
@@ -28,13 +28,13 @@ export function CreateConsumer({ stream }: { readonly stream: StreamKey }) {
   const { account, name } = streamPlace(stream);
   const title = t('wizard:consumer.create', { stream: shorten(literal(name), 60) });
   return (
-    <ReadFirst key={stream} ask="streamConfig" args={{ stream }} account={account} title={title}>
+    <WithInitialData key={stream} ask="streamConfig" args={{ stream }} account={account} title={title}>
       {({ config }) => (
-        <KeysFirst what="consumer" place={stream} title={title}>
+        <WithDraftKeys what="consumer" place={stream} title={title}>
           {(keys) => <Create stream={stream} streamConfig={config} keys={keys} title={title} />}
-        </KeysFirst>
+        </WithDraftKeys>
       )}
-    </ReadFirst>
+    </WithInitialData>
   );
 }
 

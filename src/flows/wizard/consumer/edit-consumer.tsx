@@ -12,13 +12,13 @@ import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
 import { Merge } from '../edit/merge-panels';
 import { OldDraft } from '../edit/old-draft';
-import { ReadAgain } from '../edit/read-again';
+import { RefetchConfig } from '../edit/refetch-config';
 import { useEditForm } from '../edit/use-edit-form';
-import { KeysFirst } from '../keys-first';
-import { ReadFirst } from '../read-first';
 import { editStep } from '../search';
+import { WithDraftKeys } from '../with-draft-keys';
+import { WithInitialData } from '../with-initial-data';
+import { consumerFormTexts } from './consumer-form-text';
 import { ConsumerWizard } from './consumer-wizard';
-import { consumerWords } from './consumer-words';
 
 /** Changes a consumer: `/c/$cluster/streams/$account/$stream/consumers/$consumer/edit`. */
 export function EditConsumer({ consumer }: { readonly consumer: ConsumerKey }) {
@@ -27,21 +27,23 @@ export function EditConsumer({ consumer }: { readonly consumer: ConsumerKey }) {
   const { account } = streamPlace(stream);
   const title = t('wizard:consumer.edit', { name: shorten(literal(name), 60) });
   return (
-    <ReadFirst key={consumer} ask="streamConfig" args={{ stream }} account={account} title={title}>
+    <WithInitialData key={consumer} ask="streamConfig" args={{ stream }} account={account} title={title}>
       {({ config }) => (
-        <ReadFirst ask="consumerDetail" args={{ consumer }} account={account} title={title}>
+        <WithInitialData ask="consumerDetail" args={{ consumer }} account={account} title={title}>
           {(detail) => (
-            <KeysFirst what="edit consumer" place={consumer} title={title}>
-              {(keys) => <Edit consumer={consumer} streamConfig={config} detail={detail} keys={keys} title={title} />}
-            </KeysFirst>
+            <WithDraftKeys what="edit consumer" place={consumer} title={title}>
+              {(keys) => (
+                <EditConsumerForm consumer={consumer} streamConfig={config} detail={detail} keys={keys} title={title} />
+              )}
+            </WithDraftKeys>
           )}
-        </ReadFirst>
+        </WithInitialData>
       )}
-    </ReadFirst>
+    </WithInitialData>
   );
 }
 
-interface EditProps {
+interface EditConsumerFormProps {
   readonly consumer: ConsumerKey;
   readonly streamConfig: StreamConfig;
   readonly detail: ConsumerInfoResult;
@@ -49,11 +51,11 @@ interface EditProps {
   readonly title: string;
 }
 
-function Edit({ consumer, streamConfig, detail, keys, title }: EditProps) {
+function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditConsumerFormProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const [{ step }, set] = usePageSearch(editStep);
-  const words = useMemo(() => consumerWords(t), [t]);
+  const words = useMemo(() => consumerFormTexts(t), [t]);
   const wizard = useEditForm(consumerFields, detail, keys, step === 'review');
   const { present } = wizard;
   const [first] = useState(streamConfig);
@@ -69,11 +71,11 @@ function Edit({ consumer, streamConfig, detail, keys, title }: EditProps) {
       edited={present.config}
       notice={<OldDraft fields={consumerFields} words={words} keys={keys} wizard={wizard} />}
       around={(review) => (
-        <ReadAgain ask="consumerDetail" args={{ consumer }} onTold={wizard.follow}>
+        <RefetchConfig ask="consumerDetail" args={{ consumer }} onFetched={wizard.follow}>
           <Merge fields={consumerFields} words={words} wizard={wizard}>
             {review}
           </Merge>
-        </ReadAgain>
+        </RefetchConfig>
       )}
       step={step}
       hrefOf={(next) => paths.editConsumer(cluster, place, name, { step: next })}

@@ -10,10 +10,10 @@ import { useInside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
-import { failureWords } from '../failure-words';
+import { failureReasonText } from '../failure-reason';
 
 /** Asked again (ms): somebody else may make a consumer meanwhile. */
-const pause = 30_000;
+const refreshIntervalMs = 30_000;
 
 export interface KnownConsumerContext {
   readonly context: ConsumerContext;
@@ -30,12 +30,12 @@ export function useConsumerContext(
   const { t } = useTranslation();
   const { account, domain } = streamPlace(key);
   const servers = useServers();
-  const consumers = useInside('streamConsumers', { stream: key }, { every: pause });
-  const limits = useInside('accountLimits', { account, domain }, { every: pause });
+  const consumers = useInside('streamConsumers', { stream: key }, { every: refreshIntervalMs });
+  const limits = useInside('accountLimits', { account, domain }, { every: refreshIntervalMs });
   return useMemo(() => {
     const version = lowestVersion(servers.rows);
     const unread = (answer: typeof consumers | typeof limits) =>
-      answer === null ? t('wizard:gap.reading') : answer.ok ? null : failureWords(t, answer.error);
+      answer === null ? t('wizard:gap.reading') : answer.ok ? null : failureReasonText(t, answer.error);
     const [noConsumers, noLimits] = [unread(consumers), unread(limits)];
     return {
       context: {

@@ -3,14 +3,14 @@ import type { ConfigFields, Shape } from '../../../domain/config/schema/field';
 import { Button } from '../../../ui/button';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
+import { describeConfigValue } from '../config-value-text';
 import { FieldTable } from '../field-table';
-import type { FormWords } from '../form/words';
-import { valueWords } from '../value-words';
+import type { FormTexts } from '../form/form-texts';
 import type { EditForm } from './use-edit-form';
 
 interface MergeProps<F extends ConfigFields> {
   readonly fields: F;
-  readonly words: FormWords;
+  readonly words: FormTexts;
   readonly wizard: Pick<EditForm<F>, 'conflicts' | 'meanwhile' | 'choose'>;
   /** The review: shown when nothing is left to be chosen. */
   readonly children: ReactNode;
@@ -21,9 +21,9 @@ export function Merge<F extends ConfigFields>({ fields, words, wizard, children 
   const { t } = useTranslation();
   const { conflicts, choose } = wizard;
   const meanwhile = wizard.meanwhile.filter(({ field }) => !conflicts.some((one) => one.field === field));
-  const said = (field: string, value: unknown) => {
+  const formatValue = (field: string, value: unknown) => {
     const shape: Shape | undefined = fields[field];
-    return shape === undefined ? '' : valueWords(t, words, field, shape, value);
+    return shape === undefined ? '' : describeConfigValue(t, words, field, shape, value);
   };
   return (
     <>
@@ -42,16 +42,16 @@ export function Merge<F extends ConfigFields>({ fields, words, wizard, children 
               field,
               label: words.label(field),
               cells: [
-                said(field, before),
-                <Choice
+                formatValue(field, before),
+                <ConflictChoice
                   key="theirs"
-                  value={said(field, choices.present)}
+                  value={formatValue(field, choices.present)}
                   label={t('wizard:merge.keep')}
                   onChoose={() => choose(field, 'present')}
                 />,
-                <Choice
+                <ConflictChoice
                   key="yours"
-                  value={said(field, choices.typed)}
+                  value={formatValue(field, choices.typed)}
                   label={t('wizard:merge.take')}
                   onChoose={() => choose(field, 'typed')}
                 />,
@@ -68,7 +68,7 @@ export function Merge<F extends ConfigFields>({ fields, words, wizard, children 
             rows={meanwhile.map(({ field, before, after }) => ({
               field: String(field),
               label: words.label(String(field)),
-              cells: [said(String(field), before), said(String(field), after)],
+              cells: [formatValue(String(field), before), formatValue(String(field), after)],
             }))}
           />
         </Panel>
@@ -78,13 +78,13 @@ export function Merge<F extends ConfigFields>({ fields, words, wizard, children 
   );
 }
 
-interface ChoiceProps {
+interface ConflictChoiceProps {
   readonly value: string;
   readonly label: string;
   readonly onChoose: () => void;
 }
 
-function Choice({ value, label, onChoose }: ChoiceProps) {
+function ConflictChoice({ value, label, onChoose }: ConflictChoiceProps) {
   return (
     <span className="flex flex-col items-start gap-1.5">
       {value}

@@ -7,14 +7,14 @@ import { formatMoment } from '../../../ui/locale';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { literal } from '../../../widgets/literal';
+import { describeConfigValue } from '../config-value-text';
 import { FieldTable } from '../field-table';
-import type { FormWords } from '../form/words';
-import { valueWords } from '../value-words';
+import type { FormTexts } from '../form/form-texts';
 import type { EditForm } from './use-edit-form';
 
 interface OldDraftProps<F extends ConfigFields> {
   readonly fields: F;
-  readonly words: FormWords;
+  readonly words: FormTexts;
   readonly keys: DraftKeys;
   readonly wizard: Pick<EditForm<F>, 'present' | 'take'>;
 }
@@ -43,7 +43,7 @@ export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }
         rows={differing.flatMap(({ field, present: now, typed, draft, isUnread }) => {
           const shape = fields[field];
           if (shape === undefined) return [];
-          const said = (value: unknown) => valueWords(t, words, field, shape, value);
+          const formatValue = (value: unknown) => describeConfigValue(t, words, field, shape, value);
           const label = (
             <label className="flex items-start gap-2">
               <input
@@ -58,7 +58,11 @@ export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }
             </label>
           );
           return [
-            { field, label, cells: [said(now), isUnread && typeof draft === 'string' ? literal(draft) : said(typed)] },
+            {
+              field,
+              label,
+              cells: [formatValue(now), isUnread && typeof draft === 'string' ? literal(draft) : formatValue(typed)],
+            },
           ];
         })}
       />

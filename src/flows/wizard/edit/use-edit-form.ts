@@ -18,12 +18,12 @@ import { relocateUnknownFields } from '../../../domain/config/form/unknown-field
 import { changesBetween, type FieldChange } from '../../../domain/config/schema/diff';
 import type { ConfigFields } from '../../../domain/config/schema/field';
 import { keptDraft, type DraftKeys } from '../../../state/kept-drafts';
-import { useKeeping } from '../use-keeping';
-import type { Beginning, Progress, WizardForm } from '../wizard-form';
+import { useDraftPersistence } from '../use-draft-persistence';
+import type { InitialConfig, WizardForm, WizardProgress } from '../wizard-form';
 
 export interface EditForm<F extends ConfigFields> extends WizardForm<F> {
   /** As it was told last. */
-  readonly present: Beginning<F>;
+  readonly present: InitialConfig<F>;
   /** What others changed since the form was opened. */
   readonly meanwhile: readonly FieldChange<F>[];
   readonly conflicts: readonly EditConflict[];
@@ -31,13 +31,13 @@ export interface EditForm<F extends ConfigFields> extends WizardForm<F> {
   /** Puts drafts of some fields into the form. */
   readonly take: (drafts: Drafts) => void;
   /** What is there now: the edit is carried over to it, unless it was sent. */
-  readonly follow: (told: Beginning<F>) => void;
+  readonly follow: (reported: InitialConfig<F>) => void;
 }
 
 /** What is typed of something that is there, kept for a reload. `isReviewed`: the form is not on screen now. */
 export function useEditForm<F extends ConfigFields>(
   fields: F,
-  first: Beginning<F>,
+  first: InitialConfig<F>,
   keys: DraftKeys,
   isReviewed: boolean,
 ): EditForm<F> {
@@ -50,7 +50,7 @@ export function useEditForm<F extends ConfigFields>(
   const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
   const [{ opened, base }, setGround] = useState<Omit<ConfigEdit<F>, 'drafts'>>(begun);
   const [replaced, setReplaced] = useState<ConfigEdit<F> | null>(null);
-  const [progress, setProgress] = useState<Progress>('typing');
+  const [progress, setProgress] = useState<WizardProgress>('typing');
   // Told apart from what it is made of: the library's types would follow drafts without end.
   const defaultValues: FieldValues = begun.drafts;
   const form = useForm({ defaultValues });
@@ -63,7 +63,7 @@ export function useEditForm<F extends ConfigFields>(
   const { config, faults } = useMemo(() => editedConfig(fields, edit), [fields, edit]);
   const isTouched = useMemo(() => Object.keys(typedFields(fields, edit)).length > 0, [fields, edit]);
   const isDone = progress === 'done';
-  useKeeping(
+  useDraftPersistence(
     useMemo(() => [keys.own], [keys]),
     useMemo(
       () => (isTouched && !isDone ? { ...toSavedEdit(fields, edit), beside: null } : null),
@@ -125,11 +125,11 @@ export function useEditForm<F extends ConfigFields>(
       else replace(next);
     },
     take: (drafts) => replace({ ...edit, drafts: { ...edit.drafts, ...drafts } }),
-    follow: (told) => {
+    follow: (reported) => {
       if (progress !== 'typing') return;
-      const next = rebaseEdit(fields, edit, told.config);
+      const next = rebaseEdit(fields, edit, reported.config);
       if (!deepEqual(next, edit)) put(next);
-      setPresent(keepIdentity(present, { config: told.config, unknown: told.unknown }));
+      setPresent(keepIdentity(present, { config: reported.config, unknown: reported.unknown }));
     },
   };
 }

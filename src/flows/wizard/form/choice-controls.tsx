@@ -6,13 +6,13 @@ import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { ConfigKey, GroupCaption } from './config-key';
 import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type Place } from './notes';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
 
-type Choice = Extract<Shape, { readonly kind: 'choice' }>;
+type ChoiceFieldShape = Extract<Shape, { readonly kind: 'choice' }>;
 
 /** One of some words, each with a line that explains it. */
-export function ChoiceControl({ place, shape }: { readonly place: Place; readonly shape: Choice }) {
+export function ChoiceControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: ChoiceFieldShape }) {
   const { t } = useTranslation();
   const { words, version } = useFormFrame();
   const { value, set } = useDraft(place.path);
@@ -42,7 +42,7 @@ export function ChoiceControl({ place, shape }: { readonly place: Place; readonl
 }
 
 /** A checkbox laid out like `CheckField`, with the configuration key beside its label. */
-export function FlagControl(place: Place) {
+export function FlagControl(place: FormFieldSlot) {
   const id = useId();
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place);

@@ -9,12 +9,12 @@ import { keyValueFields, objectFields } from '../../../domain/config/stream/buck
 import { streamFields } from '../../../domain/config/stream/fields';
 import { speakEnglish } from '../../../testing/words';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { bucketWords } from '../bucket/bucket-words';
-import { consumerWords } from '../consumer/consumer-words';
-import { streamWords } from '../stream/stream-words';
+import { bucketFormTexts } from '../bucket/bucket-form-text';
+import { consumerFormTexts } from '../consumer/consumer-form-text';
+import { streamFormTexts } from '../stream/stream-form-text';
+import type { FormTexts } from './form-texts';
 import { FormFrameProvider } from './frame';
 import { FieldGrid } from './group-list';
-import type { FormWords } from './words';
 
 beforeAll(speakEnglish);
 afterEach(cleanup);
@@ -39,7 +39,7 @@ function keysOf(shape: Shape, prefix = ''): readonly string[] {
 
 interface FormProps {
   readonly fields: ConfigFields;
-  readonly wordsOf: (t: Translate) => FormWords;
+  readonly wordsOf: (t: Translate) => FormTexts;
   readonly isLocked?: boolean;
 }
 
@@ -58,10 +58,10 @@ function Form({ fields, wordsOf, isLocked = false }: FormProps) {
 }
 
 describe.each<[string, ConfigFields, FormProps['wordsOf']]>([
-  ['stream', streamFields, streamWords],
-  ['consumer', consumerFields, consumerWords],
-  ['key-value bucket', keyValueFields, bucketWords],
-  ['object store', objectFields, bucketWords],
+  ['stream', streamFields, streamFormTexts],
+  ['consumer', consumerFields, consumerFormTexts],
+  ['key-value bucket', keyValueFields, bucketFormTexts],
+  ['object store', objectFields, bucketFormTexts],
 ])('the %s wizard', (_, fields, wordsOf) => {
   it.each([false, true])('shows the key of every field, outside its label (locked: %s)', (isLocked) => {
     const { container } = render(<Form fields={fields} wordsOf={wordsOf} isLocked={isLocked} />);
@@ -83,7 +83,7 @@ it.each([
   ['sources', 'textbox', 'API prefix', 'sources[0].external.api'],
 ])('the accessible name in %s is exactly the label', (field, role, name, key) => {
   const fields = Object.fromEntries(Object.entries(streamFields).filter(([one]) => one === field));
-  render(<Form fields={fields} wordsOf={streamWords} />);
+  render(<Form fields={fields} wordsOf={streamFormTexts} />);
   const control = within(screen.getByTestId('wizard-field'));
   expect(control.getByRole(role, { name })).toBeDefined();
   expect(control.getByText(key, { selector: 'code' })).toBeDefined();

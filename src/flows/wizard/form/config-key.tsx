@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useFormFrame } from './frame';
-import type { Place } from './notes';
+import type { FormFieldSlot } from './notes';
 import { keyOfPath } from './path';
 
 /** A field's configuration key. It stays outside the label, so that it is not part of the control's accessible name. */
@@ -14,7 +14,7 @@ export function ConfigKey({ path }: { readonly path: string }) {
 }
 
 /** The visible heading of a fieldset, with its key. The accessible name comes from the fieldset's hidden legend. */
-export function GroupCaption({ place }: { readonly place: Place }) {
+export function GroupCaption({ place }: { readonly place: FormFieldSlot }) {
   return (
     <div className="flex min-w-0 flex-wrap items-baseline gap-x-2">
       <span aria-hidden className="type-label text-text-3">

@@ -4,11 +4,11 @@ import { Button, IconButton } from '../../../ui/button';
 import { TextField } from '../../../ui/field';
 import { useTranslation } from '../../../ui/translate';
 import { GroupCaption } from './config-key';
-import { NoteLines, useNotes, type Place } from './notes';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
 
 /** Names and texts of the user's own, a row each. */
-export function EntriesControl(place: Place) {
+export function EntriesControl(place: FormFieldSlot) {
   const { t } = useTranslation();
   const { fields, append, remove } = useFieldArray({ name: place.path });
   const notes = useNotes(place, true);

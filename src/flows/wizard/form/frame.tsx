@@ -3,13 +3,13 @@ import type { Limit } from '../../../domain/base/count';
 import type { Version } from '../../../domain/base/version';
 import type { ConfigFields, EditRestriction } from '../../../domain/config/schema/field';
 import { invariant } from '../../../lib/invariant';
+import type { FormTexts } from './form-texts';
 import type { ShownProblem } from './problems';
-import type { FormWords } from './words';
 
 /** What every control of a form needs to know. */
 export interface FormFrame {
   readonly fields: ConfigFields;
-  readonly words: FormWords;
+  readonly words: FormTexts;
   readonly problems: readonly ShownProblem[];
   /** Fields that cannot be changed, and why. */
   readonly locks: ReadonlyMap<string, EditRestriction>;

@@ -7,7 +7,7 @@ import { fieldOf } from './path';
 import { problemsAt, type ShownProblem } from './problems';
 
 /** What a control of one place of the form is drawn with. */
-export interface Place {
+export interface FormFieldSlot {
   readonly path: string;
   readonly shape: Shape;
   readonly label: string;
@@ -15,7 +15,7 @@ export interface Place {
 }
 
 /** What is said of a place, apart from its value. */
-export interface PlaceNotes {
+export interface FormFieldNotes {
   readonly error: string | undefined;
   readonly warnings: readonly ShownProblem[];
   readonly isLocked: boolean;
@@ -24,7 +24,7 @@ export interface PlaceNotes {
 }
 
 /** `whole`: the control is that of all places below it as well, as for a list of lines. */
-export function useNotes({ path, shape, help }: Place, whole = false): PlaceNotes {
+export function useNotes({ path, shape, help }: FormFieldSlot, whole = false): FormFieldNotes {
   const { t } = useTranslation();
   const { problems, locks, fields, version, isTouched } = useFormFrame();
   const own = isTouched ? problemsAt(problems, path, whole) : [];
@@ -49,7 +49,7 @@ function problemText(t: Translate, { text, code }: ShownProblem): string {
 }
 
 /** Below a control. Inline elements only: it stands within a paragraph. */
-export function NoteLines({ notes, read }: { readonly notes: PlaceNotes; readonly read?: string | null }) {
+export function NoteLines({ notes, read }: { readonly notes: FormFieldNotes; readonly read?: string | null }) {
   return (
     <>
       {read !== null && read !== undefined && <span className="block text-text-2">{read}</span>}

@@ -1,6 +1,6 @@
 import type { Shape, Shapes } from '../../../domain/config/schema/field';
 import type { Translate } from '../../../ui/translate';
-import type { FormWords } from './words';
+import type { FormTexts } from './form-texts';
 
 /** The field of the catalogue that a dotted path begins with. */
 export function fieldOf(path: string): string {
@@ -8,7 +8,7 @@ export function fieldOf(path: string): string {
 }
 
 /** What a place in the form is called, from the outside in: `Sources 2 › Stream`. */
-export function labelOfPath(t: Translate, fields: Shapes, words: FormWords, path: string): string {
+export function labelOfPath(t: Translate, fields: Shapes, words: FormTexts, path: string): string {
   const [key = '', ...rest] = path.split('.');
   const shape = fields[key];
   if (shape === undefined) return path;

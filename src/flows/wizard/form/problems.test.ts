@@ -5,7 +5,7 @@ import { validateStream } from '../../../domain/config/stream/validate';
 import { source } from '../../../testing/asset-config/sources';
 import { englishWords } from '../../../testing/words';
 import type { Translate } from '../../../ui/translate';
-import { streamWords } from '../stream/stream-words';
+import { streamFormTexts } from '../stream/stream-form-text';
 import { shownProblems } from './problems';
 
 let t: Translate;
@@ -21,7 +21,7 @@ it('a subject that seven streams take is one problem', () => {
   }));
   const config = streamConfig({ name: 'S', subjects: ['free', 'taken.>'] });
   const found = validateStream(config, { version: null, streams, limits: null, room: null, edited: null });
-  const [problem, ...others] = shownProblems(t, streamFields, streamWords(t), [], found);
+  const [problem, ...others] = shownProblems(t, streamFields, streamFormTexts(t), [], found);
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ paths: ['subjects.1'], code: 10065 });
   expect(problem?.text).toContain('with stream A (');
@@ -37,7 +37,7 @@ it('a size that two sources exceed is one problem, too', () => {
   }));
   const config = streamConfig({ name: 'S', maxMsgSize: 1024, sources });
   const found = validateStream(config, { version: null, streams, limits: null, room: null, edited: null });
-  expect(shownProblems(t, streamFields, streamWords(t), [], found)).toMatchObject([
+  expect(shownProblems(t, streamFields, streamFormTexts(t), [], found)).toMatchObject([
     { id: 'maxMsgSize sourceMessageSize', paths: ['maxMsgSize', 'sources.0.name', 'sources.1.name'] },
   ]);
 });

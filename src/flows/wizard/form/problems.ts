@@ -3,8 +3,8 @@ import type { Shapes } from '../../../domain/config/schema/field';
 import type { ProblemParameter } from '../../../domain/config/schema/problem';
 import { joinSentences } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
+import type { FormTexts } from './form-texts';
 import { labelOfPath } from './path';
-import type { FormWords } from './words';
 
 /** Something that is wrong, or worth a thought, as it is shown. */
 export interface ShownProblem {
@@ -35,7 +35,7 @@ interface AnyProblem {
 export function shownProblems(
   t: Translate,
   fields: Shapes,
-  words: FormWords,
+  words: FormTexts,
   faults: readonly DraftFault[],
   problems: readonly AnyProblem[],
 ): readonly ShownProblem[] {

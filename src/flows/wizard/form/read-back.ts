@@ -19,23 +19,23 @@ export function readBack(shape: Shape, typed: string): string | null {
   switch (shape.kind) {
     case 'byteLimit': {
       const read = parseBytes(text);
-      return read.ok ? bytesWords(read.value) : null;
+      return read.ok ? describeBytes(read.value) : null;
     }
     case 'limit':
     case 'count': {
       const read = parseCount(text);
-      const words = read.ok ? formatCount(read.value) : null;
-      return words === text ? null : words;
+      const readable = read.ok ? formatCount(read.value) : null;
+      return readable === text ? null : readable;
     }
     case 'duration': {
       const read = parseDuration(text);
-      return read.ok ? durationWords(read.value) : null;
+      return read.ok ? describeDuration(read.value) : null;
     }
     case 'durations': {
       const read = wordsOf(text).map(parseDuration);
       return read.every((one) => one.ok)
         ? formatList(
-            read.map(({ value }) => durationWords(value)),
+            read.map(({ value }) => describeDuration(value)),
             'comma',
           )
         : null;
@@ -59,23 +59,23 @@ export function readBack(shape: Shape, typed: string): string | null {
 }
 
 /** `10 GiB · 10,737,418,240 B` */
-export function bytesWords(bytes: Count): string {
+export function describeBytes(bytes: Count): string {
   const reading = readBytes(bytes);
-  const words = textOf(reading);
-  return words === reading.exact ? words : joinFacts([words, reading.exact]);
+  const readable = textOf(reading);
+  return readable === reading.exact ? readable : joinFacts([readable, reading.exact]);
 }
 
-export function durationWords(ns: Count): string {
+export function describeDuration(ns: Count): string {
   // What is rounded away in words is kept by the text that can be typed again.
-  const words = formatDuration(approximate(ns) / 1e6);
+  const readable = formatDuration(approximate(ns) / 1e6);
   const exact = durationText(ns);
   // `1.0 s` and `5 min` say what `1s` and `5m` do.
-  const same = words.replaceAll(' ', '').replace('.0', '').replace('min', 'm') === exact;
-  return same ? words : joinFacts([words, exact]);
+  const same = readable.replaceAll(' ', '').replace('.0', '').replace('min', 'm') === exact;
+  return same ? readable : joinFacts([readable, exact]);
 }
 
 /** What a server takes for a field that is left empty, in the unit of the field. */
-export function standsFor(shape: Shape, value: Count): string {
+export function formatServerDefault(shape: Shape, value: Count): string {
   return shape.kind === 'duration'
     ? durationText(value)
     : shape.kind === 'byteLimit'

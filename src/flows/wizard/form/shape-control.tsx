@@ -10,16 +10,16 @@ import { ChoiceControl, FlagControl } from './choice-controls';
 import { GroupCaption } from './config-key';
 import { EntriesControl } from './entries-control';
 import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type Place } from './notes';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { LinesControl, TextControl } from './text-controls';
 import { UnitControl } from './unit-control';
 import { usePart } from './use-draft';
 
-type Part = Extract<Shape, { readonly kind: 'part' }>;
-type Parts = Extract<Shape, { readonly kind: 'parts' }>;
+type PartFieldShape = Extract<Shape, { readonly kind: 'part' }>;
+type PartListFieldShape = Extract<Shape, { readonly kind: 'parts' }>;
 
 /** The control for a field, by what the field holds. */
-export function ShapeControl({ place }: { readonly place: Place }) {
+export function ShapeControl({ place }: { readonly place: FormFieldSlot }) {
   const { shape } = place;
   switch (shape.kind) {
     case 'name':
@@ -50,12 +50,12 @@ export function ShapeControl({ place }: { readonly place: Place }) {
 }
 
 /** Fields that belong together, and may be absent as a whole. */
-function PartControl({ place, shape }: { readonly place: Place; readonly shape: Part }) {
+function PartControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: PartFieldShape }) {
   const { t } = useTranslation();
   const { value, set } = usePart(place.path);
   const notes = useNotes(place);
-  const isThere = isRecord(value);
-  const action = t(isThere ? 'wizard:remove' : 'wizard:add');
+  const isPresent = isRecord(value);
+  const action = t(isPresent ? 'wizard:remove' : 'wizard:add');
   return (
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
       <legend className="sr-only">{place.label}</legend>
@@ -65,13 +65,13 @@ function PartControl({ place, shape }: { readonly place: Place; readonly shape: 
           size="small"
           data-field={place.path}
           aria-label={withLabel(action, place.label)}
-          onClick={() => set(isThere ? null : blankDrafts(shape.fields))}
+          onClick={() => set(isPresent ? null : blankDrafts(shape.fields))}
         >
-          {isThere ? <X size={14} aria-hidden /> : <Plus size={14} aria-hidden />}
+          {isPresent ? <X size={14} aria-hidden /> : <Plus size={14} aria-hidden />}
           {action}
         </Button>
       </div>
-      {isThere && <PartFields path={place.path} shape={shape} />}
+      {isPresent && <PartFields path={place.path} shape={shape} />}
       <div className="type-small text-text-3">
         {notes.error !== undefined && <p className="text-crit-ink">{notes.error}</p>}
         <NoteLines notes={notes} />
@@ -81,7 +81,7 @@ function PartControl({ place, shape }: { readonly place: Place; readonly shape: 
 }
 
 /** Several of them, in order. */
-function PartsControl({ place, shape }: { readonly place: Place; readonly shape: Parts }) {
+function PartsControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: PartListFieldShape }) {
   const { t } = useTranslation();
   const { fields, append, remove } = useFieldArray({ name: place.path });
   const notes = useNotes(place);
@@ -117,7 +117,7 @@ function PartsControl({ place, shape }: { readonly place: Place; readonly shape:
   );
 }
 
-function PartFields({ path, shape }: { readonly path: string; readonly shape: Part | Parts }) {
+function PartFields({ path, shape }: { readonly path: string; readonly shape: PartFieldShape | PartListFieldShape }) {
   const { words } = useFormFrame();
   return (
     <div className="@container border-l border-line-strong pl-3">

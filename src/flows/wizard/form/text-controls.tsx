@@ -3,11 +3,11 @@ import { TextArea, TextField } from '../../../ui/field';
 import { literal } from '../../../widgets/literal';
 import { WithConfigKey } from './config-key';
 import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type Place } from './notes';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
 
 /** A name, a text or one subject. */
-export function TextControl(place: Place) {
+export function TextControl(place: FormFieldSlot) {
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place);
   const list = useId();
@@ -29,7 +29,7 @@ export function TextControl(place: Place) {
       />
       {names.length > 0 && (
         <datalist id={list}>
-          {offeredFor(typed, names).map((one) => (
+          {suggestionsFor(typed, names).map((one) => (
             <option key={one} value={one} label={literal(one)} />
           ))}
         </datalist>
@@ -39,17 +39,17 @@ export function TextControl(place: Place) {
 }
 
 /** Names offered at once: an account may have ten thousand. */
-const mostOffered = 200;
+const maxSuggestions = 200;
 
 /** Those that hold what is typed, in any case of letters; none when it is one of them. */
-function offeredFor(typed: string, names: readonly string[]): readonly string[] {
+function suggestionsFor(typed: string, names: readonly string[]): readonly string[] {
   const wanted = typed.trim().toLowerCase();
   if (names.includes(typed)) return [];
-  return names.filter((name) => name.toLowerCase().includes(wanted)).slice(0, mostOffered);
+  return names.filter((name) => name.toLowerCase().includes(wanted)).slice(0, maxSuggestions);
 }
 
 /** A list, one entry a line: so that fifty subjects are pasted at once. */
-export function LinesControl(place: Place) {
+export function LinesControl(place: FormFieldSlot) {
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place, true);
   const lines = textOf(value).split('\n').length;

@@ -4,12 +4,12 @@ import { TextField } from '../../../ui/field';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { WithConfigKey } from './config-key';
 import { useFormFrame } from './frame';
-import { NoteLines, useNotes, type Place } from './notes';
-import { readBack, standsFor } from './read-back';
+import { NoteLines, useNotes, type FormFieldSlot } from './notes';
+import { formatServerDefault, readBack } from './read-back';
 import { textOf, useDraft } from './use-draft';
 
 /** A number with its unit, as it is typed, and shown back as it is understood. */
-export function UnitControl(place: Place) {
+export function UnitControl(place: FormFieldSlot) {
   const { t } = useTranslation();
   const { fields, filledIn = {} } = useFormFrame();
   const { value, set } = useDraft(place.path);
@@ -36,7 +36,7 @@ export function UnitControl(place: Place) {
 
 /** What an empty field stands for. */
 function placeholderOf(t: Translate, shape: Shape, serverDefault: Limit | undefined): string {
-  if (serverDefault !== undefined && serverDefault !== 'unlimited') return standsFor(shape, serverDefault);
+  if (serverDefault !== undefined && serverDefault !== 'unlimited') return formatServerDefault(shape, serverDefault);
   switch (shape.kind) {
     case 'limit':
     case 'byteLimit':

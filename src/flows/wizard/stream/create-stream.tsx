@@ -11,16 +11,16 @@ import { Page } from '../../../ui/page';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
-import { KeysFirst } from '../keys-first';
-import { ReadFirst } from '../read-first';
 import { createSearch } from '../search';
 import { useNewForm } from '../use-new-form';
-import type { Beginning } from '../wizard-form';
+import { WithDraftKeys } from '../with-draft-keys';
+import { WithInitialData } from '../with-initial-data';
+import type { InitialConfig } from '../wizard-form';
 import { AccountChoice } from './account-choice';
 import { StreamStart } from './stream-start';
 import { StreamWizard } from './stream-wizard';
 
-type StreamBeginning = Beginning<typeof streamFields>;
+type StreamBeginning = InitialConfig<typeof streamFields>;
 
 const empty: StreamBeginning = { config: defaults(streamFields), unknown: [] };
 
@@ -42,14 +42,14 @@ export function CreateStream() {
   const place = [domain, account].join('\n');
   if (from === '')
     return (
-      <KeysFirst what="stream" place={place} title={title}>
-        {(keys) => <Wizard beginning={empty} keys={keys} />}
-      </KeysFirst>
+      <WithDraftKeys what="stream" place={place} title={title}>
+        {(keys) => <NewStreamWizard beginning={empty} keys={keys} />}
+      </WithDraftKeys>
     );
   const origin = { domain: domainName(fromDomain), account: accountId(fromAccount), name: streamName(from) };
   const key = streamKey(origin.domain, origin.account, origin.name);
   return (
-    <ReadFirst
+    <WithInitialData
       key={`${place}\n${key}`}
       ask="streamConfig"
       args={{ stream: key }}
@@ -57,31 +57,31 @@ export function CreateStream() {
       title={title}
     >
       {(detail) => (
-        <KeysFirst what="copy" place={`${place}\n${key}`} title={title}>
-          {(keys) => <Copy detail={detail} keys={keys} />}
-        </KeysFirst>
+        <WithDraftKeys what="copy" place={`${place}\n${key}`} title={title}>
+          {(keys) => <DuplicateStreamWizard detail={detail} keys={keys} />}
+        </WithDraftKeys>
       )}
-    </ReadFirst>
+    </WithInitialData>
   );
 }
 
-interface CopyProps {
+interface DuplicateStreamWizardProps {
   readonly detail: StreamConfigResult;
   readonly keys: DraftKeys;
 }
 
 /** Everything but its name. */
-function Copy({ detail, keys }: CopyProps) {
+function DuplicateStreamWizard({ detail, keys }: DuplicateStreamWizardProps) {
   const beginning = useMemo(() => ({ config: { ...detail.config, name: '' }, unknown: detail.unknown }), [detail]);
-  return <Wizard beginning={beginning} keys={keys} />;
+  return <NewStreamWizard beginning={beginning} keys={keys} />;
 }
 
-interface WizardProps {
+interface NewStreamWizardProps {
   readonly beginning: StreamBeginning;
   readonly keys: DraftKeys;
 }
 
-function Wizard({ beginning, keys }: WizardProps) {
+function NewStreamWizard({ beginning, keys }: NewStreamWizardProps) {
   const { t } = useTranslation();
   const cluster = useCluster();
   const servers = useServers().rows;
@@ -92,7 +92,7 @@ function Wizard({ beginning, keys }: WizardProps) {
   if (cluster === null) return null;
   const name = cluster.accounts.find(({ id }) => id === account)?.name ?? account;
   const accountText = shorten(literal(name), 40);
-  const members = servers.filter((server) => server.domain === domain && server.metaRole !== 'notMember').length;
+  const peerCount = servers.filter((server) => server.domain === domain && server.metaRole !== 'notMember').length;
   return (
     <StreamWizard
       title={t('wizard:stream.create')}
@@ -113,7 +113,7 @@ function Wizard({ beginning, keys }: WizardProps) {
           account={account}
           domain={domain}
           place={<AccountChoice cluster={cluster} account={account} domain={domain} onChoose={set} />}
-          replicas={members >= 3 ? 3 : 1}
+          replicas={peerCount >= 3 ? 3 : 1}
           name={wizard.config.name}
           onStart={(next) => {
             wizard.replace(next);

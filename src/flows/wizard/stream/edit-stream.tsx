@@ -15,52 +15,58 @@ import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
 import { Merge } from '../edit/merge-panels';
 import { OldDraft } from '../edit/old-draft';
-import { ReadAgain } from '../edit/read-again';
+import { RefetchConfig } from '../edit/refetch-config';
 import { useEditForm } from '../edit/use-edit-form';
-import { KeysFirst } from '../keys-first';
-import { ReadFirst } from '../read-first';
 import { editStep } from '../search';
+import { WithDraftKeys } from '../with-draft-keys';
+import { WithInitialData } from '../with-initial-data';
+import { streamFormTexts } from './stream-form-text';
 import { StreamWizard } from './stream-wizard';
-import { streamWords } from './stream-words';
 
 /** Changes a stream: `/c/$cluster/streams/$account/$stream/edit`. */
 export function EditStream({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const title = t('wizard:stream.edit', { name: shorten(literal(streamPlace(stream).name), 60) });
   return (
-    <ReadFirst key={stream} ask="streamConfig" args={{ stream }} account={streamPlace(stream).account} title={title}>
+    <WithInitialData
+      key={stream}
+      ask="streamConfig"
+      args={{ stream }}
+      account={streamPlace(stream).account}
+      title={title}
+    >
       {(detail) => (
-        <KeysFirst what="edit" place={stream} title={title}>
-          {(keys) => <Edit stream={stream} detail={detail} keys={keys} title={title} />}
-        </KeysFirst>
+        <WithDraftKeys what="edit" place={stream} title={title}>
+          {(keys) => <EditStreamForm stream={stream} detail={detail} keys={keys} title={title} />}
+        </WithDraftKeys>
       )}
-    </ReadFirst>
+    </WithInitialData>
   );
 }
 
-interface EditProps {
+interface EditStreamFormProps {
   readonly stream: StreamKey;
   readonly detail: StreamConfigResult;
   readonly keys: DraftKeys;
   readonly title: string;
 }
 
-function Edit({ stream, detail, keys, title }: EditProps) {
+function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const [{ step }, set] = usePageSearch(editStep);
   const place = streamPlace(stream);
   const model = useStream(stream);
   const consumers = useInside('streamConsumers', { stream });
-  const words = useMemo(() => streamWords(t), [t]);
+  const words = useMemo(() => streamFormTexts(t), [t]);
   const wizard = useEditForm(streamFields, detail, keys, step === 'review');
   const { present } = wizard;
   const [stored, setStored] = useState(detail.stored);
-  const members = membersOf(model ?? null).join('\n');
+  const members = peersOf(model ?? null).join('\n');
   const edited: EditedStream = useMemo(
     () => ({
       config: present.config,
-      members: membersOf(model ?? null),
+      members: peersOf(model ?? null),
       consumers:
         consumers?.ok === true
           ? consumers.value.consumers.map(({ name, config }) => ({
@@ -85,18 +91,18 @@ function Edit({ stream, detail, keys, title }: EditProps) {
       edited={edited}
       notice={<OldDraft fields={streamFields} words={words} keys={keys} wizard={wizard} />}
       around={(review) => (
-        <ReadAgain
+        <RefetchConfig
           ask="streamConfig"
           args={{ stream }}
-          onTold={(told) => {
-            setStored(told.stored);
-            wizard.follow(told);
+          onFetched={(reported) => {
+            setStored(reported.stored);
+            wizard.follow(reported);
           }}
         >
           <Merge fields={streamFields} words={words} wizard={wizard}>
             {review}
           </Merge>
-        </ReadAgain>
+        </RefetchConfig>
       )}
       step={step}
       hrefOf={(next) => paths.editStream(cluster, place, { step: next })}
@@ -114,6 +120,6 @@ function Edit({ stream, detail, keys, title }: EditProps) {
   );
 }
 
-function membersOf(stream: StreamModel | null) {
+function peersOf(stream: StreamModel | null) {
   return (stream?.replicas ?? []).flatMap(({ server }) => (server === null ? [] : [server]));
 }

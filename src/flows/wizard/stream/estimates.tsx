@@ -19,7 +19,7 @@ interface EstimatesProps {
 }
 
 /** Longer than that is no forecast (ms): ten years. */
-const ages = 10 * 365 * 86_400_000;
+const maxForecastMs = 10 * 365 * 86_400_000;
 
 /** Bytes a day at a rate that somebody states, and what that means for the servers. */
 export function Estimates({ config, context }: EstimatesProps) {
@@ -27,12 +27,12 @@ export function Estimates({ config, context }: EstimatesProps) {
   const [rate, setRate] = useState('100');
   const [size, setSize] = useState('1KiB');
   const [perSecond, bytes] = [parseCount(rate), parseBytes(size)];
-  const told =
+  const forecast =
     perSecond.ok && bytes.ok && perSecond.value >= 0 && bytes.value >= 0
       ? estimateStorage(config, { rate: approximate(perSecond.value), size: approximate(bytes.value) })
       : null;
-  const copies = Math.max(Number(config.replicas), 1);
-  const least = leastFree(config, context);
+  const replicaCount = Math.max(Number(config.replicas), 1);
+  const minFreeBytes = leastFree(config, context);
   return (
     <Panel title={t('wizard:estimate.title')}>
       <div className="flex flex-col gap-3" data-testid="wizard-estimate">
@@ -57,22 +57,22 @@ export function Estimates({ config, context }: EstimatesProps) {
             {
               label: t('wizard:estimate.perDay'),
               value:
-                told === null
+                forecast === null
                   ? unknownText
                   : t('wizard:estimate.perDayValue', {
-                      one: bytesText(told.bytesPerDay),
-                      all: bytesText(told.bytesPerDay * copies),
+                      one: bytesText(forecast.bytesPerDay),
+                      all: bytesText(forecast.bytesPerDay * replicaCount),
                     }),
             },
             {
               label: t('wizard:estimate.settled'),
-              value: told === null ? unknownText : whenFull(t, told),
+              value: forecast === null ? unknownText : whenFull(t, forecast),
             },
           ]}
         />
-        {told !== null && least !== null && (
-          <p className={told.settled !== null && told.settled > least ? 'text-warn-ink' : 'text-text-2'}>
-            {capacityNote(t, told, least)}
+        {forecast !== null && minFreeBytes !== null && (
+          <p className={forecast.settled !== null && forecast.settled > minFreeBytes ? 'text-warn-ink' : 'text-text-2'}>
+            {capacityNote(t, forecast, minFreeBytes)}
           </p>
         )}
         <p className="type-small text-text-3">{t('wizard:estimate.perServer')}</p>
@@ -92,7 +92,7 @@ function whenFull(t: Translate, { settled, by, fullAfter, isLimitedPerSubject }:
   const ms = fullAfter * 1000;
   return joinFacts([
     ...facts,
-    ms > ages
+    ms > maxForecastMs
       ? t('wizard:estimate.reachedAfterYears')
       : t('wizard:estimate.reachedAfter', { time: formatDuration(ms) }),
   ]);
@@ -102,13 +102,13 @@ function whenFull(t: Translate, { settled, by, fullAfter, isLimitedPerSubject }:
 function capacityNote(
   t: Translate,
   { settled, bytesPerDay, isLimitedPerSubject }: StorageEstimate,
-  least: number,
+  minFreeBytes: number,
 ): string {
-  const free = bytesText(least);
-  if (settled !== null && settled > least) return t('wizard:estimate.tooMuch', { free });
+  const free = bytesText(minFreeBytes);
+  if (settled !== null && settled > minFreeBytes) return t('wizard:estimate.tooMuch', { free });
   if (settled !== null || isLimitedPerSubject || bytesPerDay <= 0) return t('wizard:estimate.room', { free });
-  const ms = (least / bytesPerDay) * 86_400_000;
-  return ms > ages
+  const ms = (minFreeBytes / bytesPerDay) * 86_400_000;
+  return ms > maxForecastMs
     ? t('wizard:estimate.fullInYears', { free })
     : t('wizard:estimate.fullIn', { free, time: formatDuration(ms) });
 }

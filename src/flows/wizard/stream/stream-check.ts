@@ -2,14 +2,14 @@ import type { DraftFault } from '../../../domain/config/form/draft';
 import { streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
 import type { Translate } from '../../../ui/translate';
+import type { FormTexts } from '../form/form-texts';
 import { shownProblems, type ShownProblem } from '../form/problems';
-import type { FormWords } from '../form/words';
 import type { KnownContext } from './use-stream-context';
 
 /** All that is wrong with what is typed, as far as it is known. */
 export function checkStream(
   t: Translate,
-  words: FormWords,
+  words: FormTexts,
   config: StreamConfig,
   faults: readonly DraftFault[],
   { context, hasAllStreams }: KnownContext,

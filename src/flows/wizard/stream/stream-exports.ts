@@ -10,12 +10,12 @@ import { printable } from '../../../lib/plain-json';
 import { formatList } from '../../../ui/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
-import type { FormWords } from '../form/words';
+import type { FormTexts } from '../form/form-texts';
 
 /** A stream's configuration in the forms of other tools. */
 export function streamExports(
   t: Translate,
-  words: FormWords,
+  words: FormTexts,
   config: StreamConfig,
   unknown: readonly UnknownField[],
   isEdit: boolean,

@@ -14,9 +14,9 @@ import { literal, shorten } from '../../../widgets/literal';
 import { Differences } from '../differences';
 import { ExportsPanel } from '../exports-panel';
 import { useFormFrame } from '../form/frame';
-import { KeptUnknown } from '../kept-unknown';
 import { SendPanel } from '../send-panel';
-import type { Progress } from '../wizard-form';
+import { UnknownFieldsNotice } from '../unknown-fields-notice';
+import type { WizardProgress } from '../wizard-form';
 import { streamExports } from './stream-exports';
 import type { KnownContext } from './use-stream-context';
 
@@ -27,7 +27,7 @@ interface StreamReviewProps {
   readonly known: KnownContext;
   /** The command with the configuration as it will be sent. */
   readonly commandOf: (config: string) => Command;
-  readonly onProgress: (to: Progress) => void;
+  readonly onProgress: (to: WizardProgress) => void;
   /** Where the stream is, or will be. */
   readonly href: string;
 }
@@ -51,7 +51,7 @@ export function StreamReview({ config, unknown, leaveOut, known, commandOf, onPr
         against={edited === null ? 'defaults' : 'present'}
         differences={differences}
       />
-      <KeptUnknown unknown={unknown} leaveOut={leaveOut} />
+      <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
       <ExportsPanel exports={streamExports(t, words, config, unknown, edited !== null)} command={command} />
       <SendPanel
         command={command}

@@ -13,7 +13,7 @@ import { useFormFrame } from '../form/frame';
 import { FieldGrid } from '../form/group-list';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
-import type { Beginning } from '../wizard-form';
+import type { InitialConfig } from '../wizard-form';
 
 interface StreamStartProps {
   readonly account: string;
@@ -24,7 +24,7 @@ interface StreamStartProps {
   readonly replicas: number;
   /** As it is typed. */
   readonly name: string;
-  readonly onStart: (beginning: Beginning<typeof streamFields>) => void;
+  readonly onStart: (beginning: InitialConfig<typeof streamFields>) => void;
 }
 
 /** Where to begin: a name, then a template, a configuration, or a stream that is there. */
@@ -86,7 +86,7 @@ function filled(template: Template, typed: string, replicas: number): StreamConf
 }
 
 /** Streams offered in one list; every stream's page has a button of its own. */
-const most = 1_000;
+const maxStreamsListed = 1_000;
 
 /** A stream of any account: opens this wizard with its configuration. */
 function Duplicate({ account, domain }: { readonly account: string; readonly domain: string }) {
@@ -102,7 +102,7 @@ function Duplicate({ account, domain }: { readonly account: string; readonly dom
         value=""
         options={[
           { value: '', label: t('wizard:start.duplicateChoose') },
-          ...rows.slice(0, most).map((stream) => ({
+          ...rows.slice(0, maxStreamsListed).map((stream) => ({
             value: String(stream.key),
             label: shorten(`${literal(stream.accountName)} / ${literal(stream.name)}`, 80),
           })),

@@ -6,15 +6,15 @@ import type { EditedStream } from '../../../domain/config/stream/context';
 import { effectiveIn } from '../../../domain/config/stream/effective';
 import { streamConfig, streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
-import { createSteps, editSteps, type Step } from '../steps';
+import { createSteps, editSteps, type WizardStep } from '../steps';
 import type { WizardForm } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
 import { Estimates } from './estimates';
-import { originsFor } from './origins';
 import { PlacementPreview } from './placement-preview';
 import { checkStream, essentialsOf } from './stream-check';
+import { streamFormTexts } from './stream-form-text';
 import { StreamReview } from './stream-review';
-import { streamWords } from './stream-words';
+import { upstreamSuggestions } from './upstream-suggestions';
 import { useStreamContext } from './use-stream-context';
 
 interface StreamWizardProps {
@@ -25,9 +25,9 @@ interface StreamWizardProps {
   readonly wizard: WizardForm<typeof streamFields>;
   /** `null`: it is to be made. */
   readonly edited: EditedStream | null;
-  readonly step: Step;
-  readonly hrefOf: (step: Step) => string;
-  readonly onStep: (step: Step) => void;
+  readonly step: WizardStep;
+  readonly hrefOf: (step: WizardStep) => string;
+  readonly onStep: (step: WizardStep) => void;
   /** The first page, where there is one. */
   readonly start?: ReactNode;
   readonly notice?: ReactNode;
@@ -44,7 +44,7 @@ export function StreamWizard(props: StreamWizardProps) {
   const { title, lead, account, domain, wizard, edited, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;
   const { t } = useTranslation();
-  const words = useMemo(() => streamWords(t), [t]);
+  const words = useMemo(() => streamFormTexts(t), [t]);
   const known = useStreamContext(account, domain, edited);
   const { config, faults, unknown, isDone } = wizard;
   const { context } = known;
@@ -85,7 +85,7 @@ export function StreamWizard(props: StreamWizardProps) {
         version: context.version,
         isTouched: wizard.isTouched,
         filledIn: { duplicateWindow: effectiveIn(context, plain).duplicateWindow },
-        suggestions: (path) => originsFor(path, config, context),
+        suggestions: (path) => upstreamSuggestions(path, config, context),
       }}
       essentials={essentialsOf(wizard.base)}
       gaps={known.gaps}

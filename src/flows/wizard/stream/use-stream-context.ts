@@ -8,12 +8,12 @@ import { useInside, type Inside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { failureWords } from '../failure-words';
+import { failureReasonText } from '../failure-reason';
 
 /** Asked again (ms): somebody else may make a stream meanwhile. */
-const pause = 30_000;
+const refreshIntervalMs = 30_000;
 /** Accounts with more streams are asked once: each question is answered by the leaders of all of them. */
-const many = 1_000;
+const largeAccountStreams = 1_000;
 
 export interface KnownContext {
   readonly context: StreamContext;
@@ -29,10 +29,10 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
   const servers = useServers();
   const connectedTo = useStatus()?.connectedTo ?? null;
   const [isLarge, setLarge] = useState(false);
-  const streams = useInside('accountStreams', { account, domain }, isLarge ? {} : { every: pause });
-  const isMany = streams?.ok === true && streams.value.streams.length > many;
-  if (isMany !== isLarge) setLarge(isMany);
-  const limits = useInside('accountLimits', { account, domain }, { every: pause });
+  const streams = useInside('accountStreams', { account, domain }, isLarge ? {} : { every: refreshIntervalMs });
+  const hasManyStreams = streams?.ok === true && streams.value.streams.length > largeAccountStreams;
+  if (hasManyStreams !== isLarge) setLarge(hasManyStreams);
+  const limits = useInside('accountLimits', { account, domain }, { every: refreshIntervalMs });
   return useMemo(() => {
     const rows = servers.rows;
     const room: PlacementScope = {
@@ -63,12 +63,12 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
 
 function streamGaps(t: Translate, streams: Inside<'accountStreams'> | null): readonly string[] {
   if (streams === null) return [withLabel(t('wizard:gap.streams'), t('wizard:gap.reading'))];
-  if (!streams.ok) return [withLabel(t('wizard:gap.streams'), failureWords(t, streams.error))];
+  if (!streams.ok) return [withLabel(t('wizard:gap.streams'), failureReasonText(t, streams.error))];
   const missing = streams.value.total - streams.value.streams.length;
   return streams.value.complete ? [] : [t('wizard:gap.streamsPartly', { count: Math.max(missing, 1) })];
 }
 
 function limitGaps(t: Translate, limits: Inside<'accountLimits'> | null): readonly string[] {
   if (limits === null) return [withLabel(t('wizard:gap.limits'), t('wizard:gap.reading'))];
-  return limits.ok ? [] : [withLabel(t('wizard:gap.limits'), failureWords(t, limits.error))];
+  return limits.ok ? [] : [withLabel(t('wizard:gap.limits'), failureReasonText(t, limits.error))];
 }

@@ -1,0 +1,180 @@
+import type { AssetEffect } from '../domain/actions/commands/asset-commands';
+import type { Command, Effect } from '../domain/actions/commands/command';
+import type { ConfigChange, ConfigProblem } from '../domain/config/schema/compare-config';
+import { formatExact, formatMoment } from '../ui/locale';
+import type { Translate } from '../ui/translate';
+import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
+import { literal, shorten } from '../widgets/literal';
+import { nameList } from './name-list';
+
+/** Names, fields and changes written out before the rest is counted. */
+const maxItemsShown = 12;
+/** Characters of one value. */
+const maxValueLength = 120;
+
+type EffectOf<Kind extends AssetEffect['kind']> = Extract<AssetEffect, { readonly kind: Kind }>;
+
+/** Is something lost that nothing brings back? Then a name or a number is typed first. */
+export function losesMessages(command: Command, effect: Effect): boolean {
+  if (effect.kind === 'messagesGo') return true;
+  if (effect.kind === 'messageGoes') return command.kind === 'messageDelete' && command.erase;
+  if (effect.kind === 'consumerGoes') return effect.ackPending !== 0 || effect.ofInterest;
+  return effect.kind === 'streamChanges' && (effect.seals || effect.messages !== 0);
+}
+
+/** What will be different inside an account, sentence by sentence. */
+export function describeAssetEffect(t: Translate, command: Command, effect: AssetEffect): readonly string[] {
+  switch (effect.kind) {
+    case 'streamComes':
+      return [
+        ...describeProblems(t, effect.problems),
+        ...(effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : []),
+        ...(effect.candidates.length > 0
+          ? [t('effects:streamPlaced', { candidates: nameList(effect.candidates, maxItemsShown) })]
+          : []),
+      ];
+    case 'streamChanges':
+      return describeStreamUpdate(t, effect);
+    case 'messagesGo':
+      return describePurge(t, effect);
+    case 'messageGoes':
+      return describeMessageDelete(t, command, effect);
+    case 'consumerComes':
+      return [...describeProblems(t, effect.problems), t('effects:consumerCreate')];
+    case 'consumerChanges':
+      return [
+        ...describeProblems(t, effect.problems),
+        ...describeChanges(t, effect.changes),
+        t('effects:consumerUpdate'),
+      ];
+    case 'consumerGoes':
+      return describeConsumerDelete(t, effect);
+    case 'consumerPauses':
+      return describePause(t, command, effect);
+    case 'consumerResets':
+      return describeReset(t, effect);
+    case 'consumerUnpins':
+      return describeUnpin(t, command, effect);
+  }
+}
+
+function describeProblems(t: Translate, problems: readonly ConfigProblem[]): readonly string[] {
+  if (problems.length === 0) return [];
+  const fields = [...new Set(problems.map(({ field }) => field))].filter((field) => field !== '');
+  return fields.length === 0
+    ? [t('effects:notJson')]
+    : [t('effects:problems', { fields: nameList(fields, maxItemsShown) })];
+}
+
+function describeChanges(t: Translate, changes: readonly ConfigChange[]): readonly string[] {
+  const rest = changes.length - maxItemsShown;
+  const finals = changes.filter(({ isFinal }) => isFinal).map(({ field }) => field);
+  return [
+    ...changes.slice(0, maxItemsShown).map((change) => changeText(t, change)),
+    ...(rest > 0 ? [t('effects:moreChanges', { count: rest })] : []),
+    ...(finals.length > 0 ? [t('effects:final', { fields: nameList(finals, maxItemsShown) })] : []),
+  ];
+}
+
+function changeText(t: Translate, { field, before, after }: ConfigChange): string {
+  const value = (text: string | null) => literal(shorten(text ?? unknownText, maxValueLength));
+  const values = { field: literal(field), before: value(before), after: value(after) };
+  if (before === null) return t('effects:changeFromDefault', values);
+  return t(after === null ? 'effects:changeToDefault' : 'effects:change', values);
+}
+
+function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): readonly string[] {
+  const { messages } = effect;
+  const lost =
+    messages === 0
+      ? []
+      : messages === null
+        ? [t('effects:deletesSome')]
+        : [t('effects:deletesCounted', { count: messages })];
+  return [
+    ...describeProblems(t, effect.problems),
+    ...(effect.seals ? [t('effects:sealed')] : []),
+    ...lost,
+    ...describeChanges(t, effect.changes),
+    ...(effect.moves ? [t('effects:moves')] : []),
+  ];
+}
+
+function describePurge(t: Translate, effect: EffectOf<'messagesGo'>): readonly string[] {
+  const { messages, isExact, before, consumers } = effect;
+  if (before === null) return [];
+  const of = formatCount(before.messages);
+  return [
+    messages === null
+      ? t('effects:purgeUncounted', { of })
+      : t(isExact ? 'effects:purge' : 'effects:purgeAtMost', { count: messages, of }),
+    t('effects:purgeThen'),
+    ...(consumers === null || consumers === 0 ? [] : [t('effects:purgeConsumers', { count: consumers })]),
+  ];
+}
+
+function describeMessageDelete(
+  t: Translate,
+  command: Command,
+  { message }: EffectOf<'messageGoes'>,
+): readonly string[] {
+  if (message === null || command.kind !== 'messageDelete') return [];
+  const time = formatExact(Date.parse(message.time));
+  return [
+    t('effects:message', {
+      subject: literal(shorten(message.subject, maxValueLength)),
+      time,
+      bytes: formatBytes(message.bytes),
+    }),
+    t(command.erase ? 'effects:messageErase' : 'effects:messageKeep'),
+  ];
+}
+
+function describeConsumerDelete(t: Translate, effect: EffectOf<'consumerGoes'>): readonly string[] {
+  const { ackPending, pending, waiting, isBound, ofInterest } = effect;
+  const counts = {
+    ackPending: formatCount(ackPending),
+    pending: formatCount(pending),
+    waiting: formatCount(waiting),
+  };
+  return [
+    t(ofInterest ? 'effects:consumerDeleteInterest' : 'effects:consumerDelete'),
+    ackPending === null ? t('effects:consumerUnread') : t('effects:consumerDeleteCounts', counts),
+    ...(isBound ? [t('effects:consumerBound')] : []),
+    t('effects:consumerRecreated'),
+  ];
+}
+
+function describePause(t: Translate, command: Command, effect: EffectOf<'consumerPauses'>): readonly string[] {
+  if (command.kind !== 'consumerPause') return [];
+  const { pausedUntil, left, pending } = effect;
+  const paused = pausedUntil === null ? [] : [t('effects:consumerPausedUntil', { until: formatMoment(pausedUntil) })];
+  if (command.until === null) return [...paused, t('effects:consumerResume', { pending: formatCount(pending) })];
+  return [
+    t('effects:consumerPause', { until: formatExact(command.until) }),
+    ...(left === null || left <= 0 ? [] : [t('effects:consumerPauseLeft', { left: formatDuration(left) })]),
+    ...paused,
+  ];
+}
+
+function describeReset(t: Translate, { to, before }: EffectOf<'consumerResets'>): readonly string[] {
+  if (to === null || before === null) return [];
+  return [
+    t('effects:consumerReset', { to: String(to) }),
+    t('effects:consumerResetBefore', {
+      delivered: String(before.delivered.streamSeq),
+      floor: String(before.ackFloor.streamSeq),
+      ackPending: formatCount(before.ackPending),
+    }),
+  ];
+}
+
+function describeUnpin(t: Translate, command: Command, effect: EffectOf<'consumerUnpins'>): readonly string[] {
+  if (command.kind !== 'consumerUnpin' || effect.client === null) return [];
+  const pin = { group: literal(command.group), client: literal(shorten(effect.client, maxValueLength)) };
+  return [
+    effect.since === null
+      ? t('effects:consumerUnpin', pin)
+      : t('effects:consumerUnpinSince', { ...pin, since: formatMoment(effect.since) }),
+  ];
+}

@@ -1,0 +1,220 @@
+import type {
+  Blocker,
+  ChecklistStep,
+  ChecklistStepState,
+  SelfReportedHealth,
+} from '../../domain/actions/checklists/checklist';
+import type { ServerName } from '../../domain/base/ids';
+import type { LameDuck, Presence, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { withLabel } from '../../ui/locale';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+import { formatAge } from '../../widgets/format';
+import { literal, shorten } from '../../widgets/literal';
+import { describeRemaining } from '../evacuation/evacuation-text';
+import { nameList } from '../name-list';
+
+/** Names written out before the rest is counted. */
+const maxNamesShown = 4;
+
+export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
+  done: 'ok',
+  open: 'busy',
+  busy: 'busy',
+  blocked: 'warn',
+  locked: 'unknown',
+  unknown: 'unknown',
+};
+
+export interface StepContext {
+  /** `null`: all servers. */
+  readonly server: ServerName | null;
+  /** By the clock of this browser (ms). */
+  readonly now: number;
+}
+
+/** What a step is at, sentence by sentence. Of one whose turn has not come there is nothing to say. */
+export function describeChecklistStep(
+  t: Translate,
+  step: ChecklistStep,
+  { server, now }: StepContext,
+): readonly string[] {
+  if (step.state === 'locked') return [];
+  const name = { server: literal(server ?? '') };
+  if (step.id === 'copies' && step.hidden) return [t('checks:replicas.unknown', name)];
+  if (step.state === 'unknown') return [t('checks:unknown')];
+  switch (step.id) {
+    case 'ready':
+      return describeHealthStep(t, step, name);
+    case 'whole':
+      return [
+        ...describeHealthStep(t, step, name),
+        ...(step.selfReported ? describeReportedHealth(t, step.selfReported, now) : []),
+      ];
+    case 'leaders':
+      return describeLeadersStep(t, step);
+    case 'copies':
+      return describeReplicasStep(t, step, name);
+    case 'meta':
+      return [t(step.state === 'done' ? 'checks:meta.done' : 'checks:meta.open', name)];
+    case 'stop':
+      return describeStopStep(t, step, name, now);
+    case 'start':
+      return [
+        t('checks:start.open', name),
+        ...(step.others.length > 0 ? [t('checks:start.others', { servers: serverNames(step.others) })] : []),
+      ];
+    case 'remove': {
+      const { have, need, of } = step.quorum ?? { have: null, need: 0, of: 0 };
+      if (step.state === 'done') return [t('checks:remove.done', { count: of })];
+      return [
+        ...(step.state === 'blocked' ? [t('checks:hindrance.noMetaLeader')] : []),
+        t('checks:remove.open', { ...name, have: have ?? '?', need, of }),
+      ];
+    }
+  }
+}
+
+type StepOf<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
+
+function describeHealthStep(
+  t: Translate,
+  { id, state, hindrances }: StepOf<'ready' | 'whole'>,
+  name: { readonly server: string },
+): readonly string[] {
+  if (state === 'done') return [t(`checks:${id}.done`, name)];
+  return [...hindrances.map((one) => describeBlocker(t, one)), ...(state === 'busy' ? [t('checks:waiting')] : [])];
+}
+
+/** What the servers say of themselves, and which of them do not. */
+function describeReportedHealth(
+  t: Translate,
+  { healthy, unreported: untold, asOf }: SelfReportedHealth,
+  now: number,
+): readonly string[] {
+  if (asOf === null) return [t('checks:health.none')];
+  const age = formatAge(Math.max(0, now - asOf));
+  return [
+    ...(healthy > 0 ? [t('checks:health.healthy', { count: healthy, age })] : []),
+    ...(untold.length > 0
+      ? [t('checks:health.unreported', { count: untold.length, servers: serverNames(untold) })]
+      : []),
+  ];
+}
+
+function describeLeadersStep(
+  t: Translate,
+  { state, streams, staying, leadsMeta }: StepOf<'leaders'>,
+): readonly string[] {
+  return [
+    ...(state === 'done' ? [t('checks:leaders.done')] : []),
+    ...(streams > 0 ? [t('checks:leaders.streams', { count: streams })] : []),
+    ...(leadsMeta ? [t('checks:leaders.meta')] : []),
+    ...(staying > 0 ? [t('checks:leaders.staying', { count: staying })] : []),
+  ];
+}
+
+function describeReplicasStep(
+  t: Translate,
+  { state, verdict, moving, staying }: StepOf<'copies'>,
+  name: { readonly server: string },
+): readonly string[] {
+  if (state === 'done') return [t('checks:replicas.done')];
+  if (verdict.kind === 'notKnown') return [t('checks:replicas.stoppedEarly', name)];
+  const left = describeRemaining(t, verdict);
+  return [
+    ...(left === null ? [] : [withLabel(t('checks:replicas.remaining'), left)]),
+    ...(moving > 0 ? [t('checks:replicas.moving', { count: moving })] : []),
+    ...(staying > 0 ? [t('checks:replicas.blocked', { count: staying })] : []),
+  ];
+}
+
+function describeStopStep(
+  t: Translate,
+  { state, presence, unreachable, stopping }: StepOf<'stop'>,
+  name: { readonly server: string },
+  now: number,
+): readonly string[] {
+  if (presence.kind === 'silent') return [describeNotResponding(t, presence, name, state === 'done', now)];
+  if (presence.kind === 'answering' && presence.leaving) return [describeLameDuck(t, presence.leaving, name, now)];
+  if (state === 'done') return [t('checks:stop.notResponding', name)];
+  return [
+    ...describeImpact(t, 'unavailable', unreachable),
+    ...describeImpact(t, 'noWrites', stopping),
+    t('checks:stop.open', name),
+  ];
+}
+
+function describeLameDuck(t: Translate, { since }: LameDuck, name: { readonly server: string }, now: number): string {
+  if (since === null) return t('checks:stop.offline', name);
+  return t('checks:stop.draining', { ...name, age: formatAge(Math.max(0, now - since)) });
+}
+
+function describeNotResponding(
+  t: Translate,
+  { since, announced }: Extract<Presence, { kind: 'silent' }>,
+  name: { readonly server: string },
+  isSure: boolean,
+  now: number,
+): string {
+  const words = { ...name, age: formatAge(Math.max(0, now - since)) };
+  if (announced !== null) return t(`checks:stop.${announced}`, words);
+  return t(isSure ? 'checks:stop.stopped' : 'checks:stop.missedPoll', words);
+}
+
+function describeImpact(
+  t: Translate,
+  kind: 'unavailable' | 'noWrites',
+  streams: readonly StreamModel[],
+): readonly string[] {
+  return streams.length === 0
+    ? []
+    : [t(`checks:stop.${kind}`, { count: streams.length, streams: streamNames(streams) })];
+}
+
+/** What does not hold. */
+function describeBlocker(t: Translate, hindrance: Blocker): string {
+  switch (hindrance.kind) {
+    case 'noMetaLeader':
+      return t('checks:hindrance.noMetaLeader');
+    case 'noSpareVote': {
+      const { have, need, of } = hindrance.quorum;
+      return t('checks:hindrance.noSpareVote', { have: have ?? '?', need, of });
+    }
+    case 'silent':
+      return t('checks:hindrance.silent', {
+        count: hindrance.servers.length,
+        servers: serverNames(hindrance.servers),
+      });
+    case 'leaving':
+      return t('checks:hindrance.leaving', {
+        count: hindrance.servers.length,
+        servers: serverNames(hindrance.servers),
+      });
+    case 'unhealthy':
+      return t('checks:hindrance.unhealthy', {
+        count: hindrance.servers.length,
+        servers: serverNames(hindrance.servers),
+        reason: shorten(literal(hindrance.reason), 200),
+      });
+    case 'ghosts':
+      return t('checks:hindrance.ghosts', { count: hindrance.count });
+    case 'stopped':
+    case 'notWhole':
+    case 'changing':
+    case 'unread':
+      return t(`checks:hindrance.${hindrance.kind}`, {
+        count: hindrance.streams.length,
+        streams: streamNames(hindrance.streams),
+      });
+  }
+}
+
+function serverNames(servers: readonly ServerName[]): string {
+  return nameList(servers, maxNamesShown);
+}
+
+function streamNames(streams: readonly StreamModel[]): string {
+  const names = streams.map(({ accountName, name }) => `${accountName}/${name}`);
+  return nameList(names, maxNamesShown);
+}

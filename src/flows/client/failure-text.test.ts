@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { englishWords } from '../../testing/words';
+import { describeQueryFailure } from './failure-text';
+
+const t = await englishWords();
+
+it('explains a known error code, then quotes the server', () => {
+  expect(describeQueryFailure(t, { kind: 'refused', code: 10109, description: 'sealed' })).toBe(
+    'The stream is sealed and accepts no more messages. The server rejected the request: sealed (error 10109)',
+  );
+});
+
+it('shows any other error code without digit grouping', () => {
+  expect(describeQueryFailure(t, { kind: 'refused', code: 10999, description: 'no' })).toBe(
+    'The server rejected the request: no (error 10999)',
+  );
+});

@@ -1,0 +1,59 @@
+import { maxBackupBytes, type BackupFault } from '../../domain/account/backup/backup';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { OpError } from '../../domain/session/access/errors';
+import { joinSentences } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { formatBytes } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+
+/** Error codes that are said in a plain sentence beside the server's own words. */
+const explainedErrorCodes = [
+  '10002',
+  '10008',
+  '10023',
+  '10028',
+  '10047',
+  '10054',
+  '10059',
+  '10060',
+  '10070',
+  '10071',
+  '10077',
+  '10109',
+  '10166',
+] as const;
+
+/** Why something was not done, in words; the server's own are shown literally. */
+export function describeQueryFailure(t: Translate, failure: AccountQueryFailure | OpError): string {
+  if (!('kind' in failure)) return t('client:failure.lost');
+  switch (failure.kind) {
+    case 'tooLarge':
+      return t('client:failure.tooLarge', { limit: formatBytes(failure.limitBytes) });
+    case 'refused': {
+      const { code, description } = failure;
+      const text = literal(description);
+      if (code === null) return t('client:failure.refused', { text });
+      const refusal = t('client:failure.refusedCode', { text, code: String(code) });
+      const plain = explainedErrorCodes.find((one) => one === String(code));
+      return plain === undefined ? refusal : joinSentences([t(`client:error.${plain}`), refusal]);
+    }
+    case 'noAccess':
+    case 'needsConnection':
+    case 'notLive':
+    case 'connectionLost':
+    case 'silent':
+    case 'outcomeUnknown':
+    case 'nobodyListens':
+    case 'denied':
+    case 'unsendable':
+    case 'sharedSubjects':
+    case 'unreadable':
+    case 'aborted':
+      return t(`client:failure.${failure.kind}`);
+  }
+}
+
+/** Why a backup was not made, or cannot be restored. */
+export function describeBackupFault(t: Translate, fault: BackupFault): string {
+  return t(`backup:fault.${fault}`, { limit: formatBytes(maxBackupBytes) });
+}

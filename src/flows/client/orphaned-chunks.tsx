@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react';
+import type { StreamKey } from '../../domain/base/ids';
+import { forgetInside, useAskInside, useInside } from '../../state/use-inside';
+import { useJob } from '../../state/use-job';
+import { Button } from '../../ui/button';
+import { joinSentences } from '../../ui/locale';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { formatBytes } from '../../widgets/format';
+import { ConfirmDialog } from './confirm-dialog';
+
+/** The whole store is looked through (ms). */
+const scanIntervalMs = 60_000;
+
+/** What uploads that broke off have left in a store, and the way to remove it. */
+export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey }) {
+  const { t } = useTranslation();
+  const ask = useAskInside();
+  const answer = useInside('ownerlessPieces', { stream }, { every: scanIntervalMs });
+  const { state } = useJob('upload', stream).view;
+  // Its pieces have come, or gone.
+  useEffect(() => forgetInside('ownerlessPieces'), [state]);
+  const [isRemoving, setRemoving] = useState(false);
+  const [left, setLeft] = useState(0);
+  if (answer?.ok !== true) return null;
+  const found = answer.value;
+  if (found === null) return <p className="text-text-2">{t('buckets:objects.orphaned.unknown')}</p>;
+  const { old, young, isCut } = found;
+  const bytes = formatBytes(old.bytes);
+  const remove = async () => {
+    const removed = await ask('removeOwnerless', { stream });
+    if (removed.ok) setLeft(removed.value.left);
+    forgetInside('ownerlessPieces');
+    return removed;
+  };
+  return (
+    <div className="contents" data-testid="ownerless-pieces" data-old={old.bytes} data-young={young.bytes}>
+      {old.uploads > 0 && (
+        <Notice
+          tone="warn"
+          title={t(isCut ? 'buckets:objects.orphaned.oldMore' : 'buckets:objects.orphaned.old', { bytes })}
+          actions={<Button onClick={() => setRemoving(true)}>{t('buckets:objects.orphaned.remove')}</Button>}
+        >
+          {joinSentences([
+            t('buckets:objects.orphaned.oldBody', { count: old.uploads }),
+            left > 0 ? t('buckets:objects.orphaned.left', { count: left }) : '',
+          ])}
+        </Notice>
+      )}
+      {young.uploads > 0 && (
+        <p className="text-text-2">{t('buckets:objects.orphaned.young', { bytes: formatBytes(young.bytes) })}</p>
+      )}
+      {isRemoving && (
+        <ConfirmDialog
+          title={t('buckets:objects.orphaned.removeTitle', { bytes })}
+          body={t('buckets:objects.orphaned.removeBody')}
+          confirm={t('buckets:objects.orphaned.removeDo')}
+          onConfirm={remove}
+          onClose={() => setRemoving(false)}
+        />
+      )}
+    </div>
+  );
+}

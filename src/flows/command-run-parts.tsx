@@ -1,0 +1,80 @@
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import { deepEqual } from '../domain/base/equality';
+import type { OpError } from '../domain/session/access/errors';
+import type { Result } from '../lib/result';
+import { useStatus } from '../state/use-engine-state';
+import { Button } from '../ui/button';
+import { Notice } from '../ui/notice';
+import { Skeleton } from '../ui/skeleton';
+import { useTranslation, type Translate } from '../ui/translate';
+import { wordOf } from '../widgets/command-words';
+import { literal, shorten } from '../widgets/literal';
+import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
+import { PlanView } from './plan-view';
+import type { TypedConfirmation } from './typed-confirmation';
+
+/** The plan, or that it is on its way. */
+export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, OpError> | null }) {
+  const { t } = useTranslation();
+  if (answer === null) return <Skeleton label={t('actions:planning')} />;
+  return answer.ok ? <PlanView plan={answer.value} /> : <Notice tone="unknown" title={t('actions:noPlan')} />;
+}
+
+export interface ConfirmCommandButtonProps {
+  readonly plan: Plan;
+  /** What is chosen now: the plan may still be that of the choice before. */
+  readonly command: Command;
+  readonly typed: TypedConfirmation;
+  readonly onConfirm: (plan: Plan) => void;
+}
+
+/** The button that sends. */
+export function ConfirmCommandButton({ plan, command, typed, onConfirm }: ConfirmCommandButtonProps) {
+  const { t } = useTranslation();
+  const wanted = confirmationText(plan);
+  const refused = describeRefusal(t, plan, command, typed);
+  const target = commandTargetName(plan);
+  return (
+    <Button
+      look={wanted === null ? 'primary' : 'danger'}
+      {...(refused === null ? {} : { refused })}
+      onClick={() => onConfirm(plan)}
+    >
+      {target === null
+        ? t(`actions:button.${wordOf(plan.command)}`)
+        : t(`actions:confirm.${wordOf(plan.command)}`, { target: shorten(literal(target), 24) })}
+    </Button>
+  );
+}
+
+/** Why it cannot be sent as it stands; `null`: it can. */
+function describeRefusal(t: Translate, plan: Plan, command: Command, typed: TypedConfirmation): string | null {
+  if (!deepEqual(plan.command, command)) return t('actions:planning');
+  if (plan.permit.kind === 'refused') return t(`actions:refused.${plan.permit.reason}`);
+  const wanted = confirmationText(plan);
+  return wanted === null || typed.target.trim() === wanted ? null : t('actions:type', { text: literal(wanted) });
+}
+
+/** How far it is on its way. */
+export function SendingStatus({ isSent }: { readonly isSent: boolean }) {
+  const { t } = useTranslation();
+  return <p role="status">{t(isSent ? 'actions:sent' : 'actions:sending')}</p>;
+}
+
+/** What came of it. */
+export function OutcomeView({ answer }: { readonly answer: Result<Outcome, OpError> }) {
+  const { t } = useTranslation();
+  const { tone, text, state } = describeCommandResult(t, answer);
+  const notes = answer.ok ? describeRescueResponses(t, answer.value) : [];
+  const unwritten = useStatus()?.auditLog?.unwritten ?? 0;
+  return (
+    <div data-testid="outcome" data-state={state}>
+      <Notice tone={tone} title={text} announce>
+        {notes.map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+      </Notice>
+      {unwritten > 0 && <p className="mt-2 text-text-2">{t('shell:banner.unwritten', { count: unwritten })}</p>}
+    </div>
+  );
+}

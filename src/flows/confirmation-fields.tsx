@@ -1,0 +1,39 @@
+import type { Plan } from '../domain/actions/commands/command';
+import { TextField } from '../ui/field';
+import { useTranslation } from '../ui/translate';
+import { literal } from '../widgets/literal';
+import { confirmationText } from './command-text';
+import type { TypedConfirmation } from './typed-confirmation';
+
+export interface ConfirmationFieldsProps {
+  readonly plan: Plan;
+  readonly typed: TypedConfirmation;
+  readonly onType: (words: TypedConfirmation) => void;
+}
+
+/** Where data is at stake, names and numbers are typed: a click alone is made too soon. */
+export function ConfirmationFields({ plan, typed, onType }: ConfirmationFieldsProps) {
+  const { t } = useTranslation();
+  const wanted = confirmationText(plan);
+  if (wanted === null) return null;
+  const asksAccounts = plan.effect.kind === 'serverGoes' && plan.effect.unknownAccounts.length > 0;
+  return (
+    <>
+      {asksAccounts && (
+        <TextField
+          label={t('actions:accounts')}
+          mono
+          value={typed.accounts}
+          onChange={(event) => onType({ ...typed, accounts: event.target.value })}
+        />
+      )}
+      <TextField
+        label={t('actions:confirmation')}
+        hint={t('actions:type', { text: literal(wanted) })}
+        mono
+        value={typed.target}
+        onChange={(event) => onType({ ...typed, target: event.target.value })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,109 @@
+import type {
+  EvacuationAlarm,
+  EvacuationPhase,
+  EvacuationRow,
+  EvacuationVerdict,
+} from '../../domain/actions/evacuation/evacuation';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { EvacuationAnswer } from '../../state/use-evacuation';
+import { formatList, joinFacts, joinSentences } from '../../ui/locale';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+import { outcomeWords } from '../../widgets/command-words';
+import { formatDuration, formatShare } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+
+/** What a stream of an evacuation is at: the tone of its mark, and its words. */
+export function describeEvacuationPhase(
+  t: Translate,
+  phase: EvacuationPhase,
+): { readonly tone: Tone; readonly text: string } {
+  switch (phase.kind) {
+    case 'waits':
+      return { tone: phase.why === 'turn' ? 'unknown' : 'busy', text: t(`evacuate:waits.${phase.why}`) };
+    case 'stays':
+      return { tone: 'warn', text: describeStayReason(t, phase.why) };
+    case 'moves': {
+      const step = literal(phase.desired?.description ?? phase.desired?.status ?? '');
+      return { tone: 'busy', text: joinFacts([t('evacuate:phase.moves'), step, describeCatchUp(t, phase.filling)]) };
+    }
+    case 'fills':
+      return { tone: 'busy', text: joinFacts([t('evacuate:phase.fills'), describeCatchUp(t, phase.filling)]) };
+    case 'gone':
+      return { tone: 'ok', text: t('evacuate:phase.gone') };
+    case 'failed':
+      return { tone: 'crit', text: joinFacts([t('evacuate:phase.failed'), outcomeWords(t, phase.outcome).text]) };
+  }
+}
+
+function describeStayReason(t: Translate, why: Extract<EvacuationPhase, { kind: 'stays' }>['why']): string {
+  return why.kind === 'tags'
+    ? t('evacuate:stay.tags', { tags: formatList(why.tags.map(literal)) })
+    : t(`evacuate:stay.${why.kind}`);
+}
+
+function describeCatchUp(t: Translate, filling: Extract<EvacuationPhase, { kind: 'fills' }>['filling']): string {
+  if (filling === null || filling.share === null) return '';
+  const words = { share: formatShare(filling.share), server: literal(filling.server) };
+  return filling.left === null
+    ? t('evacuate:progress', words)
+    : t('evacuate:progressLeft', { ...words, left: formatDuration(filling.left) });
+}
+
+/** Why an evacuation stopped by itself, or does not begin. */
+export function describeEvacuationAlarm(
+  t: Translate,
+  alarm: EvacuationAnswer | EvacuationAlarm,
+  nameOf: (account: string) => string,
+): string {
+  switch (alarm.kind) {
+    case 'serverSilent':
+      return t('evacuate:alarm.serverSilent', { name: literal(alarm.server) });
+    case 'streamStopped':
+    case 'moveFailed':
+      return t(`evacuate:alarm.${alarm.kind}`, { name: streamText(alarm.stream, nameOf) });
+    case 'requestFailed':
+      return joinSentences([t('evacuate:alarm.requestFailed'), outcomeWords(t, alarm.outcome).text]);
+    case 'linkNotLive':
+    case 'memberUnknown':
+    case 'noMetaLeader':
+    case 'noSpareVote':
+    case 'leadsMetaStill':
+    case 'readOnly':
+    case 'anotherRunning':
+    case 'notAvailable':
+      return t(`evacuate:alarm.${alarm.kind}`);
+  }
+}
+
+function streamText(key: StreamKey, nameOf: (account: string) => string): string {
+  const { account, name } = streamPlace(key);
+  return `${literal(nameOf(account))}/${literal(name)}`;
+}
+
+/** What is still there, part by part; `null`: nothing that is known. */
+export function describeRemaining(t: Translate, verdict: EvacuationVerdict): string | null {
+  if (verdict.kind !== 'left') return null;
+  const { replicas: copies, singleReplicas: onlyCopies, leads, consumers, leadsMeta, filling } = verdict;
+  const counted = { copies, onlyCopies, leads, consumers, filling } as const;
+  const parts = (['copies', 'onlyCopies', 'leads', 'consumers', 'filling'] as const).flatMap((key) =>
+    counted[key] > 0 ? [t(`evacuate:leftover.${key}`, { count: counted[key] })] : [],
+  );
+  return joinFacts([...parts, leadsMeta ? t('evacuate:leftover.leadsMeta') : '']);
+}
+
+/** How many rows are in which state. */
+export function countByPhase(rows: readonly EvacuationRow[]) {
+  const tally = { gone: 0, moving: 0, waiting: 0, staying: 0 };
+  for (const { phase } of rows) tally[groups[phase.kind]] += 1;
+  return tally;
+}
+
+const groups = {
+  gone: 'gone',
+  moves: 'moving',
+  fills: 'moving',
+  waits: 'waiting',
+  stays: 'staying',
+  failed: 'staying',
+} as const;

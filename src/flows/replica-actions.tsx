@@ -1,0 +1,52 @@
+import { isChanging } from '../domain/actions/preconditions/group';
+import type { ServerName } from '../domain/base/ids';
+import type { ConsumerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import { CommandButton } from './command-button';
+import { useReplicaTargets } from './replica-targets';
+
+export interface ReplicaActionsProps {
+  readonly stream: StreamModel;
+  readonly server: ServerName;
+  /** The consumer whose copy it is; `null`: it is the stream's own. */
+  readonly consumer: ConsumerModel | null;
+}
+
+/** What can be done where one copy is chosen by itself: its group gets another leader, or the copy another server. */
+export function ReplicaActions({ stream, server, consumer }: ReplicaActionsProps) {
+  const targets = useReplicaTargets(stream);
+  if (consumer !== null)
+    return (
+      <CommandButton
+        size="small"
+        command={
+          consumer.group.quorum.of > 1 ? { kind: 'consumerStepDown', consumer: consumer.key, preferred: null } : null
+        }
+        name={consumer.name}
+      />
+    );
+  const { key, name, replicas: copies, group } = stream;
+  const replica = copies.find((one) => one.server === server);
+  if (replica === undefined) return null;
+  const isDead = replica.presence.kind === 'silent' || replica.presence.kind === 'neverHeard';
+  return (
+    <>
+      <CommandButton
+        size="small"
+        command={group.quorum.of > 1 ? { kind: 'streamStepDown', stream: key, preferred: null } : null}
+        name={name}
+      />
+      <CommandButton
+        size="small"
+        command={isDead || isChanging(stream) ? null : { kind: 'streamMove', stream: key, from: server }}
+        name={name}
+        targets={targets}
+      />
+      <CommandButton
+        size="small"
+        command={isDead && copies.length > 1 ? { kind: 'streamPeerRemove', stream: key, server } : null}
+        name={name}
+        targets={targets}
+      />
+    </>
+  );
+}

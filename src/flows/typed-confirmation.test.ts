@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import type { Command, Plan } from '../domain/actions/commands/command';
+import { domainName, serverName } from '../domain/base/ids';
+import { withAcceptedLoss } from './typed-confirmation';
+
+const target = { kind: 'server', name: serverName('n5') } as const;
+const command: Command = {
+  kind: 'serverRemove',
+  domain: domainName(''),
+  target,
+  givenUp: { streams: 0, accounts: [] },
+};
+
+/** Accounts given up by what is typed, where these are not known. */
+function givenUp(typed: string, ...unknownAccounts: readonly string[]) {
+  const plan = { command, effect: { kind: 'serverGoes', target, lost: [], unknownAccounts } } as unknown as Plan;
+  const next = withAcceptedLoss(command, plan, { target: 'n5', accounts: typed });
+  return next.kind === 'serverRemove' ? [...next.givenUp.accounts].sort() : null;
+}
+
+describe('accounts that are given up by name', () => {
+  it('are those that were typed, in any order and with any space between them', () => {
+    expect(givenUp(' ORDERS \t APP ', 'APP', 'ORDERS')).toEqual(['APP', 'ORDERS']);
+    expect(givenUp('APP', 'APP', 'ORDERS')).toEqual(['APP']);
+    expect(givenUp('AP', 'APP')).toEqual([]);
+    expect(givenUp('* APP', 'APP', '*')).toEqual(['*', 'APP']);
+  });
+
+  it('may have spaces in their names', () => {
+    expect(givenUp('Team A  Team', 'Team', 'Team A')).toEqual(['Team', 'Team A']);
+    expect(givenUp('Team A', 'Team', 'Team A')).toEqual(['Team A']);
+    expect(givenUp('A B', 'A', 'B')).toEqual(['A', 'B']);
+  });
+});

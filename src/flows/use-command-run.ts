@@ -1,0 +1,69 @@
+import { useState } from 'react';
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import { deepEqual } from '../domain/base/equality';
+import type { OpError } from '../domain/session/access/errors';
+import type { Result } from '../lib/result';
+import { useCommand, usePlan } from '../state/use-command';
+import { nothingTyped, withAcceptedLoss, type TypedConfirmation } from './typed-confirmation';
+
+type CommandRunPhase =
+  | { readonly kind: 'plan' }
+  /** It is checked once more, then it is sent. */
+  | { readonly kind: 'sending'; readonly isSent: boolean }
+  | { readonly kind: 'done'; readonly answer: Result<Outcome, OpError> };
+
+/** One command on its way from its plan to its outcome. */
+export interface CommandRunState {
+  readonly command: Command;
+  /** `null` until the first plan; it may still be that of the choice before. */
+  readonly answer: Result<Plan, OpError> | null;
+  readonly plan: Plan | null;
+  readonly phase: CommandRunPhase;
+  readonly typed: TypedConfirmation;
+  readonly choose: (command: Command) => void;
+  readonly type: (words: TypedConfirmation) => void;
+  readonly send: (agreed: Plan) => Promise<void>;
+  /** Back to the plan, after nothing was sent. */
+  readonly again: () => void;
+}
+
+/** `initial` is followed when it becomes another one, until it is sent. `onDone` is told what came of it. */
+export function useCommandRun(
+  initial: Command,
+  onDone: (answer: Result<Outcome, OpError>) => void = () => undefined,
+): CommandRunState {
+  const { run } = useCommand();
+  const [asked, setAsked] = useState(initial);
+  const [command, setCommand] = useState(initial);
+  const [phase, setPhase] = useState<CommandRunPhase>({ kind: 'plan' });
+  const [typed, setTyped] = useState<TypedConfirmation>(nothingTyped);
+  if (phase.kind === 'plan' && !deepEqual(asked, initial)) {
+    setAsked(initial);
+    setCommand(initial);
+    setTyped(nothingTyped);
+  }
+  const answer = usePlan(command);
+  const plan = answer?.ok === true ? answer.value : null;
+  return {
+    command,
+    answer,
+    plan,
+    phase,
+    typed,
+    choose: (next) => {
+      setCommand(next);
+      setTyped(nothingTyped);
+    },
+    type: (words) => {
+      setTyped(words);
+      if (plan !== null) setCommand(withAcceptedLoss(command, plan, words));
+    },
+    send: async (agreed) => {
+      setPhase({ kind: 'sending', isSent: false });
+      const result = await run(agreed, undefined, () => setPhase({ kind: 'sending', isSent: true }));
+      setPhase({ kind: 'done', answer: result });
+      onDone(result);
+    },
+    again: () => setPhase({ kind: 'plan' }),
+  };
+}

@@ -1,0 +1,90 @@
+import { deepEqual } from '../../domain/base/equality';
+import { isInteger } from '../../domain/config/schema/config';
+import type { Shape } from '../../domain/config/schema/field';
+import { isRecord } from '../../lib/is-record';
+import { formatList, joinFacts, withLabel } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { formatCount } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+import type { FormTexts } from './form/form-texts';
+import { describeBytes, describeDuration } from './form/read-back';
+
+/** A value of a configuration in words, for lists of what differs. */
+export function describeConfigValue(
+  t: Translate,
+  words: FormTexts,
+  field: string,
+  shape: Shape,
+  value: unknown,
+): string {
+  switch (shape.kind) {
+    case 'name':
+    case 'text':
+    case 'subject':
+    case 'time':
+      return typeof value === 'string' && value !== '' ? literal(value) : t('wizard:review.empty');
+    case 'subjects':
+    case 'texts':
+      return listed(
+        t,
+        list(value).map((item) => literal(String(item))),
+      );
+    case 'durations':
+      return listed(t, list(value).filter(isInteger).map(describeDuration));
+    case 'flag':
+      return t(value === true ? 'wizard:review.on' : 'wizard:review.off');
+    case 'count':
+      return isInteger(value) ? formatCount(value) : t('wizard:review.empty');
+    case 'limit':
+      return isInteger(value) ? formatCount(value) : t('wizard:unlimited');
+    case 'byteLimit':
+      return isInteger(value) ? describeBytes(value) : t('wizard:unlimited');
+    case 'duration':
+      return isInteger(value) && value !== 0 ? describeDuration(value) : t('wizard:review.none');
+    case 'choice':
+      return words.option(field, String(value));
+    case 'entries':
+      return listed(
+        t,
+        Object.entries(isRecord(value) ? value : {}).map(([key, text]) =>
+          withLabel(literal(key), literal(String(text))),
+        ),
+      );
+    case 'part':
+      return isRecord(value) ? describePart(t, words, shape, value) : t('wizard:review.none');
+    case 'parts':
+      return listed(
+        t,
+        list(value).map((item) => (isRecord(item) ? describePart(t, words, shape, item) : '')),
+        joinFacts,
+      );
+  }
+}
+
+/** Entries written out before the rest is counted. */
+const maxEntriesShown = 12;
+
+const withCommas = (items: readonly string[]) => formatList(items, 'comma');
+
+function listed(t: Translate, items: readonly string[], join = withCommas): string {
+  if (items.length === 0) return t('wizard:review.none');
+  if (items.length > maxEntriesShown) return t('wizard:review.items', { count: items.length });
+  return join(items);
+}
+
+function describePart(
+  t: Translate,
+  words: FormTexts,
+  { part, fields }: Extract<Shape, { kind: 'part' | 'parts' }>,
+  value: Readonly<Record<string, unknown>>,
+): string {
+  return withCommas(
+    Object.entries(fields)
+      .filter(([key, inner]) => !deepEqual(value[key], inner.default))
+      .map(([key, inner]) =>
+        withLabel(words.partLabel(part, key), describeConfigValue(t, words, key, inner, value[key])),
+      ),
+  );
+}
+
+const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -1,0 +1,11 @@
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Translate } from '../../ui/translate';
+import { literal, shorten } from '../../widgets/literal';
+
+/** Why a request failed, as a complete sentence. */
+export function failureReasonText(t: Translate, failure: AccountQueryFailure | OpError): string {
+  if (!('kind' in failure)) return t('wizard:failure.engine');
+  const description = failure.kind === 'refused' ? shorten(literal(failure.description), 200) : '';
+  return t(`wizard:failure.${failure.kind}`, { description });
+}

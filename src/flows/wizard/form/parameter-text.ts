@@ -1,0 +1,30 @@
+import type { ProblemParameter } from '../../../domain/config/schema/problem';
+import { formatList, formatNumber } from '../../../ui/locale';
+import type { MessageValues } from '../../../ui/translate';
+import { formatBytes, formatCount } from '../../../widgets/format';
+import { literal, shorten } from '../../../widgets/literal';
+
+/** Names written out before the rest is counted. */
+const maxNamesShown = 6;
+
+/** A problem's parameters as message values. `inBytes`: its numbers are bytes. `counted`: the one that selects the plural form. */
+export function formatRuleParameters(
+  parameters: Readonly<Record<string, ProblemParameter>>,
+  inBytes: boolean,
+  counted: ProblemParameter | undefined,
+): MessageValues {
+  return {
+    ...Object.fromEntries(
+      Object.entries(parameters).map(([name, value]) => [name, formatParameter(value, inBytes)] as const),
+    ),
+    ...(typeof counted === 'number' ? { count: counted } : {}),
+  };
+}
+
+function formatParameter(value: ProblemParameter, inBytes: boolean): string {
+  if (typeof value === 'number' || typeof value === 'bigint') return inBytes ? formatBytes(value) : formatCount(value);
+  if (typeof value === 'string') return shorten(literal(value), 80);
+  const rest = value.length - maxNamesShown;
+  const names = value.slice(0, maxNamesShown).map((one) => shorten(literal(one), 40));
+  return rest > 0 ? formatList([...names, `+${formatNumber(rest)}`], 'comma') : formatList(names);
+}

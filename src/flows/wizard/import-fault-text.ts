@@ -1,0 +1,45 @@
+import type { Asset, ImportFault } from '../../domain/config/form/import-config';
+import type { InvalidField } from '../../domain/config/schema/read';
+import { formatList, formatNumber, joinSentences } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { literal, shorten } from '../../widgets/literal';
+
+/** What prints the configuration of one as JSON. */
+export const infoCommand: Readonly<Record<Asset, string>> = {
+  stream: 'nats stream info --json',
+  consumer: 'nats consumer info --json',
+};
+
+/** Why nothing can be started from what was pasted or opened, and what to do instead. */
+export function describeImportFault(t: Translate, fault: ImportFault, what: Asset): string {
+  const command = infoCommand[what];
+  if (fault.kind === 'other') return t(`wizard:start.other.${fault.what}`, { command });
+  if (fault.kind === 'misread') return describeMisreadFields(t, fault.misread);
+  if (fault.kind !== 'notJson') return t(`wizard:start.fault.${fault.kind}`, { command });
+  const { found } = fault;
+  const position = { line: String(fault.line), column: String(fault.column) };
+  return found === ''
+    ? t('wizard:start.fault.notJsonEnd', position)
+    : t('wizard:start.fault.notJson', { ...position, found: /[\r\n]/.test(found) ? '↵' : literal(found) });
+}
+
+function describeMisreadFields(t: Translate, misread: readonly InvalidField[]): string {
+  const rest = misread.length - maxPathsShown;
+  return joinSentences([
+    ...misread
+      .slice(0, maxPathsShown)
+      .map(({ path, why }) => t(`wizard:start.misread.${why}`, { field: pathText(path) })),
+    rest > 0 ? t('wizard:problems.more', { count: rest }) : '',
+  ]);
+}
+
+/** Places written out before the rest is counted. */
+const maxPathsShown = 12;
+
+export function pathsText(places: readonly Pick<InvalidField, 'path'>[]): string {
+  const rest = places.length - maxPathsShown;
+  const shown = places.slice(0, maxPathsShown).map(({ path }) => pathText(path));
+  return formatList(rest > 0 ? [...shown, `+${formatNumber(rest)}`] : shown, 'comma');
+}
+
+const pathText = (path: InvalidField['path']) => shorten(literal(path.join('.')), 60);

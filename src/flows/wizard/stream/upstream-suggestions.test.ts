@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { streamName } from '../../../domain/base/ids';
+import { streamConfig } from '../../../domain/config/stream/fields';
+import { source } from '../../../testing/asset-config/sources';
+import { upstreamSuggestions } from './upstream-suggestions';
+
+const streams = ['ORDERS', 'OWN', 'Audit'].map((name) => ({ name: streamName(name), config: streamConfig({ name }) }));
+const external = { api: 'hub.api', deliver: '' };
+
+describe('streams to copy from', () => {
+  const mirror = streamConfig({ name: 'OWN', mirror: source({ name: '' }) });
+  const sources = streamConfig({ name: 'OWN', sources: [source({ name: 'ORDERS' }), source({ name: '', external })] });
+
+  it('are all others of the account, in order', () => {
+    expect(upstreamSuggestions('mirror.name', mirror, { streams })).toEqual(['Audit', 'ORDERS']);
+    expect(upstreamSuggestions('sources.0.name', sources, { streams })).toEqual(['Audit', 'ORDERS']);
+  });
+
+  it('are not offered where another account or domain is copied from', () => {
+    expect(upstreamSuggestions('sources.1.name', sources, { streams })).toEqual([]);
+  });
+
+  it('are offered for the name of a mirror or source only', () => {
+    for (const path of ['name', 'mirror.filterSubject', 'sources.0.subjectTransforms.0.source', 'sources.7.name'])
+      expect(upstreamSuggestions(path, sources, { streams })).toEqual([]);
+    expect(upstreamSuggestions('mirror.name', sources, { streams })).toEqual([]);
+  });
+});

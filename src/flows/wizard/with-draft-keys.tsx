@@ -1,0 +1,26 @@
+import { Fragment, type ReactNode } from 'react';
+import type { DraftKeys } from '../../state/kept-drafts';
+import { useDraftKeys } from '../../state/use-draft-keys';
+import { Page } from '../../ui/page';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+
+interface WithDraftKeysProps {
+  /** The kind of draft, and what it is of within the cluster: names of the released format. */
+  readonly what: string;
+  readonly place: string;
+  readonly title: string;
+  readonly children: (keys: DraftKeys) => ReactNode;
+}
+
+/** What is typed is kept for this very cluster: before it is known which one it is there is nothing to type into. */
+export function WithDraftKeys({ what, place, title, children }: WithDraftKeysProps) {
+  const { t } = useTranslation();
+  const keys = useDraftKeys(what, place);
+  if (keys !== null) return <Fragment key={keys.own}>{children(keys)}</Fragment>;
+  return (
+    <Page title={title}>
+      <Skeleton label={t('wizard:loading')} lines={8} />
+    </Page>
+  );
+}

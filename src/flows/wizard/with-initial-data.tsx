@@ -1,0 +1,66 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
+import type { AccountId } from '../../domain/base/ids';
+import { paths } from '../../state/paths';
+import { useInside } from '../../state/use-inside';
+import { useClusterKey } from '../../state/use-page-search';
+import { ButtonLink } from '../../ui/button';
+import { Notice } from '../../ui/notice';
+import { Page } from '../../ui/page';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { literal, shorten } from '../../widgets/literal';
+import { failureReasonText } from './failure-reason';
+
+interface WithInitialDataProps<Name extends AccountQueryName> extends Omit<AskProps<Name>, 'onFound'> {
+  readonly title: string;
+  readonly children: (found: AccountQueries[Name]['value']) => ReactNode;
+}
+
+/** What a form begins with is read once: what is typed is never replaced by what comes later. */
+export function WithInitialData<Name extends AccountQueryName>({
+  title,
+  children,
+  ...asked
+}: WithInitialDataProps<Name>) {
+  const [first, setFirst] = useState<{ readonly found: AccountQueries[Name]['value'] } | null>(null);
+  if (first !== null) return children(first.found);
+  return (
+    <Page title={title}>
+      <Ask {...asked} onFound={(found) => setFirst({ found })} />
+    </Page>
+  );
+}
+
+interface AskProps<Name extends AccountQueryName> {
+  readonly ask: Name;
+  readonly args: AccountQueries[Name]['args'];
+  readonly account: AccountId;
+  readonly onFound: (found: AccountQueries[Name]['value']) => void;
+}
+
+/** How often it is asked again while there is no answer (ms). */
+const retryIntervalMs = 3_000;
+
+function Ask<Name extends AccountQueryName>({ ask, args, account, onFound }: AskProps<Name>) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const result = useInside(ask, args, { every: retryIntervalMs });
+  useEffect(() => {
+    if (result?.ok === true) onFound(result.value);
+  }, [result, onFound]);
+  if (result === null || result.ok) return <Skeleton label={t('wizard:loading')} lines={8} />;
+  return (
+    <Notice
+      tone="unknown"
+      title={t('wizard:unread')}
+      actions={
+        <ButtonLink href={paths.access(cluster, { account })}>
+          {t('wizard:giveAccess', { account: shorten(literal(account), 24) })}
+        </ButtonLink>
+      }
+    >
+      {failureReasonText(t, result.error)}
+    </Notice>
+  );
+}
