@@ -1,4 +1,4 @@
-import { locked } from '../lib/locked';
+import { withWebLock } from '../lib/web-lock';
 
 /**
  * Runs one task at a time among all pages of the browser that use the same name; `null` where another one runs. Without
@@ -13,7 +13,7 @@ export function exclusiveRunner(
     if (busy) return null;
     busy = true;
     try {
-      return await locked(locks, name(), { ifAvailable: true }, run);
+      return await withWebLock(locks, name(), { ifAvailable: true }, run);
     } finally {
       busy = false;
     }

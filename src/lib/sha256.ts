@@ -12,7 +12,7 @@ export function sha256(text: string): Uint8Array {
   message.setUint32(message.byteLength - 4, bytes.length * 8);
   let state: readonly number[] = start;
   for (let at = 0; at < message.byteLength; at += 64) {
-    const mixed = mix(state, message, at);
+    const mixed = compressBlock(state, message, at);
     state = state.map((word, index) => (word + (mixed[index] ?? 0)) | 0);
   }
   const digest = new DataView(new ArrayBuffer(32));
@@ -21,7 +21,7 @@ export function sha256(text: string): Uint8Array {
 }
 
 /** One block of 64 bytes. */
-function mix(state: readonly number[], message: DataView, at: number): readonly number[] {
+function compressBlock(state: readonly number[], message: DataView, at: number): readonly number[] {
   const words: number[] = [];
   let [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = state;
   rounds.forEach((constant, index) => {
@@ -29,21 +29,22 @@ function mix(state: readonly number[], message: DataView, at: number): readonly 
     const word =
       index < 16
         ? message.getInt32(at + index * 4)
-        : (before(16) + spread(before(15), 7, 18, 3) + before(7) + spread(before(2), 17, 19, 10)) | 0;
+        : (before(16) + smallSigma(before(15), 7, 18, 3) + before(7) + smallSigma(before(2), 17, 19, 10)) | 0;
     words.push(word);
-    const first = (h + (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + ((e & f) ^ (~e & g)) + constant + word) | 0;
-    const second = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
+    const first =
+      (h + (rotateRight(e, 6) ^ rotateRight(e, 11) ^ rotateRight(e, 25)) + ((e & f) ^ (~e & g)) + constant + word) | 0;
+    const second = (rotateRight(a, 2) ^ rotateRight(a, 13) ^ rotateRight(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
     [a, b, c, d, e, f, g, h] = [(first + second) | 0, a, b, c, (d + first) | 0, e, f, g];
   });
   return [a, b, c, d, e, f, g, h];
 }
 
-function turn(word: number, by: number): number {
+function rotateRight(word: number, by: number): number {
   return (word >>> by) | (word << (32 - by));
 }
 
-function spread(word: number, one: number, other: number, shift: number): number {
-  return turn(word, one) ^ turn(word, other) ^ (word >>> shift);
+function smallSigma(word: number, one: number, other: number, shift: number): number {
+  return rotateRight(word, one) ^ rotateRight(word, other) ^ (word >>> shift);
 }
 
 function fraction(root: number): number {

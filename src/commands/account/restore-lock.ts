@@ -1,5 +1,5 @@
 import type { StreamKey } from '../../domain/base/ids';
-import { locked } from '../../lib/locked';
+import { withWebLock } from '../../lib/web-lock';
 
 /** Shared by all pages of the browser, and let go with a page that is closed. `null`: an insecure context, or Node. */
 const webLocks = () => ('navigator' in globalThis && 'locks' in navigator ? navigator.locks : null);
@@ -12,7 +12,7 @@ const nameOf = (stream: StreamKey) => `conclave-restore\n${stream}`;
 export async function whileRestoring<T>(stream: StreamKey, run: () => Promise<T>): Promise<T | null> {
   here.add(stream);
   try {
-    return await locked(webLocks(), nameOf(stream), { mode: 'shared' }, run);
+    return await withWebLock(webLocks(), nameOf(stream), { mode: 'shared' }, run);
   } finally {
     here.delete(stream);
   }

@@ -2,7 +2,7 @@
  * Runs a task that holds a Web Lock; `null` where the lock is not available. Where the browser has none (an insecure context) or
  * refuses them (storage that is switched off) the task runs all the same.
  */
-export async function locked<T>(
+export async function withWebLock<T>(
   locks: Pick<LockManager, 'request'> | null,
   name: string,
   options: LockOptions,
