@@ -34,10 +34,12 @@ const ServersPage = screen(async () => (await import('../pages/servers/servers-p
 const ServerPage = screen(async () => (await import('../pages/servers/server-page')).ServerPage);
 const PlacementPage = screen(async () => (await import('../pages/placement/placement-page')).PlacementPage);
 const TopologyPage = screen(async () => (await import('../pages/topology/topology-page')).TopologyPage);
-const FailureImpactPage = screen(async () => (await import('../pages/failure-impact/what-if-page')).WhatIfPage);
+const FailureImpactPage = screen(
+  async () => (await import('../pages/failure-impact/failure-impact-page')).FailureImpactPage,
+);
 const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
 const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
-const StreamContentPage = screen(async () => (await import('../pages/streams/stream-inside')).StreamInside);
+const StreamContentPage = screen(async () => (await import('../pages/streams/stream-content-page')).StreamContentPage);
 const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
 

@@ -14,8 +14,8 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 import { AccountPanel } from './account-panel';
-import { LoginPanel } from './login-panel';
 import { RouteStatus } from './route-status';
+import { UserPanel } from './user-panel';
 
 /** `account`: the one whose details are shown, by its id. */
 const search = v.object({ account: searchText('') });
@@ -31,7 +31,7 @@ export function AccessPage() {
   const chosen = rows.find(({ id }) => id === account) ?? rows.find((row) => routeOf(row).kind === 'none') ?? rows[0];
   return (
     <Page title={t('access:title')} lead={t('access:lead')}>
-      <LoginPanel />
+      <UserPanel />
       {report === null ? (
         <Skeleton label={t('model:loading')} lines={6} />
       ) : (

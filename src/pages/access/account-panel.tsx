@@ -16,8 +16,8 @@ import { useTranslation } from '../../ui/translate';
 import { unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
-import { publishWords } from './login-panel';
 import { RouteStatus } from './route-status';
+import { renderPublishPermissions } from './user-panel';
 
 export interface AccountPanelProps {
   readonly reach: AccountReachability;
@@ -42,11 +42,11 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
         {domain !== null && domain !== '' && (
           <KeyValues items={[{ label: t('access:domain'), value: <Name text={domain} /> }]} />
         )}
-        {own?.anonymous === true && <Open own={own} />}
-        {own !== null && <Own own={own} />}
+        {own?.anonymous === true && <AnonymousAccessWarning own={own} />}
+        {own !== null && <OwnConnectionDetails own={own} />}
         {route.kind === 'none' && <p className="text-text-2">{t('access:without')}</p>}
         {AccountActions !== undefined && <AccountActions reach={reach} />}
-        {route.kind !== 'prefix' && <Give reach={reach} pattern={pattern} />}
+        {route.kind !== 'prefix' && <GrantAccess reach={reach} pattern={pattern} />}
       </div>
     </Panel>
   );
@@ -70,7 +70,7 @@ function Probes({ probes }: { readonly probes: readonly AccessProbe[] }) {
   );
 }
 
-function Own({ own }: { readonly own: AccountConnectionInfo }) {
+function OwnConnectionDetails({ own }: { readonly own: AccountConnectionInfo }) {
   const { t } = useTranslation();
   return (
     <div className="flex flex-col gap-1.5">
@@ -80,7 +80,7 @@ function Own({ own }: { readonly own: AccountConnectionInfo }) {
           { label: t('access:user'), value: <Name text={own.user} /> },
           { label: t('access:server'), value: <Name text={own.server ?? unknownText} /> },
           { label: t('access:state'), value: t(`shell:link.${own.state}`) },
-          { label: t('access:publish'), value: publishWords(t, own.permissions?.publish) },
+          { label: t('access:publish'), value: renderPublishPermissions(t, own.permissions?.publish) },
         ]}
       />
     </div>
@@ -88,7 +88,7 @@ function Own({ own }: { readonly own: AccountConnectionInfo }) {
 }
 
 /** Nobody had to log in: what that means, and what ends it. */
-function Open({ own }: { readonly own: AccountConnectionInfo }) {
+function AnonymousAccessWarning({ own }: { readonly own: AccountConnectionInfo }) {
   const { t } = useTranslation();
   const values = { account: literal(own.name), user: literal(own.user) };
   const isDefault = isDefaultAccount(own.account);
@@ -116,7 +116,7 @@ function Open({ own }: { readonly own: AccountConnectionInfo }) {
 }
 
 /** The configuration that gives access, to copy. */
-function Give({ reach: { id, name }, pattern }: AccountPanelProps) {
+function GrantAccess({ reach: { id, name }, pattern }: AccountPanelProps) {
   const { t } = useTranslation();
   const system = useStatus()?.identity?.account ?? '$SYS';
   const snippet = accessSnippet({ account: id, name, pattern, system });

@@ -14,7 +14,7 @@ import { ActivityList } from '../../widgets/activity-list';
 import { ChangesPanel } from './changes-panel';
 
 /** Entries of the time line that the engine keeps. */
-const most = 500;
+const maxEvents = 500;
 
 /** What was changed from this browser, and what happened in the cluster. */
 export function ActivityPage() {
@@ -54,7 +54,7 @@ export function ActivityPage() {
         />
       )}
       <Panel title={t('audit:events')} padding="none">
-        <ActivityList rows={events.rows} most={most} hrefOf={(place) => paths.subject(cluster, place)} />
+        <ActivityList rows={events.rows} most={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
       </Panel>
     </Page>
   );

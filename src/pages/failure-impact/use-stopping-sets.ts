@@ -3,7 +3,7 @@ import { criticalSetSteps, type CriticalSets } from '../../domain/cluster/failur
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 
 /** Milliseconds of work at a time: the page stays free between two of them. */
-const slice = 8;
+const timeSliceMs = 8;
 
 /**
  * The smallest sets that stop something, counted a few milliseconds at a time. `null` until the first count is done;
@@ -13,15 +13,15 @@ export function useStoppingSets(
   servers: readonly ServerModel[],
   metas: readonly MetaGroup[],
   streams: readonly StreamModel[],
-  most: number,
+  maxSets: number,
 ): CriticalSets | null {
   const [found, setFound] = useState<CriticalSets | null>(null);
   const cluster = useMemo(() => ({ servers, metas, streams }), [servers, metas, streams]);
   useEffect(() => {
-    const steps = criticalSetSteps(cluster, most);
+    const steps = criticalSetSteps(cluster, maxSets);
     let timer = setTimeout(work);
     function work() {
-      const end = performance.now() + slice;
+      const end = performance.now() + timeSliceMs;
       do {
         const step = steps.next();
         if (step.done === true) {
@@ -32,6 +32,6 @@ export function useStoppingSets(
       timer = setTimeout(work);
     }
     return () => clearTimeout(timer);
-  }, [cluster, most]);
+  }, [cluster, maxSets]);
   return found;
 }

@@ -31,34 +31,34 @@ const search = v.object({
 });
 
 /** So many rows are not worth a picture for each part of a poll. */
-const many = 100;
+const throttleAboveRows = 100;
 /** ms */
-const pause = 1_000;
+const throttleMs = 1_000;
 
 /** Copies of the whole cluster that are behind, the worst first, and how that went. */
 export function LagPage() {
   const { t } = useTranslation();
-  const told = useLagBoard();
-  const board = useCalm(told, (told?.rows.length ?? 0) > many ? pause : 0);
-  const words = board && boardWords(t, board);
+  const latestBoard = useLagBoard();
+  const board = useCalm(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
+  const headline = board && boardWords(t, board);
   const [{ filter }, set] = usePageSearch(search);
   return (
     <Page
       actions={<FilterField label={t('lag:board.filter')} value={filter} onValue={(text) => set({ filter: text })} />}
       title={t('lag:board.title')}
       lead={
-        words === null ? (
+        headline === null ? (
           t('model:loading')
         ) : (
           <span
             data-testid="lag-sentence"
-            data-state={words.mark}
+            data-state={headline.mark}
             data-behind={board?.behind}
             data-unknown={board?.unknown}
           >
             <span className="inline-flex gap-2">
-              <Mark tone={words.mark} className="mt-1" />
-              <span>{words.text}</span>
+              <Mark tone={headline.mark} className="mt-1" />
+              <span>{headline.text}</span>
             </span>
           </span>
         )
@@ -85,7 +85,7 @@ function Board({ board }: { readonly board: LagBoard }) {
         right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
         padding="none"
       >
-        <Copies
+        <LaggingReplicas
           rows={behind}
           empty={
             filter === '' || behind.length === 0 ? (
@@ -106,7 +106,7 @@ function Board({ board }: { readonly board: LagBoard }) {
       </Panel>
       {recovered.length > 0 && (
         <Panel title={t('lag:board.recovered')} meta={formatCount(recovered.length)} padding="none">
-          <Copies rows={recovered} empty={<EmptyState title={t('lag:board.noneFiltered')} />} />
+          <LaggingReplicas rows={recovered} empty={<EmptyState title={t('lag:board.noneFiltered')} />} />
         </Panel>
       )}
       <History board={board} />
@@ -114,7 +114,7 @@ function Board({ board }: { readonly board: LagBoard }) {
   );
 }
 
-function Copies({ rows, empty }: { readonly rows: readonly LagRow[]; readonly empty: ReactNode }) {
+function LaggingReplicas({ rows, empty }: { readonly rows: readonly LagRow[]; readonly empty: ReactNode }) {
   const key = useClusterKey();
   const [{ filter, sort }, set] = usePageSearch(search);
   return (

@@ -20,32 +20,32 @@ interface MetaFactsProps {
 /** What the leader says of the group besides its members. */
 export function MetaFacts({ meta, servers }: MetaFactsProps) {
   const { t } = useTranslation();
-  return <KeyValues items={facts(t, meta, isTold(meta, servers))} />;
+  return <KeyValues items={facts(t, meta, reportsMetaStats(meta, servers))} />;
 }
 
-function facts(t: Translate, meta: MetaGroup, told: boolean) {
+function facts(t: Translate, meta: MetaGroup, isReported: boolean) {
   const { quorum, pendingRequests, rescue } = meta;
-  const missing = told ? unknownText : t('meta:notReported');
+  const missing = isReported ? unknownText : t('meta:notReported');
   return [
     { label: t('meta:leader'), value: <Leader meta={meta} /> },
     { label: t('meta:quorum'), value: <MetaQuorum quorum={quorum} /> },
     ...(rescue ? [{ label: t('meta:rescue'), value: <Status mark="warn" word={t('meta:rescued')} /> }] : []),
     { label: t('meta:pending'), value: pendingRequests === null ? missing : formatCount(pendingRequests) },
-    { label: t('meta:snapshot'), value: snapshotWords(t, meta) ?? missing },
+    { label: t('meta:snapshot'), value: describeSnapshot(t, meta) ?? missing },
     ...(meta.domain === '' ? [] : [{ label: t('meta:domain'), value: <Name text={meta.domain} /> }]),
   ];
 }
 
 /** Requests that wait and the snapshot are told from here on. */
-const toldFrom = { major: 2, minor: 14, patch: 0, pre: '' };
+const metaStatsSince = { major: 2, minor: 14, patch: 0, pre: '' };
 
-function isTold({ leadership }: MetaGroup, servers: readonly ServerModel[]): boolean {
+function reportsMetaStats({ leadership }: MetaGroup, servers: readonly ServerModel[]): boolean {
   const leader = leadership.kind === 'led' ? leadership.by : leadership.last;
   const version = servers.find(({ name }) => name === leader)?.version;
-  return version == null || isAtLeast(version, toldFrom);
+  return version == null || isAtLeast(version, metaStatsSince);
 }
 
-function snapshotWords(t: Translate, { snapshot }: MetaGroup): string | null {
+function describeSnapshot(t: Translate, { snapshot }: MetaGroup): string | null {
   if (snapshot === null) return null;
   const { lastTime, lastDuration, pendingEntries, pendingBytes } = snapshot;
   return joinFacts([
@@ -68,7 +68,7 @@ function Leader({ meta: { leadership, mark } }: { readonly meta: MetaGroup }) {
 }
 
 /** Since when the present leader leads, as far as this page has seen it. */
-export function LeadsSince({ spans }: { readonly spans: LeaderHistory['spans'] }) {
+export function LeaderSince({ spans }: { readonly spans: LeaderHistory['spans'] }) {
   const { t } = useTranslation();
   const now = useNow();
   const last = spans.at(-1);

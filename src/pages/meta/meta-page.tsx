@@ -21,7 +21,7 @@ import { MetaTimeline } from '../../widgets/meta/timeline';
 import { Name } from '../../widgets/name';
 import { PartialChip } from '../../widgets/partial-chip';
 import { zoneOf } from '../../widgets/zone';
-import { LeadsSince, MetaFacts } from './meta-facts';
+import { LeaderSince, MetaFacts } from './meta-facts';
 import { PeersTable } from './peers-table';
 
 const search = v.object({
@@ -32,7 +32,7 @@ const search = v.object({
 const noMetas = [] as const;
 const noSpans = [] as const;
 /** Leaderships in the list. */
-const most = 50;
+const maxTermsShown = 50;
 
 /** The Raft group of all JetStream servers; one of each domain that the login sees. */
 export function MetaPage() {
@@ -91,7 +91,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
             servers={servers.rows}
             pick={{ chosen: new Set(chosen), onChoose }}
             hrefOf={hrefOf}
-            leads={<LeadsSince spans={spans} />}
+            leads={<LeaderSince spans={spans} />}
           />
         </div>
         {chosen.length === 0 ? (
@@ -105,7 +105,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
           <div className="flex flex-col gap-2">
             <MetaTimeline spans={spans} />
             <div className="max-h-[16rem] overflow-y-auto" tabIndex={0} role="group" aria-label={t('meta:elections')}>
-              <MetaLeaderships spans={spans} most={most} />
+              <MetaLeaderships spans={spans} most={maxTermsShown} />
             </div>
           </div>
         </Panel>

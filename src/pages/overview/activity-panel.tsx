@@ -5,7 +5,7 @@ import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { ActivityList } from '../../widgets/activity-list';
 
-const most = 12;
+const maxEvents = 12;
 
 /** What happened last, newest first. */
 export function ActivityPanel() {
@@ -20,7 +20,7 @@ export function ActivityPanel() {
       className="flex-1"
     >
       <div className="@lg:max-h-[15rem] @lg:overflow-y-auto">
-        <ActivityList rows={rows} most={most} hrefOf={(place) => paths.subject(cluster, place)} />
+        <ActivityList rows={rows} most={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
       </div>
     </Panel>
   );

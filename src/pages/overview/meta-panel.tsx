@@ -57,8 +57,8 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
 
 /** `n3 → n1, 4.4 s without a leader`: the last change of leader that this page saw. */
 function latestChange(t: Translate, spans: readonly LeaderSpan[]): string {
-  const reigns = spans.filter((span) => span.kind === 'reign');
-  const [from, to] = [reigns.at(-2), reigns.at(-1)];
+  const terms = spans.filter((span) => span.kind === 'reign');
+  const [from, to] = [terms.at(-2), terms.at(-1)];
   const [first] = spans;
   if (from === undefined || to === undefined)
     return first === undefined ? '' : t('meta:line.noChange', { time: formatClock(first.from) });

@@ -16,10 +16,10 @@ import { findingWords } from '../../widgets/finding-words';
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy' };
 const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'busy' : tones[severity]);
 
-const emptyWords = { none: 'noneBody', soon: 'soonBody', partly: 'partlyBody', unknown: 'unknownBody' } as const;
+const emptyBodyKeys = { none: 'noneBody', soon: 'soonBody', partly: 'partlyBody', unknown: 'unknownBody' } as const;
 
 /** A problem is listed once it has lasted two rounds; what is wrong meanwhile must not read as well. */
-function noProblems({ link, summary }: ClusterRow): keyof typeof emptyWords {
+function noProblems({ link, summary }: ClusterRow): keyof typeof emptyBodyKeys {
   if (link !== 'live') return 'unknown';
   if (summary.silent.length > 0 || summary.mark === 'crit') return 'soon';
   return summary.mark === 'unknown' || summary.readingConsumers !== null ? 'partly' : 'none';
@@ -47,7 +47,9 @@ export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
       padding="none"
     >
       {sorted.length === 0 && (
-        <EmptyState title={t(`overview:problems.${empty}`)}>{t(`overview:problems.${emptyWords[empty]}`)}</EmptyState>
+        <EmptyState title={t(`overview:problems.${empty}`)}>
+          {t(`overview:problems.${emptyBodyKeys[empty]}`)}
+        </EmptyState>
       )}
       <ul className="@2xl:max-h-[17rem] @2xl:overflow-y-auto">
         {sorted.map((finding) => (
@@ -74,7 +76,7 @@ function Row({ finding }: { readonly finding: Finding }) {
     >
       <Mark tone={toneOf(finding)} label={finding.severity} />
       <span className="min-w-0">
-        <a href={placeOf(cluster, finding)} className="type-strong hover:underline">
+        <a href={findingHref(cluster, finding)} className="type-strong hover:underline">
           {title}
         </a>
         {evidence !== '' && <span className="text-text-3"> · {evidence}</span>}
@@ -105,7 +107,7 @@ const healths: Readonly<Partial<Record<FindingCode, string>>> = {
 };
 
 /** Where to look: the stream, the streams in that state, the server or the meta group. */
-function placeOf(cluster: string, { code, subject, values }: Finding): string {
+function findingHref(cluster: string, { code, subject, values }: Finding): string {
   const health = subject.kind === 'stream' ? undefined : healths[code];
   if (health !== undefined && values['streams'] !== undefined) return paths.streams(cluster, { health });
   return paths.subject(cluster, subject);

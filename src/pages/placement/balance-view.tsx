@@ -10,12 +10,12 @@ import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { ShareBars } from '../../widgets/placement/share-bars';
 import { TotalsTable } from '../../widgets/placement/totals-table';
-import { Choice } from './choice';
 import { NoRows } from './no-rows';
+import { ToolbarSelect } from './toolbar-select';
 import type { ViewProps } from './view-props';
 
 /** Names are written out as long as a sentence can hold them. */
-const named = 6;
+const maxNamesShown = 6;
 
 /** Who holds and leads how much, against a fair share. */
 export function BalanceView({ placement: { rows, columns }, values, set }: ViewProps) {
@@ -29,13 +29,13 @@ export function BalanceView({ placement: { rows, columns }, values, set }: ViewP
   }, [rows, filter]);
   const totals = useMemo(() => columnTotals(holdings, columns), [holdings, columns]);
   const off = skewed(totals, measure).map(({ column }) => literal(column.name));
-  const more = off.length - named;
+  const more = off.length - maxNamesShown;
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
       <Panel
         title={t('placement:views.balance')}
         right={
-          <Choice
+          <ToolbarSelect
             label={t('placement:balance.of')}
             value={measure}
             options={measures.map((value) => ({ value, label: t(`placement:measure.${value}`) }))}
@@ -45,7 +45,7 @@ export function BalanceView({ placement: { rows, columns }, values, set }: ViewP
       >
         <p className="mb-2" data-testid="placement-skew">
           {more > 0
-            ? t('placement:balance.skewedMore', { servers: formatList(off.slice(0, named), 'comma'), more })
+            ? t('placement:balance.skewedMore', { servers: formatList(off.slice(0, maxNamesShown), 'comma'), more })
             : t('placement:balance.skewed', { count: off.length, servers: formatList(off) })}
         </p>
         <ShareBars totals={totals} measure={measure} hrefOf={({ name }) => paths.server(cluster, name)} />

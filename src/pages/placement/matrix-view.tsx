@@ -18,11 +18,11 @@ import { Matrix, type MatrixHandle } from '../../widgets/placement/matrix';
 import { ShareBars } from '../../widgets/placement/share-bars';
 import { Pointing } from '../../widgets/placement/spot';
 import { CellPanel } from './cell-panel';
+import { encodeCellRef, parseCellRef, streamOf, streamText } from './cell-url-param';
 import { NoRows } from './no-rows';
 import { groupingOf, sortingOf, zoomOf } from './placement-search';
-import { spotOf, spotText, streamOf, streamText } from './spot-text';
-import { Toolbar } from './toolbar';
-import { useHasty } from './use-hasty';
+import { PlacementToolbar } from './placement-toolbar';
+import { useDebouncedParam } from './use-debounced-param';
 import type { ViewProps } from './view-props';
 
 /** The drawing, and beside it the chosen cell in words and who leads how much. */
@@ -41,10 +41,10 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
   const shown = useMemo(() => groups.flatMap((one) => one.rows), [groups]);
   const holdings = useMemo(() => holdingsOf(shown), [shown]);
   const totals = useMemo(() => columnTotals(holdings, columns), [holdings, columns]);
-  const most = useMemo(() => maxHeat(shown, heat, rateOf), [shown, heat, rateOf]);
+  const maxHeatValue = useMemo(() => maxHeat(shown, heat, rateOf), [shown, heat, rateOf]);
 
-  const [spot, select] = useHasty(values.at, spotOf, spotText, (at) => set({ at }));
-  const [zoom, zoomTo] = useHasty(values.zoom, zoomOf, String, (text) => set({ zoom: zoomOf(text) }));
+  const [spot, select] = useDebouncedParam(values.at, parseCellRef, encodeCellRef, (at) => set({ at }));
+  const [zoom, zoomTo] = useDebouncedParam(values.zoom, zoomOf, String, (text) => set({ zoom: zoomOf(text) }));
   const [pointing] = useState(() => new Pointing());
   const opened = streamOf(values.consumers);
   const consumers = useConsumers(opened);
@@ -79,7 +79,14 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
 
   return (
     <>
-      <Toolbar values={values} set={set} zoom={zoom} onZoom={zoomTo} onPng={() => void savePng()} onCsv={saveCsv} />
+      <PlacementToolbar
+        values={values}
+        set={set}
+        zoom={zoom}
+        onZoom={zoomTo}
+        onPng={() => void savePng()}
+        onCsv={saveCsv}
+      />
       {undrawn && <Notice tone="unknown" title={t('placement:noImage')} announce />}
       <div className="grid flex-1 grid-rows-[minmax(26rem,1fr)_auto] gap-4 @4xl:min-h-0 @4xl:grid-cols-[minmax(0,1fr)_20rem] @4xl:grid-rows-[minmax(0,1fr)]">
         <div className="flex min-h-0 min-w-0 flex-col gap-2">
@@ -95,7 +102,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
                 columns={columns}
                 expanded={expanded}
                 heat={heat}
-                most={most}
+                most={maxHeatValue}
                 rateOf={rateOf}
                 zoom={zoom}
                 selected={spot}
@@ -113,7 +120,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
             )}
           </div>
           <div className="flex flex-wrap items-center gap-x-4">
-            <Legend heat={heat} most={most} />
+            <Legend heat={heat} most={maxHeatValue} />
             {filter !== '' && (
               <span className="type-small ml-auto text-text-2">{t('placement:shown', { count: shown.length })}</span>
             )}

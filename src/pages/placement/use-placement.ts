@@ -26,9 +26,9 @@ export interface Placement {
 }
 
 /** Streams. So many are polled account by account: twenty parts of one poll are not worth twenty pictures. */
-const many = 2_000;
+const largeClusterStreams = 2_000;
 /** ms */
-const pause = 1_000;
+const throttleMs = 1_000;
 
 /** Worked out after the page has answered to a key or shown a poll: of 10,000 streams it takes some 10 ms. */
 export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement {
@@ -36,21 +36,21 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
   const { rows: streams, loaded } = useStreams();
   const now = useCluster()?.now ?? localMs(0);
   const asked = useMemo(() => ({ servers, streams, loaded }), [servers, streams, loaded]);
-  const then = useDeferredValue(useCalm(asked, loaded && streams.length > many ? pause : 0));
+  const deferred = useDeferredValue(useCalm(asked, loaded && streams.length > largeClusterStreams ? throttleMs : 0));
   const [maker] = useState(() => new PlacementRowCache());
-  const rows = useMemo(() => maker.rows(then.streams, unreadServers(then.servers)), [maker, then]);
+  const rows = useMemo(() => maker.rows(deferred.streams, unreadServers(deferred.servers)), [maker, deferred]);
   const holders = useMemo(() => holdersOf(rows), [rows]);
-  const columns = useMemo(() => placementColumns(then.servers, holders, order), [then, holders, order]);
-  const context = useMemo(() => placementContext(then.servers), [then]);
-  const rateOf = useRates(then.streams, now, needsRates);
+  const columns = useMemo(() => placementColumns(deferred.servers, holders, order), [deferred, holders, order]);
+  const context = useMemo(() => placementContext(deferred.servers), [deferred]);
+  const rateOf = useRates(deferred.streams, now, needsRates);
   return useMemo(
-    () => ({ loaded: then.loaded, servers: then.servers, rows, columns, context, rateOf }),
-    [then, rows, columns, context, rateOf],
+    () => ({ loaded: deferred.loaded, servers: deferred.servers, rows, columns, context, rateOf }),
+    [deferred, rows, columns, context, rateOf],
   );
 }
 
 /** Remembers where each stream was. */
-class RateReader {
+class PlacementRateReader {
   #streams: readonly StreamModel[] | null = null;
   #readings: RateSamples = new Map();
 
@@ -61,16 +61,16 @@ class RateReader {
   }
 }
 
-const nobody: readonly StreamModel[] = [];
-const nothing: RateSamples = new Map();
+const noStreams: readonly StreamModel[] = [];
+const noReadings: RateSamples = new Map();
 const never = localMs(0);
 
 /** While nobody asks for rates, the function stays the same one: what depends on it is not drawn anew. */
 function useRates(streams: readonly StreamModel[], now: LocalMs, asked: boolean): RateOf {
-  const [reader] = useState(() => new RateReader());
+  const [reader] = useState(() => new PlacementRateReader());
   // Of small clusters always, so that the first number does not take two polls; of large ones only when they are asked for.
-  const read = asked || streams.length <= many ? streams : nobody;
+  const read = asked || streams.length <= largeClusterStreams ? streams : noStreams;
   const readings = useMemo(() => reader.read(read), [reader, read]);
-  const [seen, at] = asked ? [readings, now] : [nothing, never];
+  const [seen, at] = asked ? [readings, now] : [noReadings, never];
   return useMemo(() => (stream) => rateAt(seen, stream, at), [seen, at]);
 }

@@ -7,8 +7,8 @@ import { EmptyState } from '../../ui/empty-state';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { SpreadTable } from '../../widgets/placement/spread-table';
-import { Choice } from './choice';
 import { NoRows } from './no-rows';
+import { ToolbarSelect } from './toolbar-select';
 import type { ViewProps } from './view-props';
 
 /** Which streams one zone takes with it. */
@@ -40,13 +40,13 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
   return (
     <>
       <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
-        <Choice
+        <ToolbarSelect
           label={t('placement:zones.by')}
           value={by}
           options={choices.map((value) => ({ value, label: literal(value) }))}
           onValue={(value) => set({ by: value })}
         />
-        <Choice
+        <ToolbarSelect
           label={t('placement:zones.show')}
           value={show}
           options={[

@@ -24,7 +24,7 @@ import { Name } from '../../widgets/name';
 import { PresenceWord } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
 import { StreamTable } from '../../widgets/stream-table';
-import { HealthReasons, HealthWord } from './own-health';
+import { HealthReasons, ServerHealthStatus } from './server-health';
 import { Usage } from './usage';
 
 /** One server: how it is, what it leads and what it holds. */
@@ -55,12 +55,12 @@ function Server({ server }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { ServerActions, ServerClients } = useFlows();
-  const answers = server.presence.kind === 'answering';
+  const isResponding = server.presence.kind === 'answering';
   const metas = useCluster()?.metas ?? [];
   const isAlone =
     server.domain !== '' && server.totals !== null && !metas.some(({ domain }) => domain === server.domain);
   const counted = countedOf([server]);
-  const old = answers ? undefined : 'hatched text-text-2';
+  const old = isResponding ? undefined : 'hatched text-text-2';
   return (
     <Page
       title={
@@ -95,31 +95,34 @@ function Server({ server }: { readonly server: ServerModel }) {
           { label: t('servers:copies'), value: formatCount(server.replicaCount) },
           {
             label: t('servers:cpu'),
-            value: answers && server.load !== null ? `${formatCount(Math.round(server.load.cpu))}%` : unknownText,
+            value: isResponding && server.load !== null ? `${formatCount(Math.round(server.load.cpu))}%` : unknownText,
           },
           {
             label: t(`servers:rate.${counted}`),
-            value: <Quantity reading={readRate(answers ? (server.messageRate?.[counted] ?? null) : null, '')} />,
+            value: <Quantity reading={readRate(isResponding ? (server.messageRate?.[counted] ?? null) : null, '')} />,
           },
-          { label: t('servers:connections'), value: formatCount(answers ? (server.load?.connections ?? null) : null) },
+          {
+            label: t('servers:connections'),
+            value: formatCount(isResponding ? (server.load?.connections ?? null) : null),
+          },
         ]}
       />
       <div className="grid gap-4 @4xl:grid-cols-2">
-        <Panel title={t('servers:jetstream')} right={<From at={server.totalsAt} />} className={old}>
+        <Panel title={t('servers:jetstream')} right={<PanelAge at={server.totalsAt} />} className={old}>
           <KeyValues items={jetstreamFacts(t, server, isAlone)} />
         </Panel>
-        <Panel title={t('servers:load')} right={<From at={server.loadAt} />} className={old}>
+        <Panel title={t('servers:load')} right={<PanelAge at={server.loadAt} />} className={old}>
           <KeyValues items={loadFacts(t, server)} />
         </Panel>
       </div>
-      <Holdings server={server.name} answers={answers} />
+      <Holdings server={server.name} answers={isResponding} />
       {ServerClients !== undefined && <ServerClients server={server} />}
     </Page>
   );
 }
 
 /** The moment that the values of a panel are from. */
-function From({ at }: { readonly at: number | null }) {
+function PanelAge({ at }: { readonly at: number | null }) {
   return at === null ? null : (
     <span className="type-small text-text-3">
       <Age at={at} ago />
@@ -131,7 +134,7 @@ function From({ at }: { readonly at: number | null }) {
 function jetstreamFacts(t: Translate, { totals, metaRole, domain, health }: ServerModel, isAlone: boolean) {
   const role = isAlone ? t('servers:metaAlone', { domain: literal(domain) }) : t(`servers:metaRoles.${metaRole}`);
   return [
-    { label: t('servers:health.title'), value: <HealthWord health={health} /> },
+    { label: t('servers:health.title'), value: <ServerHealthStatus health={health} /> },
     { label: t('servers:metaRole'), value: role },
     ...(totals === null
       ? []
@@ -173,7 +176,7 @@ function loadFacts(t: Translate, server: ServerModel) {
 }
 
 /** The streams with a copy here, those led first. */
-function Holdings({ server, answers }: { readonly server: ServerName; readonly answers: boolean }) {
+function Holdings({ server, answers: isResponding }: { readonly server: ServerName; readonly answers: boolean }) {
   const { t } = useTranslation();
   const streams = useStreams();
   const { led, held } = useMemo(() => split(streams.rows, server), [streams.rows, server]);
@@ -182,9 +185,9 @@ function Holdings({ server, answers }: { readonly server: ServerName; readonly a
     <div className="grid gap-4">
       <Holding
         title={t('servers:leading')}
-        count={answers ? formatCount(led.length) : unknownText}
+        count={isResponding ? formatCount(led.length) : unknownText}
         rows={led}
-        none={t(answers ? 'servers:leadsNone' : 'servers:leadsUnknown')}
+        none={t(isResponding ? 'servers:leadsNone' : 'servers:leadsUnknown')}
       />
       <Holding
         title={t('servers:holding')}
@@ -217,7 +220,7 @@ function Holding({ title, count, rows, none }: HoldingProps) {
 }
 
 function split(streams: readonly StreamModel[], server: ServerName) {
-  const here = streams.filter((stream) => stream.replicas.some((copy) => copy.server === server));
+  const here = streams.filter((stream) => stream.replicas.some((replica) => replica.server === server));
   const leads = ({ group: { leadership } }: StreamModel) => leadership.kind === 'led' && leadership.by === server;
   return { led: here.filter(leads), held: here.filter((stream) => !leads(stream)) };
 }

@@ -14,13 +14,13 @@ interface UsageProps {
 /** What a server stores, has promised and may store, in words and drawn. */
 export function Usage({ used, reserved, limit }: UsageProps) {
   const { t } = useTranslation();
-  const words = usageWords(t, used, reserved, limit);
+  const usageText = usageWords(t, used, reserved, limit);
   return (
     <span className="flex flex-col gap-1 pb-1">
-      <span>{words}</span>
+      <span>{usageText}</span>
       {limit !== 'unlimited' && (
         <Bar
-          label={words}
+          label={usageText}
           used={approximate(used)}
           reserved={reserved === 'unlimited' ? null : approximate(reserved)}
           limit={approximate(limit)}

@@ -7,7 +7,7 @@ import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { limitWords } from './limit-words';
+import { describeStreamLimits } from './limit-text';
 
 /** How the stream is configured, in words. */
 export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
@@ -72,7 +72,7 @@ function configItems(t: Translate, config: ReportedStreamConfig): readonly KeyVa
 
 function limitItems(t: Translate, config: ReportedStreamConfig): readonly KeyValue[] {
   return [
-    { label: t('streams:limits'), value: limitWords(t, config) },
+    { label: t('streams:limits'), value: describeStreamLimits(t, config) },
     {
       label: t('streams:discard'),
       value: config.discard === null ? unknownText : t(`streams:discards.${config.discard}`),

@@ -37,19 +37,21 @@ export function ConsumerConfigPanel({ consumer, detail, failure }: ConfigProps) 
         {detail === null ? (
           <>
             <KeyValues items={partialItems(t, consumer)} />
-            {failure !== null && <NotTold consumer={consumer} failure={failure} />}
+            {failure !== null && <ConfigUnavailable consumer={consumer} failure={failure} />}
           </>
         ) : (
-          <Whole detail={detail} />
+          <FullConfig detail={detail} />
         )}
       </div>
     </Panel>
   );
 }
 
-function Whole({ detail }: { readonly detail: ConsumerInfoResult }) {
+function FullConfig({ detail }: { readonly detail: ConsumerInfoResult }) {
   const { t } = useTranslation();
-  const others = Object.entries(consumerSettings(detail.config, detail.unknown)).filter(([name]) => !told.has(name));
+  const others = Object.entries(consumerSettings(detail.config, detail.unknown)).filter(
+    ([name]) => !describedFields.has(name),
+  );
   return (
     <>
       <KeyValues items={items(t, detail.config)} />
@@ -61,7 +63,7 @@ function Whole({ detail }: { readonly detail: ConsumerInfoResult }) {
               label: literal(name),
               value: (
                 <span className="type-mono break-all">
-                  {literal(shorten(jsonText(value).replace(/\n\s*/g, ''), most))}
+                  {literal(shorten(jsonText(value).replace(/\n\s*/g, ''), maxValueLength))}
                 </span>
               ),
             }))}
@@ -73,10 +75,10 @@ function Whole({ detail }: { readonly detail: ConsumerInfoResult }) {
 }
 
 /** Characters of one value: metadata may have 128 KiB. */
-const most = 400;
+const maxValueLength = 400;
 
 /** Fields that are told in words. */
-const told = new Set([
+const describedFields = new Set([
   ...['durable_name', 'name', 'description', 'filter_subject', 'filter_subjects', 'deliver_policy', 'opt_start_seq'],
   ...['opt_start_time', 'replay_policy', 'ack_policy', 'ack_wait', 'max_deliver', 'backoff', 'max_ack_pending'],
   ...['deliver_subject', 'deliver_group', 'num_replicas', 'mem_storage', 'inactive_threshold', 'pause_until'],
@@ -92,7 +94,7 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
   return [
     ...given(t('consumer:description'), config.description === '' ? null : <Name text={config.description} />),
     { label: t('consumer:filters'), value: <Filters subjects={filters} /> },
-    { label: t('consumer:policy'), value: policyWords(t, config) },
+    { label: t('consumer:policy'), value: describeDeliverPolicy(t, config) },
     ...given(t('consumer:replay'), config.replayPolicy === 'instant' ? null : t('consumer:replays.original')),
     { label: t('consumer:ack'), value: t(`consumer:acks.${config.ackPolicy}`) },
     ...given(t('consumer:ackWait'), hasAcks && config.backoff.length === 0 ? lasting(config.ackWait) : null),
@@ -100,8 +102,8 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
       t('consumer:backoff'),
       config.backoff.length === 0 ? null : formatList(config.backoff.map(lasting), 'comma'),
     ),
-    ...given(t('consumer:maxDeliver'), hasAcks ? limitWords(t, config.maxDeliver) : null),
-    ...given(t('consumer:maxAckPending'), hasAcks ? limitWords(t, config.maxAckPending) : null),
+    ...given(t('consumer:maxDeliver'), hasAcks ? describeLimit(t, config.maxDeliver) : null),
+    ...given(t('consumer:maxAckPending'), hasAcks ? describeLimit(t, config.maxAckPending) : null),
     ...given(
       t('consumer:deliverTo'),
       config.deliverSubject === '' ? null : <Name text={config.deliverSubject} className="type-mono break-all" />,
@@ -116,11 +118,11 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
   ];
 }
 
-function limitWords(t: Translate, limit: ConsumerConfig['maxDeliver']): string {
+function describeLimit(t: Translate, limit: ConsumerConfig['maxDeliver']): string {
   return limit === 'unlimited' ? t('consumer:noLimit') : formatCount(limit);
 }
 
-function policyWords(t: Translate, { deliverPolicy, optStartSeq, optStartTime }: ConsumerConfig): string {
+function describeDeliverPolicy(t: Translate, { deliverPolicy, optStartSeq, optStartTime }: ConsumerConfig): string {
   return t(`consumer:policies.${deliverPolicy}`, {
     sequence: formatCount(optStartSeq),
     time: optStartTime === null ? '' : formatExact(Date.parse(optStartTime)),
@@ -128,15 +130,15 @@ function policyWords(t: Translate, { deliverPolicy, optStartSeq, optStartTime }:
 }
 
 /** More are counted. */
-const shown = 12;
+const maxFiltersShown = 12;
 
 function Filters({ subjects }: { readonly subjects: readonly string[] }) {
   const { t } = useTranslation();
   if (subjects.length === 0) return t('consumer:everySubject');
-  const hidden = subjects.length - shown;
+  const hidden = subjects.length - maxFiltersShown;
   return (
     <span className="flex flex-wrap gap-x-3">
-      {subjects.slice(0, shown).map((subject) => (
+      {subjects.slice(0, maxFiltersShown).map((subject) => (
         <Name key={subject} text={subject} className="type-mono break-all" />
       ))}
       {hidden > 0 && <span className="text-text-3">{t('streams:moreSubjects', { more: hidden })}</span>}
@@ -153,15 +155,15 @@ function partialItems(t: Translate, { config }: ConsumerModel): readonly KeyValu
     { label: t('consumer:filters'), value: <Filters subjects={filterSubjects} /> },
     { label: t('consumer:policy'), value: <Name text={config.deliverPolicy} className="type-mono" /> },
     { label: t('consumer:ack'), value: <Name text={config.ackPolicy} className="type-mono" /> },
-    { label: t('consumer:maxDeliver'), value: limitWords(t, config.maxDeliver) },
-    { label: t('consumer:maxAckPending'), value: limitWords(t, config.maxAckPending) },
+    { label: t('consumer:maxDeliver'), value: describeLimit(t, config.maxDeliver) },
+    { label: t('consumer:maxAckPending'), value: describeLimit(t, config.maxAckPending) },
     ...(deliverSubject === null
       ? []
       : [{ label: t('consumer:deliverTo'), value: <Name text={deliverSubject} className="type-mono" /> }]),
   ];
 }
 
-function NotTold({
+function ConfigUnavailable({
   consumer,
   failure,
 }: {

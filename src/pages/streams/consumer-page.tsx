@@ -22,12 +22,12 @@ import { literal } from '../../widgets/literal';
 import { consumerMarks, leaderOf } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
 import { ConsumerConfigPanel } from './consumer-config-panel';
-import { ConsumerCopiesPanel } from './consumer-copies-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
-import { ConsumerPaused, ConsumerPositions, ConsumerReadings } from './consumer-state';
+import { ConsumerReplicasPanel } from './consumer-replicas-panel';
+import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state';
 
 /** Its own words come as often as those of the servers about it (ms). */
-const every = 2000;
+const refreshIntervalMs = 2000;
 
 /** One consumer: how far it is, its copies, its configuration, and what can be done to it. */
 export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey }) {
@@ -43,7 +43,7 @@ export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey
   const isRead = stream != null && consumers.loaded && unloadedConsumerCount(stream) === 0;
   const isGone = present === undefined && (stream === null || isRead);
   const shown = present ?? last;
-  if (shown === null) return <Nothing consumer={key} isLoading={!isGone} isStreamGone={stream === null} />;
+  if (shown === null) return <ConsumerNotFound consumer={key} isLoading={!isGone} isStreamGone={stream === null} />;
   return (
     <Consumer
       consumer={shown}
@@ -54,28 +54,28 @@ export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey
   );
 }
 
-interface NothingProps {
+interface ConsumerNotFoundProps {
   readonly consumer: ConsumerKey;
   readonly isLoading: boolean;
   readonly isStreamGone: boolean;
 }
 
 /** Errors of servers that have a consumer, or its stream, and do not run it: 2.11 and newer say why. */
-const offline: readonly (number | null)[] = [10194, 10195];
+const offlineErrorCodes: readonly (number | null)[] = [10194, 10195];
 
 /** It was never seen by this page. */
-function Nothing({ consumer, isLoading, isStreamGone }: NothingProps) {
+function ConsumerNotFound({ consumer, isLoading, isStreamGone }: ConsumerNotFoundProps) {
   const { t } = useTranslation();
   const link = <StreamLink consumer={consumer} />;
   const answer = useInside('consumerDetail', { consumer }, { enabled: !isLoading && !isStreamGone });
   const failure = answer?.ok === false && 'kind' in answer.error ? answer.error : null;
-  const reason = failure?.kind === 'refused' && offline.includes(failure.code) ? failure.description : null;
+  const reason = failure?.kind === 'refused' && offlineErrorCodes.includes(failure.code) ? failure.description : null;
   return (
     <Page title={<Name text={consumerPlace(consumer).name} />} lead={link}>
       {isLoading ? (
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (
-        <EmptyState title={t(nothingWord(isStreamGone, reason))} action={link}>
+        <EmptyState title={t(notFoundKey(isStreamGone, reason))} action={link}>
           {reason === null ? t('consumer:goneBody') : literal(reason)}
         </EmptyState>
       )}
@@ -83,7 +83,7 @@ function Nothing({ consumer, isLoading, isStreamGone }: NothingProps) {
   );
 }
 
-function nothingWord(isStreamGone: boolean, reason: string | null) {
+function notFoundKey(isStreamGone: boolean, reason: string | null) {
   if (isStreamGone) return 'consumer:streamGone';
   return reason === null ? 'consumer:gone' : 'consumer:offline';
 }
@@ -100,7 +100,11 @@ interface ConsumerProps {
 function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
   const { t } = useTranslation();
   const { ConsumerControls, ConsumerFetch } = useFlows();
-  const answer = useInside('consumerDetail', { consumer: consumer.key }, { every, enabled: !isGone });
+  const answer = useInside(
+    'consumerDetail',
+    { consumer: consumer.key },
+    { every: refreshIntervalMs, enabled: !isGone },
+  );
   const isPaused = answer?.ok === true ? answer.value.facts.paused : consumer.paused;
   const tone = isGone ? 'unknown' : consumer.mark;
   return (
@@ -126,7 +130,7 @@ function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
         </div>
       ) : (
         <>
-          {isAnother && <Another consumer={consumer} onGoOn={onGoOn} />}
+          {isAnother && <RecreatedNotice consumer={consumer} onGoOn={onGoOn} />}
           <Body consumer={consumer} isPaused={isPaused} answer={answer} />
         </>
       )}
@@ -138,7 +142,7 @@ function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
   );
 }
 
-function Another({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 'onGoOn'>) {
+function RecreatedNotice({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 'onGoOn'>) {
   const { t } = useTranslation();
   return (
     <div data-testid="consumer-another">
@@ -154,21 +158,21 @@ function Another({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 'onGoOn'
   );
 }
 
-interface BodyProps {
+interface ConsumerBodyProps {
   readonly consumer: ConsumerModel;
   readonly isPaused: boolean;
   readonly answer: Inside<'consumerDetail'> | null;
 }
 
-function Body({ consumer, isPaused, answer }: BodyProps) {
+function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
   const detail = answer?.ok === true ? answer.value : null;
   const failure = answer === null || answer.ok ? null : answer.error;
   const facts = detail?.facts ?? null;
   return (
     <>
       {isPaused && <ConsumerPaused facts={facts} />}
-      <ConsumerReadings consumer={consumer} facts={facts} />
-      <ConsumerCopiesPanel consumer={consumer} />
+      <ConsumerStats consumer={consumer} facts={facts} />
+      <ConsumerReplicasPanel consumer={consumer} />
       {facts !== null && facts.priorityGroups.length > 0 && (
         <ConsumerGroupsPanel consumer={consumer.key} groups={facts.priorityGroups} />
       )}

@@ -14,9 +14,9 @@ export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null
   const { t } = useTranslation();
   const now = useNow();
   const until = facts?.pauseUntil ?? null;
-  const told = facts?.pauseLeft ?? null;
+  const reportedLeft = facts?.pauseLeft ?? null;
   // The time left is by the server's clock, and so needs no agreement of ours with it.
-  const left = told === null || until === null ? null : Math.min(told, Math.max(until - now, 0));
+  const left = reportedLeft === null || until === null ? null : Math.min(reportedLeft, Math.max(until - now, 0));
   return (
     <div data-testid="consumer-paused" data-until={until}>
       <Notice
@@ -32,7 +32,7 @@ export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null
 }
 
 /** The columns of the command line's report. */
-export function ConsumerReadings({
+export function ConsumerStats({
   consumer,
   facts,
 }: {

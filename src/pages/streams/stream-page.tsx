@@ -23,11 +23,11 @@ import { QuorumText } from '../../widgets/quorum';
 import { StreamTabs } from '../../widgets/stream-tabs';
 import { ConfigPanel } from './config-panel';
 import { ConsumersPanel } from './consumers-panel';
-import { CopiesTable } from './copies-table';
-import { FeedsPanel } from './feeds-panel';
 import { LagHistoryPanel } from './lag-history-panel';
-import { leadOf } from './lead';
+import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
 import { RaftLogPanel } from './raft-log-panel';
+import { ReplicasTable } from './replicas-table';
+import { streamSummaryKey } from './stream-summary-key';
 
 /** One stream: its state, where its copies are and how far each one is, its configuration and consumers. */
 export function StreamPage({ stream: key }: { readonly stream: StreamKey }) {
@@ -87,7 +87,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
         right={<QuorumText quorum={stream.group.quorum} />}
         padding="none"
       >
-        <CopiesTable stream={stream} />
+        <ReplicasTable stream={stream} />
       </Panel>
       {stream.replicas.length > 1 && (
         <>
@@ -95,7 +95,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
           <LagHistoryPanel stream={stream} />
         </>
       )}
-      <FeedsPanel stream={stream} />
+      <MirrorsAndSourcesPanel stream={stream} />
       <ConsumersPanel stream={stream} />
       <ConfigPanel stream={stream} />
     </Page>
@@ -152,7 +152,7 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
       <Name text={stream.accountName} className="text-text" />
       {' · '}
       <span>
-        {t(`streams:lead.${leadOf(stream)}`, { leader, replicas, reason: literal(stream.offline ?? '') })}
+        {t(`streams:lead.${streamSummaryKey(stream)}`, { leader, replicas, reason: literal(stream.offline ?? '') })}
       </span>{' '}
       {stream.asOf !== null && (
         <span className="text-text-3">

@@ -26,7 +26,7 @@ interface SidePanelProps {
 }
 
 /** Rows of the list of odd links; the rest is in the table. */
-const most = 10;
+const maxIssuesShown = 10;
 
 /** What was chosen in the drawing; without a choice, what is not as it should be. */
 export function SidePanel({ topology, selected, link, onSelect, onLink }: SidePanelProps) {
@@ -53,7 +53,7 @@ export function SidePanel({ topology, selected, link, onSelect, onLink }: SidePa
           <LinkDetails link={link} />
         </Panel>
       )}
-      <OddLinks topology={topology} onSelect={onSelect} onLink={onLink} />
+      <LinkIssues topology={topology} onSelect={onSelect} onLink={onLink} />
     </div>
   );
 }
@@ -83,55 +83,55 @@ function Chosen({ selected, onSelect }: Pick<SidePanelProps, 'selected' | 'onSel
   );
 }
 
-type OddLinksProps = Pick<SidePanelProps, 'topology' | 'onSelect' | 'onLink'>;
+type LinkIssuesProps = Pick<SidePanelProps, 'topology' | 'onSelect' | 'onLink'>;
 
 /** A row leads to its link, or chooses its server. */
-function OddLinks({ topology, onSelect, onLink }: OddLinksProps) {
+function LinkIssues({ topology, onSelect, onLink }: LinkIssuesProps) {
   const { t } = useTranslation();
   const { links } = topology;
-  const oddities = useMemo(() => topologyIssues(links), [links]);
-  const follow = (odd: TopologyIssue) => {
-    if (odd.kind === 'link') onLink(odd.link);
-    else onSelect([odd.server]);
+  const issues = useMemo(() => topologyIssues(links), [links]);
+  const follow = (issue: TopologyIssue) => {
+    if (issue.kind === 'link') onLink(issue.link);
+    else onSelect([issue.server]);
   };
   return (
     <Panel title={t('topology:problems')} meta={formatCount(links.filter(hasIssue).length)} padding="none">
-      {oddities.length === 0 ? (
+      {issues.length === 0 ? (
         <p className="px-3 py-3 text-text-2">{t('topology:noProblemsFound')}</p>
       ) : (
         <ul className="py-1">
-          {oddities.slice(0, most).map((odd) => (
-            <li key={odd.kind === 'link' ? odd.link.key : `${odd.server} ${odd.trouble}`}>
+          {issues.slice(0, maxIssuesShown).map((issue) => (
+            <li key={issue.kind === 'link' ? issue.link.key : `${issue.server} ${issue.trouble}`}>
               <button
                 type="button"
                 className="flex min-h-7 w-full items-center gap-2 px-3 text-left hover:bg-raised focus-visible:focus-ring-inset pointer-coarse:min-h-10"
-                onClick={() => follow(odd)}
+                onClick={() => follow(issue)}
               >
-                <Mark tone={odd.mark} size={10} />
-                <OddWords odd={odd} />
+                <Mark tone={issue.mark} size={10} />
+                <LinkIssueText odd={issue} />
               </button>
             </li>
           ))}
         </ul>
       )}
-      {oddities.length > most && (
+      {issues.length > maxIssuesShown && (
         <p className="type-small border-t border-line px-3 py-2 text-text-3">
-          {t('topology:more', { more: oddities.length - most })}
+          {t('topology:more', { more: issues.length - maxIssuesShown })}
         </p>
       )}
     </Panel>
   );
 }
 
-function OddWords({ odd }: { readonly odd: TopologyIssue }) {
+function LinkIssueText({ odd: issue }: { readonly odd: TopologyIssue }) {
   const { t } = useTranslation();
   const { name, state } = useLinkWords();
   const [what, how] =
-    odd.kind === 'link'
-      ? [name(odd.link), state(odd.link)]
+    issue.kind === 'link'
+      ? [name(issue.link), state(issue.link)]
       : [
-          literal(odd.server),
-          withLabel(t('topology:linkCount', { count: odd.links.length }), t(`topology:state.${odd.trouble}`)),
+          literal(issue.server),
+          withLabel(t('topology:linkCount', { count: issue.links.length }), t(`topology:state.${issue.trouble}`)),
         ];
   return (
     <>

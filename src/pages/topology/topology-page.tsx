@@ -19,7 +19,7 @@ import { linkText } from '../../widgets/topology/link-words';
 import { TopologyMatrix } from '../../widgets/topology/matrix';
 import { LinkList } from './link-list';
 import { SidePanel } from './side-panel';
-import { TopologyReadings } from './topology-readings';
+import { TopologyStats } from './topology-stats';
 
 const long = v.fallback(v.pipe(v.string(), v.maxLength(8_000)), '');
 const views = ['graph', 'matrix'] as const;
@@ -42,19 +42,19 @@ export function TopologyPage() {
   const { t } = useTranslation();
   const topology = useTopology();
   const asked = useCluster()?.rounds.some(({ request }) => request === 'routes') ?? false;
-  const told = topology?.servers.some(({ asOf }) => asOf !== null) ?? false;
+  const hasReports = topology?.servers.some(({ asOf }) => asOf !== null) ?? false;
   return (
     <Page title={t('topology:title')} lead={t('topology:lead')}>
-      {topology === null || (!told && !asked) ? (
+      {topology === null || (!hasReports && !asked) ? (
         <Skeleton label={t('model:loading')} lines={10} />
       ) : (
-        <Topology topology={topology} told={told} />
+        <Topology topology={topology} told={hasReports} />
       )}
     </Page>
   );
 }
 
-function Topology({ topology, told }: { readonly topology: TopologyModel; readonly told: boolean }) {
+function Topology({ topology, told: hasReports }: { readonly topology: TopologyModel; readonly told: boolean }) {
   const { t } = useTranslation();
   const [values, set] = usePageSearch(search);
   const live = useCluster()?.link === 'live';
@@ -66,8 +66,8 @@ function Topology({ topology, told }: { readonly topology: TopologyModel; readon
   const show = (one: TopologyLink | null) => set({ link: one === null || one.key === link?.key ? '' : linkText(one) });
   return (
     <>
-      {!told && live && <Notice tone="unknown" title={t('topology:noReports')} />}
-      <TopologyReadings topology={topology} />
+      {!hasReports && live && <Notice tone="unknown" title={t('topology:noReports')} />}
+      <TopologyStats topology={topology} />
       <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_20rem]">
         <Panel
           title={t('topology:drawing')}

@@ -3,7 +3,7 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf, type Condition } from '../../domain/cluster/model/health';
 
 /** Which sentence says most of a stream: its condition, or what is special about it. */
-export function leadOf(stream: StreamModel): Condition | 'offline' | 'named' | 'single' | 'stuckChange' {
+export function streamSummaryKey(stream: StreamModel): Condition | 'offline' | 'named' | 'single' | 'stuckChange' {
   const { source, group, offline } = stream;
   const condition = conditionOf(stream);
   const isStopped = condition === 'noQuorum' || condition === 'electing' || condition === 'leaderless';

@@ -22,16 +22,16 @@ import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 
 /** Streams whose consumers are asked for: of thousands it would be a load. */
-const most = 20;
+const maxStreamsQueried = 20;
 
-interface ConsumerFateListProps {
+interface ConsumerImpactListProps {
   readonly servers: readonly ServerModel[];
   readonly streams: readonly StreamModel[];
   readonly consequence: FailureImpact;
 }
 
 /** What becomes of the consumers of streams that have copies on the lost servers; these are asked for while it is shown. */
-export function ConsumerFateList({ servers, streams, consequence }: ConsumerFateListProps) {
+export function ConsumerImpactList({ servers, streams, consequence }: ConsumerImpactListProps) {
   const { t } = useTranslation();
   const { lost } = consequence;
   const concerned = useMemo(() => {
@@ -44,14 +44,14 @@ export function ConsumerFateList({ servers, streams, consequence }: ConsumerFate
       )
       .toSorted((a, b) => Number(stops.has(b)) - Number(stops.has(a)) || a.name.localeCompare(b.name, 'en'));
   }, [streams, lost, consequence]);
-  const rest = concerned.length - most;
+  const rest = concerned.length - maxStreamsQueried;
   if (concerned.length === 0) return <EmptyState title={t('what-if:consumersNone')} />;
   return (
     <div className="overflow-x-auto rounded-panel border border-line bg-panel">
       <table className="w-full">
         <caption className="px-3 py-1.5 text-left text-text-2">
           {joinFacts([
-            t('what-if:consumersOf', { count: Math.min(concerned.length, most) }),
+            t('what-if:consumersOf', { count: Math.min(concerned.length, maxStreamsQueried) }),
             rest > 0 ? t('what-if:consumersMore', { count: rest }) : '',
           ])}
         </caption>
@@ -68,7 +68,7 @@ export function ConsumerFateList({ servers, streams, consequence }: ConsumerFate
             </th>
           </tr>
         </thead>
-        {concerned.slice(0, most).map((stream) => (
+        {concerned.slice(0, maxStreamsQueried).map((stream) => (
           <OfStream key={stream.key} stream={stream} servers={servers} lost={lost} />
         ))}
       </table>
@@ -76,8 +76,8 @@ export function ConsumerFateList({ servers, streams, consequence }: ConsumerFate
   );
 }
 
-type Fate = 'stops' | 'withStream' | 'moves' | 'without' | 'notKnown';
-const marks: Readonly<Record<Fate, MarkValue>> = {
+type ConsumerImpactKind = 'stops' | 'withStream' | 'moves' | 'without' | 'notKnown';
+const marks: Readonly<Record<ConsumerImpactKind, MarkValue>> = {
   stops: 'crit',
   withStream: 'crit',
   moves: 'busy',
@@ -143,7 +143,7 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
 
 /** The worst first; those that go on are left out. */
 function fatesOf(fates: ConsumerImpacts | null) {
-  const of = (fate: Fate, rows: readonly ConsumerModel[]) => rows.map((consumer) => ({ consumer, fate }));
+  const of = (fate: ConsumerImpactKind, rows: readonly ConsumerModel[]) => rows.map((consumer) => ({ consumer, fate }));
   if (fates === null) return [];
   return [
     ...of('stops', fates.stops),

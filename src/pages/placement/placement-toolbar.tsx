@@ -8,10 +8,10 @@ import { sortText } from '../../ui/data-table/column';
 import { useTranslation } from '../../ui/translate';
 import { zoomAfterKey } from '../../widgets/placement/matrix-keys';
 import type { Zoom } from '../../widgets/placement/matrix-lines';
-import { Choice } from './choice';
 import { groupChoices, sortingOf, type PlacementSearch, type SetSearch } from './placement-search';
+import { ToolbarSelect } from './toolbar-select';
 
-interface ToolbarProps {
+interface PlacementToolbarProps {
   readonly values: PlacementSearch;
   readonly set: SetSearch;
   readonly zoom: Zoom;
@@ -21,7 +21,7 @@ interface ToolbarProps {
 }
 
 /** How the matrix is arranged and coloured. On a phone it is one line that scrolls. */
-export function Toolbar({ values, set, zoom, onZoom, onPng, onCsv }: ToolbarProps) {
+export function PlacementToolbar({ values, set, zoom, onZoom, onPng, onCsv }: PlacementToolbarProps) {
   const { t } = useTranslation();
   return (
     <div className="flex shrink-0 items-center gap-x-4 gap-y-2 overflow-x-auto p-0.5 @3xl:flex-wrap">
@@ -41,7 +41,7 @@ export function Toolbar({ values, set, zoom, onZoom, onPng, onCsv }: ToolbarProp
 }
 
 /** What does not change while somebody zooms. */
-const Choices = memo(function Choices({ values, set }: Pick<ToolbarProps, 'values' | 'set'>) {
+const Choices = memo(function Choices({ values, set }: Pick<PlacementToolbarProps, 'values' | 'set'>) {
   const { t } = useTranslation();
   const { sort, descending } = sortingOf(values.sort);
   const options = useMemo(
@@ -57,14 +57,14 @@ const Choices = memo(function Choices({ values, set }: Pick<ToolbarProps, 'value
     set({ sort: sortText({ column, direction: down ? 'descending' : 'ascending' }) });
   return (
     <>
-      <Choice
+      <ToolbarSelect
         label={t('placement:groupBy')}
         value={values.group}
         options={options.group}
         onValue={(group) => set({ group })}
       />
       <div className="flex shrink-0 items-center gap-1">
-        <Choice
+        <ToolbarSelect
           label={t('placement:sortBy')}
           value={sort}
           options={options.sort}
@@ -74,13 +74,13 @@ const Choices = memo(function Choices({ values, set }: Pick<ToolbarProps, 'value
           {descending ? <ArrowDown size={14} aria-hidden /> : <ArrowUp size={14} aria-hidden />}
         </IconButton>
       </div>
-      <Choice
+      <ToolbarSelect
         label={t('placement:heat')}
         value={values.heat}
         options={options.heat}
         onValue={(heat) => set({ heat })}
       />
-      <Choice
+      <ToolbarSelect
         label={t('placement:order')}
         value={values.order}
         options={options.order}

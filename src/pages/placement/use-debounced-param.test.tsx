@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useHasty } from './use-hasty';
+import { useDebouncedParam } from './use-debounced-param';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -11,7 +11,7 @@ afterEach(() => {
 
 function start() {
   const written: string[] = [];
-  const hook = renderHook(({ text }) => useHasty(text, Number, String, (next) => written.push(next)), {
+  const hook = renderHook(({ text }) => useDebouncedParam(text, Number, String, (next) => written.push(next)), {
     initialProps: { text: '1' },
   });
   return {

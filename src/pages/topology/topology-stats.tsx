@@ -12,13 +12,13 @@ import { literal } from '../../widgets/literal';
 import { formatRtt } from '../../widgets/topology/link-words';
 
 /** Is everything joined that should be? One sentence, and the numbers of it. */
-export function TopologyReadings({ topology }: { readonly topology: TopologyModel }) {
+export function TopologyStats({ topology }: { readonly topology: TopologyModel }) {
   const { t } = useTranslation();
   const { servers, links } = topology;
   const all = linkTallyOf(links);
   const of = (kind: LinkKind) => linkTallyOf(links.filter((link) => link.kind === kind));
   const known = servers.filter(({ presence }) => presence !== null);
-  const told = known.filter(({ asOf }) => asOf !== null);
+  const reporting = known.filter(({ asOf }) => asOf !== null);
   const routes = of('route');
   const share = (tally: LinkTally) =>
     tally.of === 0 ? formatCount(0) : t('topology:ofCount', { have: formatCount(tally.up), of: formatCount(tally.of) });
@@ -33,7 +33,10 @@ export function TopologyReadings({ topology }: { readonly topology: TopologyMode
           { label: t('topology:connections'), value: formatCount(all.connections) },
           { label: t('topology:medianRtt'), value: formatRtt(routes.rtt ?? all.rtt) },
           { label: t('topology:maxRtt'), value: formatRtt(all.slowest) },
-          { label: t('topology:reporting'), value: t('topology:ofCount', { have: told.length, of: known.length }) },
+          {
+            label: t('topology:reporting'),
+            value: t('topology:ofCount', { have: reporting.length, of: known.length }),
+          },
         ]}
       />
     </>
@@ -55,8 +58,10 @@ function Headline({ topology, tally }: { readonly topology: TopologyModel; reado
     tally.outliers > 0 && t('topology:headline.slow', { count: tally.outliers }),
     unknown > 0 && t('topology:headline.unknown', { count: unknown }),
   ].filter((part) => part !== false);
-  const silent = servers.filter(({ presence }) => presence?.kind === 'silent' || presence?.kind === 'neverHeard');
-  const untold = servers.filter(({ presence, asOf }) => presence?.kind === 'answering' && asOf === null);
+  const notResponding = servers.filter(
+    ({ presence }) => presence?.kind === 'silent' || presence?.kind === 'neverHeard',
+  );
+  const unreported = servers.filter(({ presence, asOf }) => presence?.kind === 'answering' && asOf === null);
   const valuesOf = (some: typeof servers) => {
     const shown = some.slice(0, 8).map(({ name }) => literal(name));
     const names =
@@ -73,8 +78,10 @@ function Headline({ topology, tally }: { readonly topology: TopologyModel; reado
             ? t('topology:headline.allUp')
             : joinSentences(parts)}
       </p>
-      {silent.length > 0 && <p className="text-text-2">{t('topology:notResponding', valuesOf(silent))}</p>}
-      {untold.length > 0 && <p className="text-text-2">{t('topology:notReported', valuesOf(untold))}</p>}
+      {notResponding.length > 0 && (
+        <p className="text-text-2">{t('topology:notResponding', valuesOf(notResponding))}</p>
+      )}
+      {unreported.length > 0 && <p className="text-text-2">{t('topology:notReported', valuesOf(unreported))}</p>}
     </div>
   );
 }

@@ -4,36 +4,36 @@ import { useClusterKey } from '../../state/use-page-search';
 import { useTranslation } from '../../ui/translate';
 import { Contact, Log, Store } from '../../widgets/lamps';
 import { copyMarks } from '../../widgets/marks';
-import { CopyAge, CopyName, copyPlace, leaderSince } from './copy-parts';
+import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
 /** The copies on a phone: a lamp to a line, so that none of them is cut. */
-export function CopiesList({ stream }: { readonly stream: StreamModel }) {
+export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   return (
     <ul aria-label={t('streams:replicas')}>
-      {stream.replicas.map((copy) => (
+      {stream.replicas.map((replica) => (
         <li
-          key={copy.server ?? copy.peer}
+          key={replica.server ?? replica.peer}
           data-testid="copy-row"
-          {...copyMarks(copy)}
+          {...copyMarks(replica)}
           className={clsx(
             'grid grid-cols-[5rem_minmax(0,1fr)] gap-x-3 border-b border-line px-3 py-2 last:border-b-0',
-            copy.presence.kind !== 'answering' && 'hatched',
+            replica.presence.kind !== 'answering' && 'hatched',
           )}
         >
           <div className="col-span-2 flex items-center justify-between gap-3">
-            <a href={copyPlace(cluster, copy)} className="min-w-0 hover:underline">
-              <CopyName copy={copy} since={leaderSince(stream)} />
+            <a href={replicaHref(cluster, replica)} className="min-w-0 hover:underline">
+              <ReplicaName copy={replica} since={leaderSince(stream)} />
             </a>
-            <CopyAge copy={copy} />
+            <ReplicaAge copy={replica} />
           </div>
           <Label text={t('streams:contact')} />
-          <Contact lamp={copy.contact} presence={copy.presence} />
+          <Contact lamp={replica.contact} presence={replica.presence} />
           <Label text={t('streams:log')} />
-          <Log lamp={copy.log} />
+          <Log lamp={replica.log} />
           <Label text={t('streams:store')} />
-          <Store copy={copy} />
+          <Store copy={replica} />
         </li>
       ))}
     </ul>

@@ -9,13 +9,13 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 
-interface StreamInsideProps {
+interface StreamContentPageProps {
   readonly stream: StreamKey;
   readonly part: 'StreamMessages' | 'StreamSubjects';
 }
 
 /** What is in a stream, where the document and the login offer a look at it. */
-export function StreamInside({ stream, part }: StreamInsideProps) {
+export function StreamContentPage({ stream, part }: StreamContentPageProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { [part]: Part } = useFlows();

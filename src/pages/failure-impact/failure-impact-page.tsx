@@ -20,20 +20,20 @@ import { StoppingSetList } from '../../widgets/failure-impact/stopping-set-list'
 import { useConsequence } from '../../widgets/failure-impact/use-consequence';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
-import { ConsumerFateList } from './consumer-fates';
-import { fateLists, FateLists } from './fate-lists';
+import { ConsumerImpactList } from './consumer-impact-list';
+import { impactTabIds, ImpactTabs } from './impact-tabs';
 import { useStoppingSets } from './use-stopping-sets';
 
 const search = v.object({
   // Longer than other texts: it may name every server.
   servers: v.fallback(v.pipe(v.string(), v.maxLength(8_000)), ''),
-  show: searchChoice(fateLists),
+  show: searchChoice(impactTabIds),
 });
 
-const most = 20;
+const maxSets = 20;
 
 /** Pick servers, and see what would stop without them. */
-export function WhatIfPage() {
+export function FailureImpactPage() {
   const { t } = useTranslation();
   const key = useClusterKey();
   const cluster = useCluster();
@@ -41,7 +41,7 @@ export function WhatIfPage() {
   const [{ servers: text, show }, set] = usePageSearch(search);
   const chosen = useMemo(() => selectionOf(text), [text]);
   const { consequence, asked } = useConsequence(servers, metas, streams.rows, chosen);
-  const found = useStoppingSets(servers, metas, streams.rows, most);
+  const found = useStoppingSets(servers, metas, streams.rows, maxSets);
   const choose = (names: readonly ServerName[]) => set({ servers: selectionText(names) });
 
   return (
@@ -89,9 +89,9 @@ export function WhatIfPage() {
         </div>
       </div>
       {asked.length > 0 && streams.loaded && (
-        <FateLists
+        <ImpactTabs
           fates={consequence.streams}
-          consumers={() => <ConsumerFateList servers={servers} streams={streams.rows} consequence={consequence} />}
+          consumers={() => <ConsumerImpactList servers={servers} streams={streams.rows} consequence={consequence} />}
           current={show}
           onList={(list) => set({ show: list })}
         />
@@ -129,12 +129,12 @@ function Outcome({
 }
 
 /** Names are written out as long as a title can hold them. */
-const named = 6;
+const maxNamesShown = 6;
 
 function Without({ servers }: { readonly servers: readonly ServerName[] }) {
   const { t } = useTranslation();
-  const shown = servers.slice(0, named).map(literal);
-  const more = servers.length - named;
+  const shown = servers.slice(0, maxNamesShown).map(literal);
+  const more = servers.length - maxNamesShown;
   return (
     <bdi>
       {more > 0

@@ -10,15 +10,15 @@ import { Contact, Log } from '../../widgets/lamps';
 import { copyMarks } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
-import { CopyAge, CopyName, copyPlace } from './copy-parts';
+import { ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
 /** Every copy of the consumer: it holds positions, so that there is no third lamp. */
-export function ConsumerCopiesPanel({ consumer }: { readonly consumer: ConsumerModel }) {
+export function ConsumerReplicasPanel({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { leadership, name, quorum } = consumer.group;
   const since = leadership.kind === 'led' ? leadership.since : null;
-  const columns = useMemo(() => copyColumns(t, since), [t, since]);
+  const columns = useMemo(() => replicaColumns(t, since), [t, since]);
   return (
     <Panel
       title={t('consumer:replicas')}
@@ -30,35 +30,35 @@ export function ConsumerCopiesPanel({ consumer }: { readonly consumer: ConsumerM
         label={t('consumer:replicas')}
         rows={consumer.replicas}
         columns={columns}
-        rowKey={(copy) => copy.server ?? copy.peer ?? ''}
-        rowHref={(copy) => copyPlace(cluster, copy)}
-        rowTone={(copy) => (copy.presence.kind === 'answering' ? 'normal' : 'silent')}
-        rowData={(copy) => ({ 'data-testid': 'copy-row', ...copyMarks(copy) })}
+        rowKey={(replica) => replica.server ?? replica.peer ?? ''}
+        rowHref={(replica) => replicaHref(cluster, replica)}
+        rowTone={(replica) => (replica.presence.kind === 'answering' ? 'normal' : 'silent')}
+        rowData={(replica) => ({ 'data-testid': 'copy-row', ...copyMarks(replica) })}
       />
     </Panel>
   );
 }
 
-function copyColumns(t: Translate, since: ServerMs | null): readonly Column<ReplicaModel>[] {
+function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<ReplicaModel>[] {
   return [
     {
       id: 'server',
       header: t('streams:server'),
       width: 'minmax(13rem, 2fr)',
-      cell: (copy) => <CopyName copy={copy} since={since} />,
+      cell: (replica) => <ReplicaName copy={replica} since={since} />,
     },
     {
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(7rem, 2fr)',
-      cell: (copy) => <Contact lamp={copy.contact} presence={copy.presence} />,
+      cell: (replica) => <Contact lamp={replica.contact} presence={replica.presence} />,
     },
     {
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(7rem, 2fr)',
       priority: 2,
-      cell: (copy) => <Log lamp={copy.log} />,
+      cell: (replica) => <Log lamp={replica.log} />,
     },
     {
       id: 'asOf',
@@ -66,7 +66,7 @@ function copyColumns(t: Translate, since: ServerMs | null): readonly Column<Repl
       width: '5rem',
       align: 'end',
       priority: 3,
-      cell: (copy) => <CopyAge copy={copy} />,
+      cell: (replica) => <ReplicaAge copy={replica} />,
     },
   ];
 }

@@ -11,14 +11,14 @@ import {
 import type { Spot } from '../../widgets/placement/spot';
 
 /** A cell as an address holds it: `n1/APP/ORDERS`, then a consumer and the domain where there are any. */
-export function spotText(spot: Spot | null): string {
+export function encodeCellRef(spot: Spot | null): string {
   if (spot === null) return '';
   const { domain, account, name } = streamPlace(spot.stream);
   return joined([spot.server, account, name, spot.consumer ?? '', domain]);
 }
 
-/** What {@link spotText} wrote, or somebody by hand; `null`: no cell. */
-export function spotOf(text: string): Spot | null {
+/** What {@link encodeCellRef} wrote, or somebody by hand; `null`: no cell. */
+export function parseCellRef(text: string): Spot | null {
   const [server = '', account = '', name = '', consumer = '', domain = ''] = parted(text);
   if (server === '' || account === '' || name === '') return null;
   return {

@@ -14,29 +14,37 @@ export function leaderSince({ group: { leadership } }: StreamModel): ServerMs | 
   return leadership.kind === 'led' ? leadership.since : null;
 }
 
-export function copyPlace(cluster: string, { server }: ReplicaModel): string {
+export function replicaHref(cluster: string, { server }: ReplicaModel): string {
   return server === null ? paths.meta(cluster) : paths.server(cluster, server);
 }
 
 /** Server and role of a copy. */
-export function CopyName({ copy, since }: { readonly copy: ReplicaModel; readonly since: ServerMs | null }) {
+export function ReplicaName({
+  copy: replica,
+  since,
+}: {
+  readonly copy: ReplicaModel;
+  readonly since: ServerMs | null;
+}) {
   const { t } = useTranslation();
   return (
     <span className="inline-flex max-w-full items-center gap-2">
-      <Name text={copy.server ?? copy.peer ?? unknownText} className="type-strong truncate" />
-      {copy.role === 'leader' && <Crown />}
+      <Name text={replica.server ?? replica.peer ?? unknownText} className="type-strong truncate" />
+      {replica.role === 'leader' && <Crown />}
       <span className="text-text-3">
-        {copy.role === 'leader' && since !== null
+        {replica.role === 'leader' && since !== null
           ? t('streams:leaderSince', { time: formatClock(since) })
-          : t(`model:role.${copy.role}`)}
+          : t(`model:role.${replica.role}`)}
       </span>
     </span>
   );
 }
 
 /** How old the copy's own word is. */
-export function CopyAge({ copy }: { readonly copy: ReplicaModel }) {
+export function ReplicaAge({ copy: replica }: { readonly copy: ReplicaModel }) {
   return (
-    <span className={presenceInk(copy.presence)}>{copy.asOf === null ? unknownText : <Age at={copy.asOf} />}</span>
+    <span className={presenceInk(replica.presence)}>
+      {replica.asOf === null ? unknownText : <Age at={replica.asOf} />}
+    </span>
   );
 }

@@ -10,7 +10,7 @@ import { literal, shorten } from '../../widgets/literal';
 import { Status } from '../../widgets/status';
 
 /** Whether a server finds itself healthy, and when it said so. */
-export function HealthWord({ health }: Pick<ServerModel, 'health'>) {
+export function ServerHealthStatus({ health }: Pick<ServerModel, 'health'>) {
   const { t } = useTranslation();
   if (health === null) return unknownText;
   return (
@@ -45,12 +45,12 @@ export function HealthReasons({ server: { name, domain, health } }: { readonly s
 }
 
 /** More than a name may have: it is a sentence with several of them. */
-const mostOfText = 400;
+const maxReasonLength = 400;
 
 function Reason({ error, domain }: { readonly error: HealthError } & Pick<ServerModel, 'domain'>) {
   const cluster = useClusterKey();
   const { account, stream, consumer } = error;
-  const text = <bdi className="break-words">{shorten(literal(error.text), mostOfText)}</bdi>;
+  const text = <bdi className="break-words">{shorten(literal(error.text), maxReasonLength)}</bdi>;
   if (account === null || stream === null) return text;
   const place = { domain, account, name: stream };
   return (

@@ -9,17 +9,19 @@ import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 
 /** Who we are to the cluster and what we may do, as it tells. */
-export function LoginPanel() {
+export function UserPanel() {
   const { t } = useTranslation();
   const identity = useStatus()?.identity ?? null;
   if (identity === null) return null;
   const { user, account, userName, accountName, role, permissions, missing } = identity;
-  const few = role === 'system' && isReadOnlyUser(identity);
+  const isReadOnlySystemUser = role === 'system' && isReadOnlyUser(identity);
   const items: readonly KeyValue[] = [
-    { label: t('access:user'), value: <Login id={user} name={userName} /> },
-    { label: t('access:account'), value: <Login id={account} name={accountName} /> },
-    { label: t('access:role'), value: few ? t('access:onlyReads') : t(`access:roles.${role}`) },
-    ...(role === 'unknown' ? [] : [{ label: t('access:publish'), value: publishWords(t, permissions?.publish) }]),
+    { label: t('access:user'), value: <NameWithKey id={user} name={userName} /> },
+    { label: t('access:account'), value: <NameWithKey id={account} name={accountName} /> },
+    { label: t('access:role'), value: isReadOnlySystemUser ? t('access:onlyReads') : t(`access:roles.${role}`) },
+    ...(role === 'unknown'
+      ? []
+      : [{ label: t('access:publish'), value: renderPublishPermissions(t, permissions?.publish) }]),
     ...(missing.length === 0
       ? []
       : [{ label: t('access:refusedAtConnect'), value: <Subjects of={missing.map(literal)} /> }]),
@@ -32,7 +34,7 @@ export function LoginPanel() {
 }
 
 /** A user or an account by its name, and the key that it is known by in operator mode. */
-function Login({ id, name }: { readonly id: string | null; readonly name: string | undefined }) {
+function NameWithKey({ id, name }: { readonly id: string | null; readonly name: string | undefined }) {
   if (id === null || name === undefined) return <Name text={id ?? unknownText} />;
   return (
     <>
@@ -42,7 +44,7 @@ function Login({ id, name }: { readonly id: string | null; readonly name: string
 }
 
 /** What a login may publish, as the server lists it. */
-export function publishWords(t: Translate, publish: SubjectPermissions | undefined) {
+export function renderPublishPermissions(t: Translate, publish: SubjectPermissions | undefined) {
   const { allow = null, deny = [] } = publish ?? {};
   return (
     <div className="flex flex-col gap-1">

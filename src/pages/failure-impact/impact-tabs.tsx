@@ -10,19 +10,19 @@ import { formatCount } from '../../widgets/format';
 import { StreamTable } from '../../widgets/stream-table';
 
 const streamLists = ['stops', 'unreachable', 'moves', 'without', 'notKnown'] as const;
-export const fateLists = [...streamLists, 'consumers'] as const;
-type FateList = (typeof fateLists)[number];
+export const impactTabIds = [...streamLists, 'consumers'] as const;
+type ImpactTabId = (typeof impactTabIds)[number];
 
-interface FateListsProps {
+interface ImpactTabsProps {
   readonly fates: RowImpacts<StreamModel>;
   /** The consumers in question. */
   readonly consumers: () => ReactNode;
-  readonly current: FateList;
-  readonly onList: (list: FateList) => void;
+  readonly current: ImpactTabId;
+  readonly onList: (list: ImpactTabId) => void;
 }
 
 /** The streams and consumers behind the counts. */
-export function FateLists({ fates, consumers, current, onList }: FateListsProps) {
+export function ImpactTabs({ fates, consumers, current, onList }: ImpactTabsProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   return (

@@ -15,7 +15,7 @@ import { formatCount, formatHeard } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 
-type Row = UpstreamLink & { readonly way: 'into' | 'outOf' };
+type SourcingRow = UpstreamLink & { readonly way: 'into' | 'outOf' };
 
 const marks: Readonly<Record<UpstreamState, HealthMark>> = {
   even: 'ok',
@@ -26,13 +26,13 @@ const marks: Readonly<Record<UpstreamState, HealthMark>> = {
 };
 
 /** Mirrors and sources: where the messages of a stream come from and go to, and how far behind each is. */
-export function FeedsPanel({ stream }: { readonly stream: StreamModel }) {
+export function MirrorsAndSourcesPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { rows: streams } = useStreams();
   const feeds = useMemo(() => upstreamLinksOf(stream, streams), [stream, streams]);
-  const columns = useMemo(() => feedColumns(t), [t]);
-  const rows: readonly Row[] = [
+  const columns = useMemo(() => sourcingColumns(t), [t]);
+  const rows: readonly SourcingRow[] = [
     ...feeds.into.map((feed) => ({ ...feed, way: 'into' as const })),
     ...feeds.outOf.map((feed) => ({ ...feed, way: 'outOf' as const })),
   ];
@@ -53,7 +53,7 @@ export function FeedsPanel({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-function feedColumns(t: Translate): readonly Column<Row>[] {
+function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
   return [
     {
       id: 'name',
@@ -82,7 +82,7 @@ function feedColumns(t: Translate): readonly Column<Row>[] {
       id: 'state',
       header: t('streams:state'),
       width: 'minmax(9rem, 2fr)',
-      cell: (row) => <Status mark={marks[row.state]} word={stateWords(t, row)} />,
+      cell: (row) => <Status mark={marks[row.state]} word={describeState(t, row)} />,
     },
     {
       id: 'lag',
@@ -111,6 +111,6 @@ function feedColumns(t: Translate): readonly Column<Row>[] {
   ];
 }
 
-function stateWords(t: Translate, { state, lag }: UpstreamLink): string {
+function describeState(t: Translate, { state, lag }: UpstreamLink): string {
   return t(`streams:feeds.states.${state}`, { count: lag });
 }

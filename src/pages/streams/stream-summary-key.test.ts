@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { aCluster } from '../../testing/builders';
 import { modelOf, streamIn } from '../../testing/replay';
-import { leadOf } from './lead';
+import { streamSummaryKey } from './stream-summary-key';
 
 const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
 
@@ -22,5 +22,5 @@ it.each([
   ],
 ])('the sentence of a stream %s', (_what, cluster, expected) => {
   const stream = streamIn(modelOf(cluster.poll(0), 100), 'S')!;
-  expect(leadOf(stream)).toBe(expected);
+  expect(streamSummaryKey(stream)).toBe(expected);
 });
