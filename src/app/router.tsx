@@ -129,7 +129,7 @@ function Server() {
 /** Only where a document changes anything. */
 function Decommission() {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const { TakeOutScreen } = useFlows();
+  const { DecommissionScreen: TakeOutScreen } = useFlows();
   return TakeOutScreen === undefined ? (
     <NotFound />
   ) : (

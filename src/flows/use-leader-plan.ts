@@ -7,7 +7,7 @@ import { localMs } from '../domain/base/time';
 import { compareVersions, lowestVersion } from '../domain/base/version';
 import type { ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { rateAt, readRates, type RateSamples } from '../domain/cluster/placement/rates';
-import { useReached } from '../state/use-access';
+import { useIsAccountReachable } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
 
 /** The plan as of now, and what it takes. */
@@ -40,7 +40,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const { rows: streams, loaded } = useStreams();
   const { rows: consumers } = useAllConsumers();
   const cluster = useCluster();
-  const isReached = useReached();
+  const isReached = useIsAccountReachable();
   const [reader] = useState(() => new LeaderRateReader());
   const readings = useMemo(() => reader.read(streams), [reader, streams]);
   return useMemo(() => {

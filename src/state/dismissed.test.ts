@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { dismissedIds, dismissId } from './dismissed';
-import { guarded } from './storage';
+import { withMemoryFallback } from './storage';
 
 const blocked = () =>
-  guarded(() => {
+  withMemoryFallback(() => {
     throw new DOMException('blocked', 'SecurityError');
   });
 

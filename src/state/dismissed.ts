@@ -1,19 +1,19 @@
 import { useState } from 'react';
 import * as v from 'valibot';
-import { preferences, type Shelf } from './storage';
+import { preferences, type PreferenceStorage } from './storage';
 
 const key = 'conclave.dismissed';
-const most = 200;
+const maxDismissedIds = 200;
 const schema = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(v.string())), []);
 
 /** Ids of what was put aside by hand, the latest first. */
-export function dismissedIds(shelf: Shelf = preferences): readonly string[] {
-  return v.parse(schema, shelf.get(key) ?? '[]');
+export function dismissedIds(storage: PreferenceStorage = preferences): readonly string[] {
+  return v.parse(schema, storage.get(key) ?? '[]');
 }
 
-export function dismissId(id: string, shelf: Shelf = preferences): readonly string[] {
-  const ids = [...new Set([id, ...dismissedIds(shelf)])].slice(0, most);
-  shelf.set(key, JSON.stringify(ids));
+export function dismissId(id: string, storage: PreferenceStorage = preferences): readonly string[] {
+  const ids = [...new Set([id, ...dismissedIds(storage)])].slice(0, maxDismissedIds);
+  storage.set(key, JSON.stringify(ids));
   return ids;
 }
 

@@ -373,18 +373,18 @@ describe('after a crash', () => {
       expect(client.state.getState().status?.link).toBe('live');
     });
     expect(next.heard.find((message) => message.type === 'req')).toMatchObject({ args: sealed });
-    expect(client.state.getState().loginLost).toBe(false);
+    expect(client.state.getState().sessionLost).toBe(false);
   });
 
   it('the operator is asked where nothing could be sealed, and the picture stays', async () => {
     const { client, next } = await connected(null);
     await vi.waitFor(() => {
-      expect(client.state.getState().loginLost).toBe(true);
+      expect(client.state.getState().sessionLost).toBe(true);
     });
     expect(client.state.getState().status?.identity).toEqual(identity);
     void client.request('connect', login);
     await next.answer('connect', identity);
     await next.waitFor('watch');
-    expect(client.state.getState().loginLost).toBe(false);
+    expect(client.state.getState().sessionLost).toBe(false);
   });
 });

@@ -11,17 +11,17 @@ import {
   type TopicName,
 } from '../engine/protocol';
 import { err, ok, type Result } from '../lib/result';
-import type { EnginePort, SpawnEngine } from './engine-port';
-import { Heart, type Health } from './heart';
+import type { EngineHandle, SpawnEngine } from './engine-port';
+import { EngineWatchdog, type EngineHealth } from './engine-watchdog';
 import { PendingCalls } from './pending-calls';
 import type { RowStore } from './row-store';
 import { Watches } from './watches';
 
 export interface EngineState {
-  readonly health: Health;
+  readonly health: EngineHealth;
   readonly status: EngineStatus | null;
   /** The engine was lost and could not log in again by itself. */
-  readonly loginLost: boolean;
+  readonly sessionLost: boolean;
   /** Page and engine are of different builds: only loading the page again helps. */
   readonly wrongBuild: boolean;
 }
@@ -34,15 +34,15 @@ export class EngineClient {
   readonly state: StoreApi<EngineState> = createStore<EngineState>(() => ({
     health: 'starting',
     status: null,
-    loginLost: false,
+    sessionLost: false,
     wrongBuild: false,
   }));
   readonly #spawn: SpawnEngine;
   readonly #build: string;
   readonly #calls = new PendingCalls();
   readonly #watches = new Watches();
-  readonly #heart: Heart;
-  #port: EnginePort | null = null;
+  readonly #watchdog: EngineWatchdog;
+  #port: EngineHandle | null = null;
   /** Of the login in use. Nobody waits for it who logs in: the browser's store may be slow. */
   #sealed: Promise<SealedCredentials | null> | null = null;
   #recovering = false;
@@ -50,7 +50,7 @@ export class EngineClient {
   constructor(spawn: SpawnEngine, build: string) {
     this.#spawn = spawn;
     this.#build = build;
-    this.#heart = new Heart({
+    this.#watchdog = new EngineWatchdog({
       onHealth: (health) => {
         this.state.setState({ health });
       },
@@ -103,17 +103,17 @@ export class EngineClient {
 
   /** To be called with every change of the page's visibility. */
   visible(on: boolean): void {
-    this.#heart.visible(on);
+    this.#watchdog.visible(on);
     this.#port?.post({ type: 'visible', on });
   }
 
   /** Starts it again after it was given up. */
   revive(): void {
-    this.#heart.revive();
+    this.#watchdog.revive();
   }
 
   close(): void {
-    this.#heart.close();
+    this.#watchdog.close();
     this.#drop();
   }
 
@@ -124,13 +124,13 @@ export class EngineClient {
         if (this.#port === port) this.#receive(message);
       },
       error: () => {
-        if (this.#port === port) this.#heart.error();
+        if (this.#port === port) this.#watchdog.error();
       },
     });
     this.#port = port;
     // After a crash the log-in comes first: until then the new engine would say that there is nothing.
     if (!this.#wasLoggedIn()) this.#watches.attach(port);
-    this.#heart.started();
+    this.#watchdog.started();
   }
 
   #drop(): void {
@@ -141,14 +141,14 @@ export class EngineClient {
   }
 
   #receive(message: FromEngine): void {
-    this.#heart.beat();
+    this.#watchdog.beat();
     switch (message.type) {
       case 'hello':
         if (message.protocol !== protocolVersion || message.build !== this.#build) {
           this.state.setState({ wrongBuild: true });
           return;
         }
-        this.#heart.hello();
+        this.#watchdog.hello();
         void this.#logInAgain();
         return;
       case 'res':
@@ -162,7 +162,7 @@ export class EngineClient {
         return;
       case 'status':
         // A new engine begins closed; until it is logged in again, what its predecessor said stands.
-        if (message.status.link === 'closed' && (this.#recovering || this.state.getState().loginLost)) return;
+        if (message.status.link === 'closed' && (this.#recovering || this.state.getState().sessionLost)) return;
         this.state.setState({ status: message.status });
         return;
       case 'beat':
@@ -173,8 +173,8 @@ export class EngineClient {
 
   #afterSuccess(op: OpName): void {
     if (op === 'connect') {
-      if (this.state.getState().loginLost && this.#port !== null) this.#watches.attach(this.#port);
-      this.state.setState({ loginLost: false });
+      if (this.state.getState().sessionLost && this.#port !== null) this.#watches.attach(this.#port);
+      this.state.setState({ sessionLost: false });
     }
     if (op === 'connect' || op === 'settings') {
       this.#sealed = this.request('seal', null).then((sealed) => (sealed.ok ? sealed.value : null));
@@ -193,7 +193,7 @@ export class EngineClient {
     this.#recovering = false;
     if (this.#port !== port) return;
     if (again?.ok === true) this.#watches.attach(port);
-    else this.state.setState({ loginLost: true });
+    else this.state.setState({ sessionLost: true });
   }
 
   #wasLoggedIn(): boolean {

@@ -1,7 +1,7 @@
 import type { FromEngine, ToEngine } from '../engine/protocol';
 
 /** A running engine as the page sees it: a worker, or in tests one end of a channel. */
-export interface EnginePort {
+export interface EngineHandle {
   post(message: ToEngine): void;
   /** Stops it for good; nothing arrives afterwards. */
   close(): void;
@@ -13,4 +13,4 @@ export interface EngineListener {
   error(): void;
 }
 
-export type SpawnEngine = (listener: EngineListener) => EnginePort;
+export type SpawnEngine = (listener: EngineListener) => EngineHandle;

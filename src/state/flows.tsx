@@ -3,7 +3,7 @@ import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/config/stream/bucket-names';
 import type { AccountReachability } from '../domain/session/access/account-route';
-import { useOnlyReads } from './use-engine-state';
+import { useIsReadOnly } from './use-engine-state';
 
 /** Changes to the cluster that a document offers. A read-only document offers none, and pages then draw no control. */
 export interface Flows {
@@ -12,7 +12,7 @@ export interface Flows {
   readonly MetaActions?: ComponentType<{ readonly meta: MetaGroup }>;
   readonly StreamActions?: ComponentType<{ readonly stream: StreamModel }>;
   /** What can be done to one copy, of the stream or of one of its consumers. */
-  readonly CopyActions?: ComponentType<{
+  readonly ReplicaActions?: ComponentType<{
     readonly stream: StreamModel;
     readonly server: ServerName;
     readonly consumer: ConsumerModel | null;
@@ -40,7 +40,7 @@ export interface Flows {
   /** What is done to the servers one after the other. */
   readonly FleetActions?: ComponentType;
   /** Screens of their own: nothing of them is there in a read-only document. */
-  readonly TakeOutScreen?: ComponentType<{ readonly server: ServerName }>;
+  readonly DecommissionScreen?: ComponentType<{ readonly server: ServerName }>;
   readonly RestartScreen?: ComponentType;
   readonly RestoreStream?: ComponentType;
   /** Restores that broke off and left a part: of that stream, or of all. */
@@ -63,5 +63,5 @@ export function FlowsProvider({ flows, children }: { readonly flows: Flows; read
 /** For a login that only reads there is no control to draw, in whatever document, and no code is loaded for one. */
 export function useFlows(): Flows {
   const flows = useContext(FlowsContext);
-  return useOnlyReads() ? none : flows;
+  return useIsReadOnly() ? none : flows;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { JobUpdate } from '../domain/account/queries/client-queries';
 import { err, ok } from '../lib/result';
 import { followJob, type JobView } from './follow-job';
-import type { AskInside } from './use-inside';
+import type { RunAccountQuery } from './use-account-query';
 
 const order = { kind: 'download', args: { stream: 'S', name: 'x' } } as never;
 const report = (bytes: number) =>
@@ -23,7 +23,7 @@ function engine(answers: unknown[], started: unknown = ok(7)) {
     const answer = answers.shift();
     if (answer !== undefined) return Promise.resolve(answer);
     return new Promise((resolve) => signal?.addEventListener('abort', () => resolve(err({ code: 'aborted' }))));
-  }) as unknown as AskInside;
+  }) as unknown as RunAccountQuery;
   const views: JobView[] = [];
   return { ask, asked, views, tell: (view: JobView) => views.push(view) };
 }

@@ -1,7 +1,7 @@
 import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '../domain/account/queries/client-queries';
 import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import type { OpError } from '../domain/session/access/errors';
-import type { AskInside } from './use-inside';
+import type { RunAccountQuery } from './use-account-query';
 
 /** How a job stands, as a screen shows it. */
 export type JobView<Report extends JobReport = JobReport> =
@@ -19,7 +19,7 @@ export function failureOf(view: JobView): AccountQueryFailure | OpError | null {
 }
 
 /** What the one who follows a job may do about it. */
-export interface Followed {
+export interface JobHandle {
   /** Asks it to end; the last news tell what came of it. */
   stop(): void;
   /** Stops it, and hears no more of it. */
@@ -28,10 +28,10 @@ export interface Followed {
 
 /** Starts a job and tells every news of it, until its end. */
 export function followJob(
-  ask: AskInside,
+  ask: RunAccountQuery,
   order: JobRequest,
-  tell: (view: JobView, news: JobUpdate | null) => void,
-): Followed {
+  onUpdate: (view: JobView, update: JobUpdate | null) => void,
+): JobHandle {
   const left = new AbortController();
   const state: { id: JobId | null } = { id: null };
   const isLeft = () => left.signal.aborted;
@@ -42,10 +42,10 @@ export function followJob(
   };
 
   async function follow(): Promise<void> {
-    tell({ state: 'starting' }, null);
+    onUpdate({ state: 'starting' }, null);
     const started = await ask('startJob', order);
     if (!started.ok) {
-      if (!isLeft()) tell({ state: 'lost', report: null, failure: started.error }, null);
+      if (!isLeft()) onUpdate({ state: 'lost', report: null, failure: started.error }, null);
       return;
     }
     const id = started.value;
@@ -57,13 +57,13 @@ export function followJob(
       const answer = await ask('readJob', { job: id, after }, left.signal);
       if (isLeft()) return;
       if (!answer.ok || answer.value === null) {
-        tell({ state: 'lost', report: last, failure: answer.ok ? null : answer.error }, null);
+        onUpdate({ state: 'lost', report: last, failure: answer.ok ? null : answer.error }, null);
         return;
       }
       const { report, end, revision } = answer.value;
       last = report;
       after = revision;
-      tell(end === null ? { state: 'running', report } : { state: 'ended', report, end }, answer.value);
+      onUpdate(end === null ? { state: 'running', report } : { state: 'ended', report, end }, answer.value);
       if (end !== null) return;
     }
   }

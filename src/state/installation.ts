@@ -12,9 +12,9 @@ import type { InstallationSettings } from '../engine/protocol';
 import type { EngineClient } from './engine-client';
 
 /** The page is not drawn without its settings, nor can it wait long for them (ms). */
-const patience: DurationMs = 5000;
+const fetchTimeout: DurationMs = 5000;
 /** Until a file that could not be read, or not all of it, is read again (ms). */
-const pause: DurationMs = 10_000;
+const retryDelay: DurationMs = 10_000;
 
 const noFile: ParsedInstallationConfig = { config: defaults, faults: [] };
 const store = createStore<ParsedInstallationConfig>(() => noFile);
@@ -38,14 +38,14 @@ export async function readInstallation(engine: EngineClient): Promise<void> {
   if (!mayHideAudit(reading)) return;
   setTimeout(() => {
     void readInstallation(engine).then(() => engine.request('settings', installationSettings()));
-  }, pause);
+  }, retryDelay);
 }
 
 /** Only a file that is not there leaves the defaults: whatever else goes wrong may hide an audit. */
 async function fetchConfig(): Promise<ParsedInstallationConfig> {
   const failed = (fault: ConfigFault): ParsedInstallationConfig => ({ config: defaults, faults: [fault] });
   try {
-    const reply = await fetch('config.json', { cache: 'no-store', signal: AbortSignal.timeout(patience) });
+    const reply = await fetch('config.json', { cache: 'no-store', signal: AbortSignal.timeout(fetchTimeout) });
     if (reply.status === 404) return noFile;
     if (!reply.ok) return failed({ kind: 'status', status: reply.status });
     const bytes = new Uint8Array(await reply.arrayBuffer());

@@ -7,17 +7,21 @@ import type { ConfigFields } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamConfig, streamFields } from '../domain/config/stream/fields';
 import released from '../testing/first-release/session-storage.json';
-import { draftKeys, keptDraft } from './kept-drafts';
-import type { Shelf } from './storage';
+import { draftKeys, loadSavedDraft } from './saved-drafts';
+import type { PreferenceStorage } from './storage';
 
 const texts = new Map<string, string>(Object.entries(released));
-const shelf: Shelf = { get: (key) => texts.get(key) ?? null, set: () => undefined, remove: () => undefined };
+const shelf: PreferenceStorage = {
+  get: (key) => texts.get(key) ?? null,
+  set: () => undefined,
+  remove: () => undefined,
+};
 const cluster = { store: 'a key of its own', name: 'C1' };
 
 const kept = (what: string, place: string) => {
   const keys = draftKeys(what, place, cluster);
-  expect(keptDraft(keys.own, shelf)).toBeNull();
-  return keptDraft(keys.released, shelf);
+  expect(loadSavedDraft(keys.own, shelf)).toBeNull();
+  return loadSavedDraft(keys.released, shelf);
 };
 const typed = (fields: ConfigFields, drafts: unknown) =>
   readDrafts(fields, restoreDrafts(fields, drafts, blankDrafts(fields))).config;

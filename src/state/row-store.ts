@@ -3,14 +3,14 @@ import type { PatchMessage, TopicName, Topics } from '../engine/protocol';
 import { trust } from './trust';
 
 /** What is known of a topic. Rows that did not change stay the same objects. */
-export interface Listing<Row> {
+export interface TopicListing<Row> {
   readonly rows: readonly Row[];
   /** False until the first complete snapshot has arrived. */
   readonly loaded: boolean;
 }
 
 /** How a patch went: `gap` means that something was missed and a snapshot is needed. */
-export type Applied = 'shown' | 'collected' | 'gap';
+export type PatchResult = 'shown' | 'collected' | 'gap';
 
 const nothing = { rows: [], loaded: false };
 
@@ -19,7 +19,7 @@ const nothing = { rows: [], loaded: false };
  * the old rows only once it is complete, so that a restarted engine does not blank the page.
  */
 export class RowStore<Topic extends TopicName> {
-  readonly listing: StoreApi<Listing<Topics[Topic]>> = createStore(() => nothing);
+  readonly listing: StoreApi<TopicListing<Topics[Topic]>> = createStore(() => nothing);
   #rows = new Map<number, Topics[Topic]>();
   #epoch: number | null = null;
   #seq: number | null = null;
@@ -35,7 +35,7 @@ export class RowStore<Topic extends TopicName> {
     this.listing.setState(nothing, true);
   }
 
-  apply(patch: PatchMessage): Applied {
+  apply(patch: PatchMessage): PatchResult {
     if (patch.epoch !== this.#epoch) {
       this.#rows = new Map();
       this.#epoch = patch.epoch;

@@ -1,5 +1,5 @@
 /** A place for small preferences. Never for anything secret. */
-export interface Shelf {
+export interface PreferenceStorage {
   get(key: string): string | null;
   set(key: string, value: string): void;
   remove(key: string): void;
@@ -9,7 +9,7 @@ export interface Shelf {
  * The browser's storage, or memory where it throws: in frames with third-party storage blocked, and in sandboxes
  * without an origin of their own.
  */
-export function guarded(open: () => Storage): Shelf {
+export function withMemoryFallback(open: () => Storage): PreferenceStorage {
   const memory = new Map<string, string>();
   const attempt = <T>(act: (storage: Storage) => T, instead: () => T): T => {
     try {
@@ -44,6 +44,6 @@ export function guarded(open: () => Storage): Shelf {
 }
 
 /** Kept until the browser's data are cleared. */
-export const preferences = guarded(() => localStorage);
+export const preferences = withMemoryFallback(() => localStorage);
 /** Kept for this tab. */
-export const tabShelf = guarded(() => sessionStorage);
+export const tabStorage = withMemoryFallback(() => sessionStorage);

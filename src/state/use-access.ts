@@ -7,8 +7,8 @@ import type { AccountSignIn } from '../domain/session/access/identity';
 import { err, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
 import { queries } from './queries';
-import { mayEnd } from './under-way';
 import { useCluster } from './use-rows';
+import { confirmInterrupt } from './work-in-progress';
 
 const key = ['accountAccess'] as const;
 
@@ -29,7 +29,7 @@ export function useAccountAccess(): AccessReport | null {
 }
 
 /** Whether the API of an account is reached, of whatever carries its id; the same function while nothing changed. */
-export function useReached(): (of: { readonly account: AccountId }) => boolean {
+export function useIsAccountReachable(): (of: { readonly account: AccountId }) => boolean {
   const accounts = useCluster()?.accounts;
   return useMemo(() => {
     const reached = new Set(
@@ -40,10 +40,10 @@ export function useReached(): (of: { readonly account: AccountId }) => boolean {
 }
 
 /** `unknown`: not asked yet. `none`: nobody added one. */
-export type OwnState = 'unknown' | 'none' | 'down' | 'live';
+export type OwnConnectionState = 'unknown' | 'none' | 'down' | 'live';
 
 /** Whether there is a connection of an account itself, and what that account is called. */
-export function useOwnConnection(account: AccountId): { readonly own: OwnState; readonly name: string } {
+export function useOwnConnection(account: AccountId): { readonly own: OwnConnectionState; readonly name: string } {
   const report = useAccountAccess();
   if (report === null) return { own: 'unknown', name: account };
   const reach = report.accounts.find(({ id }) => id === account);
@@ -56,7 +56,7 @@ export function useOwnConnection(account: AccountId): { readonly own: OwnState; 
 
 export interface AccountCalls {
   /** What was typed is not kept here. */
-  readonly connect: (login: AccountSignIn) => Promise<Result<AccountConnectionInfo, OpError>>;
+  readonly connect: (signIn: AccountSignIn) => Promise<Result<AccountConnectionInfo, OpError>>;
   readonly disconnect: (account: AccountId) => Promise<void>;
 }
 
@@ -64,11 +64,12 @@ export interface AccountCalls {
 export function useAccountCalls(): AccountCalls {
   const engine = useEngine();
   const renew = () => queries.invalidateQueries({ queryKey: key });
-  const mayLeave = (account: AccountId | null) => mayEnd((work) => account !== null && work.account === account);
+  const mayLeave = (account: AccountId | null) =>
+    confirmInterrupt((work) => account !== null && work.account === account);
   return {
-    connect: async (login) => {
-      if (!(await mayLeave(login.account))) return err({ code: 'aborted' });
-      const answer = await engine.request('connectAccount', login);
+    connect: async (signIn) => {
+      if (!(await mayLeave(signIn.account))) return err({ code: 'aborted' });
+      const answer = await engine.request('connectAccount', signIn);
       await renew();
       return answer;
     },

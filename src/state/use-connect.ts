@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { ConnectRequest } from '../engine/protocol';
 import { useEngine } from './engine-context';
-import { mayEnd } from './under-way';
+import { confirmInterrupt } from './work-in-progress';
 
 type Attempt =
   | { readonly kind: 'idle' }
@@ -23,7 +23,7 @@ export function useConnect(): Connect {
   return {
     attempt,
     connect: async (request) => {
-      if (!(await mayEnd())) return attempt;
+      if (!(await confirmInterrupt())) return attempt;
       setAttempt({ kind: 'connecting' });
       const answer = await engine.request('connect', request);
       const outcome: Attempt = answer.ok
@@ -33,7 +33,7 @@ export function useConnect(): Connect {
       return outcome;
     },
     disconnect: async () => {
-      if (!(await mayEnd())) return;
+      if (!(await confirmInterrupt())) return;
       await engine.request('disconnect', null);
       setAttempt({ kind: 'idle' });
     },

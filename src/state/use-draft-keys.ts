@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { draftKeys, type DraftKeys } from './kept-drafts';
+import { draftKeys, type DraftKeys } from './saved-drafts';
 import { useClusterKey } from './use-page-search';
 import { useStoreKey } from './use-rows';
 

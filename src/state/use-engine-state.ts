@@ -15,7 +15,7 @@ export function useEngineState(): EngineState {
 }
 
 /** Whether it is certain that this login, or this page, changes nothing; not while nobody has told who it is. */
-export function useOnlyReads(): boolean {
+export function useIsReadOnly(): boolean {
   return useStore(useEngine().state, ({ status }) => {
     const identity = status?.identity ?? null;
     return identity !== null && (identity.readOnly === true || isReadOnlyUser(identity));
@@ -27,7 +27,7 @@ export type Staleness = 'engine' | 'link';
 
 export function useStaleness(): Staleness | null {
   return useStore(useEngine().state, (state) => {
-    if (state.health !== 'answering' || state.loginLost || state.wrongBuild) return 'engine';
+    if (state.health !== 'answering' || state.sessionLost || state.wrongBuild) return 'engine';
     return state.status?.link === 'live' ? null : 'link';
   });
 }

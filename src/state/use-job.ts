@@ -4,11 +4,11 @@ import { nameInConfig } from '../domain/actions/commands/config-name';
 import { streamPlace } from '../domain/base/ids';
 import type { EngineClient } from './engine-client';
 import { useEngine } from './engine-context';
-import { followJob, type Followed, type JobView } from './follow-job';
+import { followJob, type JobHandle, type JobView } from './follow-job';
 import { trust } from './trust';
-import { beginWork, type Work } from './under-way';
-import { useAskInside, type AskInside } from './use-inside';
+import { useRunAccountQuery, type RunAccountQuery } from './use-account-query';
 import { useClusterKey } from './use-page-search';
+import { beginWork, type WorkInProgress } from './work-in-progress';
 
 type BoardKind = 'publishMany' | 'upload' | 'download' | 'backup' | 'restore';
 type BoardOrder = Extract<JobRequest, { kind: BoardKind }>;
@@ -20,7 +20,7 @@ type ReportOf<Kind extends BoardKind> = Extract<
 /** Jobs of one page by what they are about: they go on while other screens are looked at. */
 class JobBoard {
   readonly #views = new Map<string, JobView>();
-  readonly #followed = new Map<string, { readonly followed: Followed; readonly over: () => void }>();
+  readonly #followed = new Map<string, { readonly followed: JobHandle; readonly over: () => void }>();
   readonly #listeners = new Set<() => void>();
 
   view(key: string): JobView {
@@ -38,7 +38,7 @@ class JobBoard {
   }
 
   /** In the place of the one before. */
-  start(key: string, ask: AskInside, order: BoardOrder): void {
+  start(key: string, ask: RunAccountQuery, order: BoardOrder): void {
     this.#leave(key);
     const over = beginWork(workOf(order));
     const followed = followJob(ask, order, (view) => {
@@ -67,7 +67,7 @@ class JobBoard {
 
 const idle: JobView = { state: 'idle' };
 
-function workOf({ kind, args }: BoardOrder): Work {
+function workOf({ kind, args }: BoardOrder): WorkInProgress {
   if (!('plan' in args)) {
     const { account, name } = streamPlace(args.stream);
     return { kind, name: 'name' in args ? args.name : name, account };
@@ -100,7 +100,7 @@ export interface JobControl<Kind extends BoardKind> {
 
 /** A job of that kind about `about`; it goes on when the screen is left, and is found again when it is come back to. */
 export function useJob<Kind extends BoardKind>(kind: Kind, about: string): JobControl<Kind> {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const board = boardOf(useEngine());
   // Streams of one name are in several clusters, and the page may go from one to the other.
   const key = `${kind} ${useClusterKey()} ${about}`;

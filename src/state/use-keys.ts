@@ -2,8 +2,8 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { KeyRow } from '../domain/account/queries/buckets';
 import type { StreamKey } from '../domain/base/ids';
 import { followJob, type JobView } from './follow-job';
-import { GatheredKeys } from './gathered-keys';
-import { useAskInside } from './use-inside';
+import { KeyBatcher } from './key-batcher';
+import { useRunAccountQuery } from './use-account-query';
 
 export interface KeyList {
   /** Keys that are there, and those that were deleted, by name. */
@@ -25,13 +25,13 @@ export function useKeys(
   enabled: boolean,
   incarnation: number,
 ): KeyList & { readonly again: () => void } {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [turn, setTurn] = useState(0);
   const [list, setList] = useState(noKeys);
   useEffect(() => {
     if (!enabled) return undefined;
     const order = { kind: 'keys', args: { stream, filter } } as const;
-    const gathered = new GatheredKeys((keys) => setList((before) => ({ ...before, ...keys })));
+    const gathered = new KeyBatcher((keys) => setList((before) => ({ ...before, ...keys })));
     const followed = followJob(ask, order, (view, news) => {
       const report = news?.report;
       if (report?.kind === 'keys') gathered.add(report);

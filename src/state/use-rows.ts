@@ -14,14 +14,14 @@ import { toStaleTopology } from '../domain/cluster/topology/stale-topology';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicName, Topics } from '../engine/protocol';
 import { useEngine } from './engine-context';
-import type { Listing } from './row-store';
+import type { TopicListing } from './row-store';
 import { useStaleness } from './use-engine-state';
 
 /** `null` for a stream: nothing is watched, and there is nothing. */
 function useSelected<Topic extends TopicName, Part>(
   topic: Topic,
   stream: StreamKey | null | undefined,
-  select: (listing: Listing<Topics[Topic]>) => Part,
+  select: (listing: TopicListing<Topics[Topic]>) => Part,
 ): Part {
   const client = useEngine();
   const subscribe = useCallback(
@@ -37,24 +37,24 @@ function useSelected<Topic extends TopicName, Part>(
 const nothing = { rows: [], loaded: false } as const;
 const notWatched = () => undefined;
 
-const whole = <Row>(listing: Listing<Row>) => listing;
+const whole = <Row>(listing: TopicListing<Row>) => listing;
 
 /**
  * While the engine is lost its last rows stay, but nobody knows any more how things are. A link that is down needs no
  * such thing: the engine itself says so in each row.
  */
-function useHonest<Part>(part: Part, unheard: (part: NonNullable<Part>) => Part): Part {
+function useStaleIfEngineLost<Part>(part: Part, toStale: (part: NonNullable<Part>) => Part): Part {
   const isLost = useStaleness() === 'engine';
-  return useMemo(() => (isLost && part != null ? unheard(part) : part), [isLost, part, unheard]);
+  return useMemo(() => (isLost && part != null ? toStale(part) : part), [isLost, part, toStale]);
 }
 
 const eachOf =
-  <Row>(unheard: (row: Row) => Row) =>
-  (listing: Listing<Row>): Listing<Row> => ({ ...listing, rows: listing.rows.map(unheard) });
-const unheardServers = eachOf(toStaleServer);
-const unheardStreams = eachOf(toStaleStream);
-const unheardConsumers = eachOf(toStaleConsumer);
-const unheardCluster = (row: ClusterRow): ClusterRow => ({
+  <Row>(toStale: (row: Row) => Row) =>
+  (listing: TopicListing<Row>): TopicListing<Row> => ({ ...listing, rows: listing.rows.map(toStale) });
+const toStaleServers = eachOf(toStaleServer);
+const toStaleStreams = eachOf(toStaleStream);
+const toStaleConsumers = eachOf(toStaleConsumer);
+const toStaleCluster = (row: ClusterRow): ClusterRow => ({
   ...row,
   link: row.link === 'live' ? 'stale' : row.link,
   metas: row.metas.map(toStaleMeta),
@@ -63,10 +63,10 @@ const unheardCluster = (row: ClusterRow): ClusterRow => ({
 /** State of the cluster as a whole; `null` until the first picture. */
 export function useCluster(): ClusterRow | null {
   const row = useSelected('cluster', undefined, (listing) => listing.rows[0] ?? null);
-  return useHonest<ClusterRow | null>(row, unheardCluster);
+  return useStaleIfEngineLost<ClusterRow | null>(row, toStaleCluster);
 }
 
-const storeOf = ({ rows }: Listing<ClusterRow>) => rows[0]?.store ?? null;
+const storeOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.store ?? null;
 
 /** Whether it is known which cluster this is, and so what the browser keeps of it. */
 export function useIsRecognised(): boolean {
@@ -84,8 +84,8 @@ export function useStoreKey(): string | null {
   return store ?? last;
 }
 
-export function useServers(): Listing<ServerModel> {
-  return useHonest(useSelected('servers', undefined, whole), unheardServers);
+export function useServers(): TopicListing<ServerModel> {
+  return useStaleIfEngineLost(useSelected('servers', undefined, whole), toStaleServers);
 }
 
 /** One server by name. `null`: not in the picture; `undefined`: there is no picture yet. */
@@ -93,17 +93,17 @@ export function useServer(name: ServerName): ServerModel | null | undefined {
   const row = useSelected('servers', undefined, (listing) =>
     listing.loaded ? (listing.rows.find((server) => server.name === name) ?? null) : undefined,
   );
-  return useHonest<ServerModel | null | undefined>(row, toStaleServer);
+  return useStaleIfEngineLost<ServerModel | null | undefined>(row, toStaleServer);
 }
 
-export function useStreams(): Listing<StreamModel> {
-  return useHonest(useSelected('streams', undefined, whole), unheardStreams);
+export function useStreams(): TopicListing<StreamModel> {
+  return useStaleIfEngineLost(useSelected('streams', undefined, whole), toStaleStreams);
 }
 
 const noMetas: readonly MetaGroup[] = [];
 
 /** All that the loss of servers is counted from. Streams are asked for by it: to be used only while servers are chosen. */
-export function useLossRows() {
+export function useFailureImpactRows() {
   const servers = useServers().rows;
   const metas = useCluster()?.metas ?? noMetas;
   return { servers, metas, streams: useStreams() };
@@ -118,44 +118,47 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
   const isBeingRead = useSelected('cluster', undefined, ({ rows }) =>
     rows.some(({ accounts }) => accounts.some(({ id, streams }) => id === account && streams === 'reading')),
   );
-  return useHonest<StreamModel | null | undefined>(row === null && isBeingRead ? undefined : row, toStaleStream);
+  return useStaleIfEngineLost<StreamModel | null | undefined>(
+    row === null && isBeingRead ? undefined : row,
+    toStaleStream,
+  );
 }
 
 /** Consumers of one stream; the engine asks for its details while this is mounted. `null`: of none. */
-export function useConsumers(stream: StreamKey | null): Listing<ConsumerModel> {
-  return useHonest(useSelected('consumers', stream, whole), unheardConsumers);
+export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerModel> {
+  return useStaleIfEngineLost(useSelected('consumers', stream, whole), toStaleConsumers);
 }
 
 /** Consumers of all streams; the engine asks every account for its details while this is mounted. */
-export function useAllConsumers(): Listing<ConsumerModel> {
-  return useHonest(useSelected('consumers', undefined, whole), unheardConsumers);
+export function useAllConsumers(): TopicListing<ConsumerModel> {
+  return useStaleIfEngineLost(useSelected('consumers', undefined, whole), toStaleConsumers);
 }
 
 /** How the servers are joined; the engine asks for it while this is mounted. `null` until the first picture. */
 export function useTopology(): TopologyModel | null {
   const row = useSelected('topology', undefined, (listing) => listing.rows[0] ?? null);
-  return useHonest<TopologyModel | null>(row, toStaleTopology);
+  return useStaleIfEngineLost<TopologyModel | null>(row, toStaleTopology);
 }
 
 /** Where the copies of a stream are in their Raft log; the engine asks while this is mounted. `null`: not yet known. */
 export function useRaftLog(stream: StreamKey): RaftLog | null {
   const row = useSelected('raftLog', stream, (listing) => listing.rows[0] ?? null);
-  return useHonest<RaftLog | null>(row, toStaleRaftLog);
+  return useStaleIfEngineLost<RaftLog | null>(row, toStaleRaftLog);
 }
 
 /** Copies that are behind, the worst first; `null` until the first picture. */
 export function useLagBoard(): LagBoard | null {
   const row = useSelected('lag', undefined, (listing) => listing.rows[0] ?? null);
-  return useHonest<LagBoard | null>(row, toStaleLagBoard);
+  return useStaleIfEngineLost<LagBoard | null>(row, toStaleLagBoard);
 }
 
 /** How far behind over time: the copies of a stream, else the worst of the board. */
-export function useLagHistory(stream?: StreamKey): Listing<LagSeries> {
+export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
   return useSelected('lagHistory', stream, whole);
 }
 
 /** Who led each meta group since this page looks. */
-export function useLeaderships(): Listing<LeaderHistory> {
+export function useLeaderships(): TopicListing<LeaderHistory> {
   return useSelected('leaderships', undefined, whole);
 }
 
@@ -165,11 +168,11 @@ export function useEvacuationRun(): EvacuationRun | null {
 }
 
 /** Changes that were asked for from this browser, in no order. */
-export function useAudit(): Listing<AuditEntry> {
+export function useAudit(): TopicListing<AuditEntry> {
   return useSelected('audit', undefined, whole);
 }
 
 /** The time line, in the engine's order. */
-export function useActivity(): Listing<ActivityRow> {
+export function useActivity(): TopicListing<ActivityRow> {
   return useSelected('activity', undefined, whole);
 }

@@ -1,9 +1,9 @@
 import type { PatchMessage, TopicFilter, TopicName } from '../engine/protocol';
-import type { EnginePort } from './engine-port';
+import type { EngineHandle } from './engine-port';
 import { RowStore } from './row-store';
 import { trust } from './trust';
 
-interface Watch {
+interface SharedWatch {
   readonly topic: TopicName;
   readonly filter: TopicFilter;
   readonly store: RowStore<TopicName>;
@@ -18,9 +18,9 @@ const linger = 2000;
 
 /** One store for each topic and filter, shared by all components; asked of the engine while at least one reads. */
 export class Watches {
-  readonly #watches = new Map<string, Watch>();
-  readonly #byId = new Map<number, Watch>();
-  #port: EnginePort | null = null;
+  readonly #watches = new Map<string, SharedWatch>();
+  readonly #byId = new Map<number, SharedWatch>();
+  #port: EngineHandle | null = null;
   #last = 0;
 
   store<Topic extends TopicName>(topic: Topic, filter: TopicFilter): RowStore<Topic> {
@@ -43,7 +43,7 @@ export class Watches {
   }
 
   /** A new engine: everything that is read is asked for again, and what was shown stays until its snapshot is here. */
-  attach(port: EnginePort): void {
+  attach(port: EngineHandle): void {
     this.#port = port;
     for (const watch of this.#watches.values()) if (watch.readers > 0) this.#ask(watch);
   }
@@ -69,16 +69,16 @@ export class Watches {
     }
   }
 
-  #watch(topic: TopicName, filter: TopicFilter): Watch {
+  #watch(topic: TopicName, filter: TopicFilter): SharedWatch {
     const key = `${topic} ${filter.stream ?? ''}`;
     const known = this.#watches.get(key);
     if (known !== undefined) return known;
-    const watch: Watch = { topic, filter, store: new RowStore(), readers: 0, id: null, leaving: null };
+    const watch: SharedWatch = { topic, filter, store: new RowStore(), readers: 0, id: null, leaving: null };
     this.#watches.set(key, watch);
     return watch;
   }
 
-  #ask(watch: Watch): void {
+  #ask(watch: SharedWatch): void {
     if (this.#port === null) return;
     watch.id = ++this.#last;
     watch.store.expectSnapshot();
@@ -86,14 +86,14 @@ export class Watches {
     this.#port.post({ type: 'watch', id: watch.id, topic: watch.topic, filter: watch.filter });
   }
 
-  #end(watch: Watch): void {
+  #end(watch: SharedWatch): void {
     if (watch.id === null) return;
     this.#byId.delete(watch.id);
     this.#port?.post({ type: 'unwatch', id: watch.id });
     watch.id = null;
   }
 
-  #leave(watch: Watch): void {
+  #leave(watch: SharedWatch): void {
     watch.leaving = null;
     this.#end(watch);
     // Rows nobody reads are dropped: next time they would be old without saying so.

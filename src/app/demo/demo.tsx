@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
 import type { EngineClient } from '../../state/engine-client';
-import { tabShelf } from '../../state/storage';
+import { tabStorage } from '../../state/storage';
 import { DemoFailed, DemoOffer } from './demo-offer';
 import { connectRequest, type DemoRole } from './demo-request';
 
@@ -29,10 +29,10 @@ export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
   if (code === null) return null;
   const cluster = await fetchDemoCredentials(code);
   if (typeof cluster === 'string') return <DemoFailed reason={cluster} />;
-  const last = v.parse(roleSchema, tabShelf.get(roleKey));
+  const last = v.parse(roleSchema, tabStorage.get(roleKey));
   if (last !== null) void client.request('connect', connectRequest(cluster, last));
   const onRole = (role: DemoRole) => {
-    tabShelf.set(roleKey, role);
+    tabStorage.set(roleKey, role);
   };
   return <DemoOffer cluster={cluster} onRole={onRole} />;
 }
@@ -49,10 +49,10 @@ function reloadOnNewCode(event: PopStateEvent) {
 /** Out of the address at once: neither the history nor a copied link keeps it. */
 function takeCode(): string | null {
   const code = codeInAddress();
-  if (code === null) return tabShelf.get(codeKey);
+  if (code === null) return tabStorage.get(codeKey);
   history.replaceState(null, '', `${location.pathname}${location.search}`);
-  tabShelf.set(codeKey, code);
-  tabShelf.remove(roleKey);
+  tabStorage.set(codeKey, code);
+  tabStorage.remove(roleKey);
   return code;
 }
 

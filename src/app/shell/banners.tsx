@@ -4,7 +4,7 @@ import { useEngine } from '../../state/engine-context';
 import { installationSettings, useInstallation } from '../../state/installation';
 import { paths } from '../../state/paths';
 import { useEngineState } from '../../state/use-engine-state';
-import { useHeardAt } from '../../state/use-heard';
+import { useLastResponseAt } from '../../state/use-last-response';
 import { Button, ButtonLink } from '../../ui/button';
 import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
@@ -28,8 +28,8 @@ export function Banners({ controls }: { readonly controls: boolean }) {
 function SessionBanner({ controls }: { readonly controls: boolean }) {
   const { t } = useTranslation();
   const engine = useEngine();
-  const { health, status, loginLost, wrongBuild } = useEngineState();
-  const asOf = useHeardAt();
+  const { health, status, sessionLost: loginLost, wrongBuild } = useEngineState();
+  const asOf = useLastResponseAt();
   const now = useNow();
   const age = asOf === null ? '—' : formatAge(Math.max(now - asOf, 0));
   const signInLink = controls ? <ButtonLink href={paths.connect()}>{t('shell:banner.login')}</ButtonLink> : null;

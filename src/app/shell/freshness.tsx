@@ -1,5 +1,5 @@
 import { useStaleness, useStatus } from '../../state/use-engine-state';
-import { useHeardAt } from '../../state/use-heard';
+import { useLastResponseAt } from '../../state/use-last-response';
 import { formatExact } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
@@ -12,7 +12,7 @@ export function Freshness() {
   const staleness = useStaleness();
   const link = useStatus()?.link ?? 'connecting';
   const now = useNow();
-  const asOf = useHeardAt();
+  const asOf = useLastResponseAt();
   const stateLabel = staleness === 'engine' ? t('shell:link.engine') : t(`shell:link.${link}`);
   const age = asOf === null ? t('shell:noData') : t('shell:updated', { age: formatAge(Math.max(now - asOf, 0)) });
   return (

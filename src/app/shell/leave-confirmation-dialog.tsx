@@ -1,11 +1,11 @@
-import type { Question } from '../../state/under-way';
+import type { InterruptPrompt } from '../../state/work-in-progress';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 
 /** Names what would end, and what becomes of each. */
-export function LeavingDialog({ works, answer }: Question) {
+export function LeavingDialog({ works, answer }: InterruptPrompt) {
   const { t } = useTranslation();
   return (
     <Dialog

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useEffect } from 'react';
-import { beginWork, useUnderWay } from '../../state/under-way';
 import { useEngineState } from '../../state/use-engine-state';
 import { useEvacuationRun } from '../../state/use-rows';
+import { beginWork, useWorkInProgress } from '../../state/work-in-progress';
 import { loadScreenWords } from '../i18n/start';
 import { ErrorBoundary } from './error-boundary';
 
@@ -15,7 +15,7 @@ const ask = (event: BeforeUnloadEvent) => event.preventDefault();
 
 /** Asks before the page closes, or its login ends, while something is under way that would end with it. */
 export function LeaveGuard() {
-  const { works, question } = useUnderWay();
+  const { works, question } = useWorkInProgress();
   const isBusy = works.length > 0;
   useEffect(() => {
     if (isBusy) addEventListener('beforeunload', ask);
@@ -38,7 +38,7 @@ export function LeaveGuard() {
 /** The engine drives an evacuation, and goes with the page. What is shown of it stays when the engine was lost. */
 function useEvacuationWork() {
   const run = useEvacuationRun();
-  const { health, loginLost } = useEngineState();
+  const { health, sessionLost: loginLost } = useEngineState();
   const isLost = loginLost || health === 'restarting' || health === 'stopped';
   const isDriven = run?.state.kind === 'running' || run?.state.kind === 'cancelling';
   const server = isDriven && !isLost ? run.server : null;

@@ -4,7 +4,7 @@ import { decommissionChecklist } from '../../domain/actions/checklists/decommiss
 import type { DomainName, ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
-import { useReached } from '../../state/use-access';
+import { useIsAccountReachable } from '../../state/use-access';
 import { useEvacuationCluster } from '../../state/use-evacuation';
 import { useClusterKey } from '../../state/use-page-search';
 import { useEvacuationRun } from '../../state/use-rows';
@@ -26,7 +26,7 @@ export function DecommissionPage({ server: name }: { readonly server: ServerName
   const key = useClusterKey();
   const cluster = useEvacuationCluster();
   const run = useEvacuationRun();
-  const isReached = useReached();
+  const isReached = useIsAccountReachable();
   const list = useMemo(
     () => cluster && decommissionChecklist(cluster, name, run, isReached),
     [cluster, name, run, isReached],

@@ -5,7 +5,7 @@ import { newestStart, rollingRestart } from '../../domain/actions/checklists/rol
 import { domainName } from '../../domain/base/ids';
 import { serverMs, type ServerMs } from '../../domain/base/time';
 import { paths } from '../../state/paths';
-import { useReached } from '../../state/use-access';
+import { useIsAccountReachable } from '../../state/use-access';
 import { useEvacuationCluster } from '../../state/use-evacuation';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
@@ -31,7 +31,7 @@ export function RestartPage() {
   const { t } = useTranslation();
   const [{ since: text, domain: place }, set] = usePageSearch(search);
   const cluster = useEvacuationCluster();
-  const isReached = useReached();
+  const isReached = useIsAccountReachable();
   const domain = domainName(place);
   const since = parseServerTime(text);
   const list = useMemo(

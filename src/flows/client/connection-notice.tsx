@@ -1,6 +1,6 @@
 import type { AccountId } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
-import type { OwnState } from '../../state/use-access';
+import type { OwnConnectionState } from '../../state/use-access';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
@@ -10,7 +10,7 @@ import { literal } from '../../widgets/literal';
 export interface ConnectionNoticeProps {
   readonly account: AccountId;
   readonly name: string;
-  readonly own: OwnState;
+  readonly own: OwnConnectionState;
 }
 
 /** Says that a connection of the account is needed, and leads to where it is added. Nothing while there is one. */

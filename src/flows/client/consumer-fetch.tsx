@@ -1,7 +1,7 @@
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { useOwnConnection } from '../../state/use-access';
-import { useInside } from '../../state/use-inside';
+import { useAccountQuery } from '../../state/use-account-query';
 import { useConsumers } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
@@ -23,7 +23,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
   const { account } = streamPlace(stream);
   const { own, name } = useOwnConnection(account);
   const model = useConsumers(stream).rows.find(({ key }) => key === consumer);
-  const answer = useInside('consumerDetail', { consumer });
+  const answer = useAccountQuery('consumerDetail', { consumer });
   const detail = answer?.ok === true ? answer.value : null;
   const policy = model?.config?.ackPolicy ?? null;
   const deliveries = useDeliveries(consumer, policy === 'all' ? 'allBefore' : 'one');

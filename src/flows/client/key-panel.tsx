@@ -3,7 +3,7 @@ import { previewOf } from '../../domain/account/bodies/preview';
 import type { KeyEntry } from '../../domain/account/queries/buckets';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { forgetInside, useInside } from '../../state/use-inside';
+import { invalidateAccountQuery, useAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues } from '../../ui/key-values';
@@ -40,14 +40,14 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const [open, setOpen] = useState<Open>(null);
   // The watch's revision stands in the question, so that a change asks anew: each time a consumer is made for it.
   const seen = useCalm(revision === null ? '' : String(revision), refetchThrottleMs);
-  const answer = useInside('keyHistory', { stream, key: name, seen }, { enabled: canWrite });
+  const answer = useAccountQuery('keyHistory', { stream, key: name, seen }, { enabled: canWrite });
   const entries = answer?.ok === true ? answer.value : null;
   const newest = entries?.[0];
   const keyExists = newest !== undefined && newest.operation === 'put';
   const close = () => {
     setOpen(null);
     // Of a key that is not among those watched nothing else tells that it was written.
-    forgetInside('keyHistory');
+    invalidateAccountQuery('keyHistory');
   };
   const unread = t(answer === null && canWrite ? 'buckets:keys.valueReading' : 'buckets:keys.valueUnknown');
   const refused = !canWrite ? t('client:connection.refused') : entries === null ? unread : undefined;

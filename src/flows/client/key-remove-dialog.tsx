@@ -1,6 +1,6 @@
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 import { ConfirmDialog } from './confirm-dialog';
@@ -17,7 +17,7 @@ export interface KeyRemoveDialogProps {
 /** Deletes a key, or purges it with its history. */
 export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRemoveDialogProps) {
   const { t } = useTranslation();
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   return (
     <ConfirmDialog
       title={t(`buckets:keys.${kind}Title`, { key: shorten(literal(name), 40) })}

@@ -6,7 +6,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { TextArea, TextField } from '../../ui/field';
@@ -33,7 +33,7 @@ export interface KeyWriteDialogProps {
 export function KeyWriteDialog({ stream, name, current, revision, onClose }: KeyWriteDialogProps) {
   const { t } = useTranslation();
   const form = useId();
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [key, setKey] = useState(name);
   const [initial] = useState(() => (current === null || current.length > maxTextBytes ? null : textOf(current)));
   const [value, setValue] = useState(initial ?? '');

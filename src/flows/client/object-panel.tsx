@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ObjectRow } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
@@ -21,7 +21,7 @@ export interface ObjectPanelProps {
 /** What is known of an object, and what can be done with it. */
 export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const { t } = useTranslation();
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const download = useJob('download', stream);
   const [isDeleting, setDeleting] = useState(false);
   const { entry, name, misnamed, more, description, size, chunks, digest, modified, metadata, headers, link } = object;

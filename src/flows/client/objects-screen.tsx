@@ -5,7 +5,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
-import { useToldInside } from '../../state/use-inside';
+import { useAccountQueryWithLast } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button, ButtonLink } from '../../ui/button';
@@ -42,7 +42,11 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   const [at, set] = usePageSearch(search);
   const [isUploading, setUploading] = useState(false);
   const isLive = own === 'live';
-  const { answer: list, told: lastResult } = useToldInside('objectList', { stream }, { enabled: isLive, every: 5000 });
+  const { answer: list, told: lastResult } = useAccountQueryWithLast(
+    'objectList',
+    { stream },
+    { enabled: isLive, every: 5000 },
+  );
   const upload = useJob('upload', stream).view.state;
   const isBusy = upload === 'starting' || upload === 'running';
   const columns = useMemo(() => objectColumns(t), [t]);

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { StreamKey } from '../../domain/base/ids';
-import { forgetInside, useAskInside, useInside } from '../../state/use-inside';
+import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
 import { joinSentences } from '../../ui/locale';
@@ -15,11 +15,11 @@ const scanIntervalMs = 60_000;
 /** What uploads that broke off have left in a store, and the way to remove it. */
 export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
-  const ask = useAskInside();
-  const answer = useInside('ownerlessPieces', { stream }, { every: scanIntervalMs });
+  const ask = useRunAccountQuery();
+  const answer = useAccountQuery('ownerlessPieces', { stream }, { every: scanIntervalMs });
   const { state } = useJob('upload', stream).view;
   // Its pieces have come, or gone.
-  useEffect(() => forgetInside('ownerlessPieces'), [state]);
+  useEffect(() => invalidateAccountQuery('ownerlessPieces'), [state]);
   const [isRemoving, setRemoving] = useState(false);
   const [left, setLeft] = useState(0);
   if (answer?.ok !== true) return null;
@@ -30,7 +30,7 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
   const remove = async () => {
     const removed = await ask('removeOwnerless', { stream });
     if (removed.ok) setLeft(removed.value.left);
-    forgetInside('ownerlessPieces');
+    invalidateAccountQuery('ownerlessPieces');
     return removed;
   };
   return (

@@ -16,7 +16,7 @@ import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { useClusterKey } from '../../state/use-page-search';
 import { useStoreKey, useStream } from '../../state/use-rows';
@@ -94,7 +94,7 @@ interface PublisherProps {
 
 function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const { t } = useTranslation();
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const bulkJob = useJob('publishMany', stream);
   const [draft, setDraft] = useState(() => drafts.get(draftKey) ?? firstDraft(model));
   const [answers, setAnswers] = useState<readonly PublishResultEntry[]>([]);

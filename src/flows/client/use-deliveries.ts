@@ -4,7 +4,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { compare } from '../../domain/base/count';
 import type { ConsumerKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import type { FetchParams } from './fetch-form';
 
 /** What was said of a delivery from here. */
@@ -45,7 +45,7 @@ const maxDeliveriesShown = 500;
 
 /** What was fetched of a consumer while the screen is open, and what was said of each: with `allBefore` also of those before it. */
 export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allBefore'): Deliveries {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [rows, setRows] = useState<readonly DeliveryItem[]>([]);
   const [outcome, setOutcome] = useState<FetchOutcome | null>(null);
   const [isFetching, setFetching] = useState(false);

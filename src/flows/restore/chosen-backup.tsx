@@ -8,7 +8,7 @@ import type {
 } from '../../domain/account/backup/backup';
 import { isBackupOf, type RestoreCommand } from '../../domain/account/backup/restore-draft';
 import type { AccountId, DomainName } from '../../domain/base/ids';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { Select } from '../../ui/field';
 import { Notice } from '../../ui/notice';
@@ -57,7 +57,7 @@ interface BackupSelection {
 /** A file is chosen or dropped, read here, and shown. Nothing of it is sent. */
 export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart }: ChosenBackupProps) {
   const { t } = useTranslation();
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [choice, setChoice] = useState<BackupSelection | null>(null);
   const count = useRef(0);
   const take = async (files: readonly ChosenFile[], several: readonly BackupFolder[] = [], folder = '') => {

@@ -3,7 +3,7 @@ import { restoredStream, unfinishedRestores, type RestoreEntry } from '../../dom
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useDismissed } from '../../state/dismissed';
 import { paths } from '../../state/paths';
-import { useAskInside, useInside } from '../../state/use-inside';
+import { useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
 import { useAudit } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
@@ -51,7 +51,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { id, at, command } = entry;
-  const answer = useInside('restoreRemains', { command }, { every: refreshIntervalMs });
+  const answer = useAccountQuery('restoreRemains', { command }, { every: refreshIntervalMs });
   const stream = restoredStream(command);
   const place = streamPlace(stream);
   // Where nobody could be asked there is nothing to say: the login only reads, or the account is not reached.
@@ -106,7 +106,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
 /** What the servers keep under a name without a stream no page can show, and so no other button removes. */
 function FreeName({ entry: { command }, title }: { readonly entry: RestoreEntry; readonly title: string }) {
   const { t } = useTranslation();
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [isOpen, setOpen] = useState(false);
   return (
     <>

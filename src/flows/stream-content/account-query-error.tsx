@@ -2,7 +2,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { paths } from '../../state/paths';
-import { noLeader } from '../../state/use-inside';
+import { noLeader } from '../../state/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button, ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';

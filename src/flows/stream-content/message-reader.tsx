@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef } from 'react';
 import type { StreamMessage as StoredMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { forgetInside, useInside } from '../../state/use-inside';
+import { invalidateAccountQuery, useAccountQuery } from '../../state/use-account-query';
 import { Button, IconButton } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { isTyping } from '../../ui/keys';
@@ -39,7 +39,7 @@ interface MessageReaderProps {
 /** One message whole: where and when it was stored, its headers and its body. */
 export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
   const { t } = useTranslation();
-  const answer = useInside('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
+  const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
   const { previous, next, isLast } = neighbours(rows, seq);
   useStepKeys(previous, next, onSelect);
   useEffect(() => {
@@ -95,7 +95,7 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
             }
             name={`${streamPlace(stream).name} ${formatCount(seq)}`}
             onSent={() => {
-              forgetInside('message');
+              invalidateAccountQuery('message');
               onChanged();
             }}
           />

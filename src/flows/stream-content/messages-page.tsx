@@ -5,7 +5,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { paths, streamHrefs } from '../../state/paths';
-import { useInside } from '../../state/use-inside';
+import { useAccountQuery } from '../../state/use-account-query';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
@@ -94,7 +94,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
 function useStart(stream: StreamKey, { seq, time }: MessagesSearch) {
   const ms = time === '' ? NaN : Date.parse(time);
   const enabled = !Number.isNaN(ms);
-  const found = useInside('sequenceAt', { stream, time: serverMs(enabled ? ms : 0) }, { enabled, keep: false });
+  const found = useAccountQuery('sequenceAt', { stream, time: serverMs(enabled ? ms : 0) }, { enabled, keep: false });
   if (!enabled) return { kind: 'at', seq: sequenceOf(seq) } as const;
   if (found === null) return { kind: 'looking' } as const;
   if (!found.ok) return { kind: 'failed', problem: found.error } as const;

@@ -3,7 +3,7 @@ import { lengthOf } from '../../domain/account/queries/deleted';
 import type { DeletedMap, StreamFacts } from '../../domain/account/queries/messages';
 import { add, approximate, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { useInside } from '../../state/use-inside';
+import { useAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
@@ -25,7 +25,7 @@ const refreshIntervalMs = 30_000;
 /** The sequences of the stream from the first to the last, what is deleted of them, and a way to go to any. */
 export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
   const { t } = useTranslation();
-  const answer = useInside('deleted', { stream }, { every: refreshIntervalMs, enabled: state.deleted > 0 });
+  const answer = useAccountQuery('deleted', { stream }, { every: refreshIntervalMs, enabled: state.deleted > 0 });
   const known = state.deleted > 0 && answer?.ok === true ? answer.value : null;
   if (state.messages === 0 && state.deleted === 0) return null;
   const span = subtract(state.lastSeq, state.firstSeq);

@@ -2,7 +2,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { StreamConfig } from '../../domain/config/stream/fields';
 import { streamRequest } from '../../domain/config/stream/wire';
-import { useToldInside } from '../../state/use-inside';
+import { useAccountQueryWithLast } from '../../state/use-account-query';
 import { Dialog } from '../../ui/dialog';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -20,7 +20,11 @@ const refreshIntervalMs = 2_000;
 /** Sealing is an update of the whole configuration, as the leader tells it now: read on, until it is sent. */
 export function SealDialog({ stream, onClose }: SealDialogProps) {
   const { t } = useTranslation();
-  const { answer, told: lastResult } = useToldInside('streamConfig', { stream }, { every: refreshIntervalMs });
+  const { answer, told: lastResult } = useAccountQueryWithLast(
+    'streamConfig',
+    { stream },
+    { every: refreshIntervalMs },
+  );
   const { name, account } = streamPlace(stream);
   if (lastResult !== null) {
     const { config, unknown } = lastResult.value;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { maxSubjects, type SubjectsResult } from '../../domain/account/queries/subjects';
 import type { AccountId } from '../../domain/base/ids';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
@@ -55,7 +55,7 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
 
 /** Has the engine read on, which takes seconds, while the list stays as it is. */
 function useReadMore(query: SubjectsQuery, read: number, onRead: (subjects: number) => void) {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [isReading, setReading] = useState(false);
   const [failure, setFailure] = useState<PageLoadError | null>(null);
   const readMore = async () => {

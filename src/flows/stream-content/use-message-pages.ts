@@ -2,7 +2,7 @@ import { useCallback, useMemo } from 'react';
 import type { MessagePage, Order } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { toMessageRows, type MessageListRow } from './message-rows';
 import { usePaged, type PageLoadError } from './use-paged';
 
@@ -30,7 +30,7 @@ export interface MessageList {
 
 /** Messages page by page. A list is of one query: another one is another component, by its `key`. */
 export function useMessagePages({ stream, order, filter, from }: ListQuery): MessageList {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const read = useCallback(
     (start: Count | null, signal: AbortSignal) =>
       ask('messagePage', { stream, order, filter, from: start, limit: pageSize }, signal),

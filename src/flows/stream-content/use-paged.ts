@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
-import { passes, patience } from '../../state/use-inside';
+import { isRetryableFailure, transientRetryDelay } from '../../state/use-account-query';
 
 export type PageLoadError = AccountQueryFailure | OpError;
 
@@ -49,10 +49,13 @@ export function usePaged<Page>(
     return () => abort.abort();
   }, [read, wanted]);
   // What is not reached yet, right after a log-in, or not now: tried again until it is.
-  const isTransientFailure = failure !== null && pages.length === 0 && passes(failure);
+  const isTransientFailure = failure !== null && pages.length === 0 && isRetryableFailure(failure);
   useEffect(() => {
     if (!isTransientFailure || wanted !== null) return;
-    const timer = setTimeout(() => setState((before) => ({ ...before, wanted: { cursor: first } })), patience);
+    const timer = setTimeout(
+      () => setState((before) => ({ ...before, wanted: { cursor: first } })),
+      transientRetryDelay,
+    );
     return () => clearTimeout(timer);
   }, [isTransientFailure, wanted, first]);
   const readFrom = useCallback((cursor: Cursor) => {

@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import type { SubjectRow, SubjectsRequest, SubjectsResult } from '../../domain/account/queries/subjects';
-import { useAskInside } from '../../state/use-inside';
+import { useRunAccountQuery } from '../../state/use-account-query';
 import { usePaged, type PageLoadError } from './use-paged';
 
 const pageSize = 500;
@@ -27,7 +27,7 @@ export function useSubjects({
   notBefore,
   wanted,
 }: SubjectsQuery): SubjectsListing {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const read = useCallback(
     (offset: number | bigint | null, signal: AbortSignal) => {
       const page = { offset: Number(offset), limit: pageSize };

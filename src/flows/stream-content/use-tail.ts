@@ -4,7 +4,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, approximate, compare, max, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
-import { useAskInside, type AskInside, type Inside } from '../../state/use-inside';
+import { useRunAccountQuery, type AccountQueryResult, type RunAccountQuery } from '../../state/use-account-query';
 import { toMessageRows, type MessageListRow } from './message-rows';
 
 /** Between two looks (ms); after a look that brought all it could, the next comes sooner. */
@@ -27,7 +27,7 @@ const emptyTail: Tail = { rows: [], last: null, failure: null };
 
 /** New messages as they are stored, looked for once a second while the page can be seen. */
 export function useTail(stream: StreamKey, filter: string, on: boolean): Tail {
-  const ask = useAskInside();
+  const ask = useRunAccountQuery();
   const [tail, setTail] = useState<Tail>(emptyTail);
   useEffect(() => {
     if (!on) return;
@@ -42,7 +42,7 @@ export function useTail(stream: StreamKey, filter: string, on: boolean): Tail {
 }
 
 async function follow(
-  ask: AskInside,
+  ask: RunAccountQuery,
   what: { readonly stream: StreamKey; readonly filter: string },
   signal: AbortSignal,
   show: (change: (before: Tail) => Tail) => void,
@@ -50,7 +50,7 @@ async function follow(
   let next: Count | null = null;
   while (isWanted(signal)) {
     const order: Order = next === null ? 'newest' : 'oldest';
-    const answer: Inside<'messagePage'> = await ask(
+    const answer: AccountQueryResult<'messagePage'> = await ask(
       'messagePage',
       { ...what, order, from: next, limit: batch },
       signal,

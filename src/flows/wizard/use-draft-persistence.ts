@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { deepEqual } from '../../domain/base/equality';
-import { forgetDraft, keepDraft, type KeptDraft } from '../../state/kept-drafts';
+import { forgetDraft, saveDraft, type KeptDraft } from '../../state/saved-drafts';
 
 /**
  * Keeps what is typed for a reload, with the time when it was typed; `typed` is `null`: nothing is. It is kept under the
@@ -21,6 +21,6 @@ export function useDraftPersistence(
     const isSame = last.current !== null && deepEqual(last.current.drafts, typed.drafts);
     const at = isSame && last.current !== null ? last.current.at : Date.now();
     last.current = { at, drafts: typed.drafts };
-    keepDraft(keys[0], { at, ...typed });
+    saveDraft(keys[0], { at, ...typed });
   }, [keys, typed]);
 }

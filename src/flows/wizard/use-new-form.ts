@@ -5,7 +5,7 @@ import { draftsOf, readDrafts, restoreDrafts, type Drafts } from '../../domain/c
 import type { ConfigFields } from '../../domain/config/schema/field';
 import type { UnknownField } from '../../domain/config/schema/read';
 import { isRecord } from '../../lib/is-record';
-import { keptDraft, type DraftKeys } from '../../state/kept-drafts';
+import { loadSavedDraft, type DraftKeys } from '../../state/saved-drafts';
 import { useDraftPersistence } from './use-draft-persistence';
 import type { InitialConfig, WizardForm } from './wizard-form';
 
@@ -26,7 +26,7 @@ export function useNewForm<F extends ConfigFields>(
   keys: DraftKeys,
 ): NewForm<F> {
   const first = useMemo(() => draftsOf(fields, beginning.config), [fields, beginning]);
-  const [kept] = useState(() => keptDraft(keys.own) ?? keptDraft(keys.released));
+  const [kept] = useState(() => loadSavedDraft(keys.own) ?? loadSavedDraft(keys.released));
   const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
   const [unknown, setUnknown] = useState(kept === null ? beginning.unknown : unknownOf(kept.beside));
   const [replaced, setReplaced] = useState<Typed | null>(null);

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import type { DraftKeys } from '../../state/kept-drafts';
+import type { DraftKeys } from '../../state/saved-drafts';
 import { useDraftKeys } from '../../state/use-draft-keys';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';

@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
-import { useInside } from '../../state/use-inside';
+import { useAccountQuery } from '../../state/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
@@ -45,7 +45,7 @@ const retryIntervalMs = 3_000;
 function Ask<Name extends AccountQueryName>({ ask, args, account, onFound }: AskProps<Name>) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const result = useInside(ask, args, { every: retryIntervalMs });
+  const result = useAccountQuery(ask, args, { every: retryIntervalMs });
   useEffect(() => {
     if (result?.ok === true) onFound(result.value);
   }, [result, onFound]);

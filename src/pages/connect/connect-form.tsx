@@ -1,6 +1,6 @@
 import { useState, type SubmitEvent } from 'react';
 import type { AuditTarget } from '../../domain/session/installation/audit-target';
-import { rememberedUrls, rememberUrls } from '../../state/remembered';
+import { rememberedUrls, rememberUrls } from '../../state/remembered-urls';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
 import { Button } from '../../ui/button';

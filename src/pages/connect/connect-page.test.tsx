@@ -8,7 +8,7 @@ import type { ToEngine } from '../../engine/protocol';
 import { idleStatus } from '../../engine/start-engine';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { rememberedUrls } from '../../state/remembered';
+import { rememberedUrls } from '../../state/remembered-urls';
 import { credentialsFile } from '../../testing/user-login';
 import { ConnectPage } from './connect-page';
 

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { useTranslation } from '../../ui/translate';
-import { forgetUrl, rememberedUrls } from '../../state/remembered';
+import { forgetUrl, rememberedUrls } from '../../state/remembered-urls';
 import { Button, IconButton } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
 
 export interface KnownServer {
   readonly name: string;

@@ -5,7 +5,7 @@ import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLossRows } from '../../state/use-rows';
+import { useCluster, useFailureImpactRows } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList } from '../../ui/locale';
@@ -37,7 +37,7 @@ export function FailureImpactPage() {
   const { t } = useTranslation();
   const key = useClusterKey();
   const cluster = useCluster();
-  const { servers, metas, streams } = useLossRows();
+  const { servers, metas, streams } = useFailureImpactRows();
   const [{ servers: text, show }, set] = usePageSearch(search);
   const chosen = useMemo(() => selectionOf(text), [text]);
   const { consequence, asked } = useConsequence(servers, metas, streams.rows, chosen);

@@ -6,7 +6,7 @@ import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLeaderships, useLossRows, useServers } from '../../state/use-rows';
+import { useCluster, useFailureImpactRows, useLeaderships, useServers } from '../../state/use-rows';
 import { formatNumber } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
@@ -123,5 +123,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
 /** Streams are asked for only while something is chosen. */
 function Chosen({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
-  return <ConsequenceBar {...useLossRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />;
+  return (
+    <ConsequenceBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
+  );
 }

@@ -27,7 +27,7 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
   const { placement, pointing, selected, expanded, onExpand } = props;
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { CopyActions } = useFlows();
+  const { ReplicaActions: CopyActions } = useFlows();
   const spot = useSyncExternalStore(pointing.subscribe, pointing.get) ?? selected;
   const row = spot === null ? undefined : placement.rows.find(({ stream }) => stream.key === spot.stream);
   if (spot === null || row === undefined)

@@ -5,7 +5,7 @@ import { conditionOf, conditions, type Condition } from '../../domain/cluster/mo
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLossRows } from '../../state/use-rows';
+import { useCluster, useFailureImpactRows } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { FilterField } from '../../ui/filter-field';
 import { formatList } from '../../ui/locale';
@@ -65,7 +65,7 @@ function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; rea
   const key = useClusterKey();
   return (
     <div className="overflow-hidden rounded-panel border border-line">
-      <ConsequenceBar {...useLossRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
+      <ConsequenceBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';
-import { useInside, type Inside } from '../../state/use-inside';
+import { useAccountQuery, type AccountQueryResult } from '../../state/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers, useStream } from '../../state/use-rows';
 import { Button } from '../../ui/button';
@@ -67,7 +67,7 @@ const offlineErrorCodes: readonly (number | null)[] = [10194, 10195];
 function ConsumerNotFound({ consumer, isLoading, isStreamGone }: ConsumerNotFoundProps) {
   const { t } = useTranslation();
   const link = <StreamLink consumer={consumer} />;
-  const answer = useInside('consumerDetail', { consumer }, { enabled: !isLoading && !isStreamGone });
+  const answer = useAccountQuery('consumerDetail', { consumer }, { enabled: !isLoading && !isStreamGone });
   const failure = answer?.ok === false && 'kind' in answer.error ? answer.error : null;
   const reason = failure?.kind === 'refused' && offlineErrorCodes.includes(failure.code) ? failure.description : null;
   return (
@@ -100,7 +100,7 @@ interface ConsumerProps {
 function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
   const { t } = useTranslation();
   const { ConsumerControls, ConsumerFetch } = useFlows();
-  const answer = useInside(
+  const answer = useAccountQuery(
     'consumerDetail',
     { consumer: consumer.key },
     { every: refreshIntervalMs, enabled: !isGone },
@@ -161,7 +161,7 @@ function RecreatedNotice({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 
 interface ConsumerBodyProps {
   readonly consumer: ConsumerModel;
   readonly isPaused: boolean;
-  readonly answer: Inside<'consumerDetail'> | null;
+  readonly answer: AccountQueryResult<'consumerDetail'> | null;
 }
 
 function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {

@@ -5,7 +5,7 @@ import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/
 import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLossRows, useServers, useTopology } from '../../state/use-rows';
+import { useCluster, useFailureImpactRows, useServers, useTopology } from '../../state/use-rows';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
@@ -104,5 +104,7 @@ function Topology({ topology, told: hasReports }: { readonly topology: TopologyM
 /** Streams are asked for only while something is chosen. */
 function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
-  return <ConsequenceBar {...useLossRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />;
+  return (
+    <ConsequenceBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
+  );
 }

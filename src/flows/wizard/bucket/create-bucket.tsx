@@ -13,8 +13,8 @@ import {
 } from '../../../domain/config/stream/buckets';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
-import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
+import type { DraftKeys } from '../../../state/saved-drafts';
 import { usePageSearch } from '../../../state/use-page-search';
 import { useCluster } from '../../../state/use-rows';
 import { joinSentences } from '../../../ui/locale';

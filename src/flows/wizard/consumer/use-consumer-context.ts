@@ -6,7 +6,7 @@ import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { serverLimits } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { useInside } from '../../../state/use-inside';
+import { useAccountQuery } from '../../../state/use-account-query';
 import { useServers } from '../../../state/use-rows';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
@@ -30,8 +30,8 @@ export function useConsumerContext(
   const { t } = useTranslation();
   const { account, domain } = streamPlace(key);
   const servers = useServers();
-  const consumers = useInside('streamConsumers', { stream: key }, { every: refreshIntervalMs });
-  const limits = useInside('accountLimits', { account, domain }, { every: refreshIntervalMs });
+  const consumers = useAccountQuery('streamConsumers', { stream: key }, { every: refreshIntervalMs });
+  const limits = useAccountQuery('accountLimits', { account, domain }, { every: refreshIntervalMs });
   return useMemo(() => {
     const version = lowestVersion(servers.rows);
     const unread = (answer: typeof consumers | typeof limits) =>

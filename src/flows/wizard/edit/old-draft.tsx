@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { legacyDraftFields } from '../../../domain/config/form/saved-edit';
 import type { ConfigFields } from '../../../domain/config/schema/field';
-import { forgetDraft, keptDraft, type DraftKeys } from '../../../state/kept-drafts';
+import { forgetDraft, loadSavedDraft, type DraftKeys } from '../../../state/saved-drafts';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/locale';
 import { Panel } from '../../../ui/panel';
@@ -22,7 +22,7 @@ interface OldDraftProps<F extends ConfigFields> {
 /** A draft of the first release: all fields as they were then, by the name of the cluster. It is offered, never filled in. */
 export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }: OldDraftProps<F>) {
   const { t } = useTranslation();
-  const [old, setOld] = useState(() => keptDraft(keys.released));
+  const [old, setOld] = useState(() => loadSavedDraft(keys.released));
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const { present, take } = wizard;
   const differing = useMemo(

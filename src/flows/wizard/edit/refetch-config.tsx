@@ -1,6 +1,6 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../../domain/account/queries/queries';
-import { useToldInside } from '../../../state/use-inside';
+import { useAccountQueryWithLast } from '../../../state/use-account-query';
 import { formatClock } from '../../../ui/locale';
 import { Notice } from '../../../ui/notice';
 import { Skeleton } from '../../../ui/skeleton';
@@ -26,7 +26,7 @@ export function RefetchConfig<Name extends AccountQueryName>({
   children,
 }: RefetchConfigProps<Name>) {
   const { t } = useTranslation();
-  const { answer, told: lastResult } = useToldInside(ask, args, { every: refreshIntervalMs });
+  const { answer, told: lastResult } = useAccountQueryWithLast(ask, args, { every: refreshIntervalMs });
   useLayoutEffect(() => {
     if (lastResult !== null) onTold(lastResult.value);
   }, [lastResult, onTold]);

@@ -17,7 +17,7 @@ import { readSavedEdit, toSavedEdit } from '../../../domain/config/form/saved-ed
 import { relocateUnknownFields } from '../../../domain/config/form/unknown-fields';
 import { changesBetween, type FieldChange } from '../../../domain/config/schema/diff';
 import type { ConfigFields } from '../../../domain/config/schema/field';
-import { keptDraft, type DraftKeys } from '../../../state/kept-drafts';
+import { loadSavedDraft, type DraftKeys } from '../../../state/saved-drafts';
 import { useDraftPersistence } from '../use-draft-persistence';
 import type { InitialConfig, WizardForm, WizardProgress } from '../wizard-form';
 
@@ -42,7 +42,7 @@ export function useEditForm<F extends ConfigFields>(
   isReviewed: boolean,
 ): EditForm<F> {
   const [present, setPresent] = useState(first);
-  const [kept] = useState(() => keptDraft(keys.own));
+  const [kept] = useState(() => loadSavedDraft(keys.own));
   const [begun] = useState(() => {
     const restored = kept && readSavedEdit(fields, kept);
     return restored === null ? beginEdit(fields, first.config) : rebaseEdit(fields, restored, first.config);

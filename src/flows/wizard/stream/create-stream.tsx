@@ -3,8 +3,8 @@ import type { StreamConfigResult } from '../../../domain/account/queries/queries
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import { defaults } from '../../../domain/config/schema/config';
 import { streamFields } from '../../../domain/config/stream/fields';
-import type { DraftKeys } from '../../../state/kept-drafts';
 import { paths } from '../../../state/paths';
+import type { DraftKeys } from '../../../state/saved-drafts';
 import { usePageSearch } from '../../../state/use-page-search';
 import { useCluster, useServers } from '../../../state/use-rows';
 import { Page } from '../../../ui/page';

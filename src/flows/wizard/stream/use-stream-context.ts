@@ -3,8 +3,8 @@ import type { AccountId, DomainName } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
+import { useAccountQuery, type AccountQueryResult } from '../../../state/use-account-query';
 import { useStatus } from '../../../state/use-engine-state';
-import { useInside, type Inside } from '../../../state/use-inside';
 import { useServers } from '../../../state/use-rows';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
@@ -29,10 +29,10 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
   const servers = useServers();
   const connectedTo = useStatus()?.connectedTo ?? null;
   const [isLarge, setLarge] = useState(false);
-  const streams = useInside('accountStreams', { account, domain }, isLarge ? {} : { every: refreshIntervalMs });
+  const streams = useAccountQuery('accountStreams', { account, domain }, isLarge ? {} : { every: refreshIntervalMs });
   const hasManyStreams = streams?.ok === true && streams.value.streams.length > largeAccountStreams;
   if (hasManyStreams !== isLarge) setLarge(hasManyStreams);
-  const limits = useInside('accountLimits', { account, domain }, { every: refreshIntervalMs });
+  const limits = useAccountQuery('accountLimits', { account, domain }, { every: refreshIntervalMs });
   return useMemo(() => {
     const rows = servers.rows;
     const room: PlacementScope = {
@@ -61,14 +61,14 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
   }, [t, servers, connectedTo, streams, limits, domain, edited]);
 }
 
-function streamGaps(t: Translate, streams: Inside<'accountStreams'> | null): readonly string[] {
+function streamGaps(t: Translate, streams: AccountQueryResult<'accountStreams'> | null): readonly string[] {
   if (streams === null) return [withLabel(t('wizard:gap.streams'), t('wizard:gap.reading'))];
   if (!streams.ok) return [withLabel(t('wizard:gap.streams'), failureReasonText(t, streams.error))];
   const missing = streams.value.total - streams.value.streams.length;
   return streams.value.complete ? [] : [t('wizard:gap.streamsPartly', { count: Math.max(missing, 1) })];
 }
 
-function limitGaps(t: Translate, limits: Inside<'accountLimits'> | null): readonly string[] {
+function limitGaps(t: Translate, limits: AccountQueryResult<'accountLimits'> | null): readonly string[] {
   if (limits === null) return [withLabel(t('wizard:gap.limits'), t('wizard:gap.reading'))];
   return limits.ok ? [] : [withLabel(t('wizard:gap.limits'), failureReasonText(t, limits.error))];
 }

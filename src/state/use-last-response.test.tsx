@@ -5,7 +5,7 @@ import { protocolVersion, type FromEngine } from '../engine/protocol';
 import { EngineClient } from './engine-client';
 import { EngineProvider } from './engine-context';
 import type { EngineListener } from './engine-port';
-import { useHeardAt } from './use-heard';
+import { useLastResponseAt } from './use-last-response';
 
 function start() {
   let listener: EngineListener | undefined;
@@ -25,7 +25,7 @@ function start() {
 }
 
 function Heard() {
-  return <p>{String(useHeardAt())}</p>;
+  return <p>{String(useLastResponseAt())}</p>;
 }
 const shown = () => screen.getByRole('paragraph').textContent;
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KeyRow } from '../domain/account/queries/buckets';
 import { serverMs } from '../domain/base/time';
-import { GatheredKeys, type KnownKeys } from './gathered-keys';
+import { KeyBatcher, type KnownKeys } from './key-batcher';
 
 const row = (key: string, revision = 1): KeyRow => ({ key, revision, operation: 'put', at: serverMs(0), size: 1 });
 const report = (changed: readonly KeyRow[], complete = true) =>
@@ -10,11 +10,11 @@ const thousands = Array.from({ length: 6000 }, (_, index) => row(`k${index}`));
 
 describe('keys that are watched', () => {
   let told: KnownKeys[];
-  let gathered: GatheredKeys;
+  let gathered: KeyBatcher;
   beforeEach(() => {
     vi.useFakeTimers();
     told = [];
-    gathered = new GatheredKeys((keys) => told.push(keys));
+    gathered = new KeyBatcher((keys) => told.push(keys));
   });
   afterEach(() => {
     vi.useRealTimers();

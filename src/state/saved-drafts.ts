@@ -1,4 +1,4 @@
-import { tabShelf, type Shelf } from './storage';
+import { tabStorage, type PreferenceStorage } from './storage';
 
 /** What somebody was typing when the page went, for this tab only. Never a login. */
 export interface KeptDraft {
@@ -26,11 +26,11 @@ export function draftKeys(what: string, place: string, cluster: { readonly store
   } satisfies DraftKeys;
 }
 
-export function keptDraft(key: string, shelf: Shelf = tabShelf): KeptDraft | null {
-  const text = shelf.get(key);
+export function loadSavedDraft(key: string, storage: PreferenceStorage = tabStorage): KeptDraft | null {
+  const text = storage.get(key);
   if (text === null) return null;
   try {
-    const kept: unknown = JSON.parse(text, revive);
+    const kept: unknown = JSON.parse(text, decodeBigInt);
     if (typeof kept !== 'object' || kept === null || !('at' in kept) || !('drafts' in kept)) return null;
     const { at, drafts } = kept;
     if (typeof at !== 'number') return null;
@@ -41,22 +41,22 @@ export function keptDraft(key: string, shelf: Shelf = tabShelf): KeptDraft | nul
   }
 }
 
-export function keepDraft(key: string, draft: KeptDraft, shelf: Shelf = tabShelf): void {
-  shelf.set(key, JSON.stringify(draft, dry));
+export function saveDraft(key: string, draft: KeptDraft, storage: PreferenceStorage = tabStorage): void {
+  storage.set(key, JSON.stringify(draft, encodeBigInt));
 }
 
-export function forgetDraft(key: string, shelf: Shelf = tabShelf): void {
-  shelf.remove(key);
+export function forgetDraft(key: string, storage: PreferenceStorage = tabStorage): void {
+  storage.remove(key);
 }
 
 /** JSON has no form for integers beyond 2^53. */
 const mark = 'conclave.bigint';
 
-function dry(_key: string, value: unknown): unknown {
+function encodeBigInt(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? { [mark]: String(value) } : value;
 }
 
-function revive(_key: string, value: unknown): unknown {
+function decodeBigInt(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !(mark in value)) return value;
   const digits = value[mark];
   return typeof digits === 'string' && /^-?\d{1,20}$/.test(digits) ? BigInt(digits) : value;

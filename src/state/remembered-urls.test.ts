@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { forgetUrl, rememberedUrls, rememberUrls } from './remembered';
-import { guarded, type Shelf } from './storage';
+import { forgetUrl, rememberedUrls, rememberUrls } from './remembered-urls';
+import { withMemoryFallback, type PreferenceStorage } from './storage';
 
 const blocked = () =>
-  guarded(() => {
+  withMemoryFallback(() => {
     throw new DOMException('blocked', 'SecurityError');
   });
 
-function shelfWith(text: string): Shelf {
+function shelfWith(text: string): PreferenceStorage {
   const shelf = blocked();
   shelf.set('conclave.urls', text);
   return shelf;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { draftKeys, forgetDraft, keepDraft, keptDraft } from './kept-drafts';
-import type { Shelf } from './storage';
+import { draftKeys, forgetDraft, loadSavedDraft, saveDraft } from './saved-drafts';
+import type { PreferenceStorage } from './storage';
 
-function memory(): Shelf & { readonly texts: Map<string, string> } {
+function memory(): PreferenceStorage & { readonly texts: Map<string, string> } {
   const texts = new Map<string, string>();
   return {
     texts,
@@ -16,10 +16,10 @@ describe('what somebody was typing', () => {
   it('is kept for one cluster, though another one has its name', () => {
     const shelf = memory();
     const [one, other] = ['a', 'b'].map((store) => draftKeys('edit', 'S', { store, name: 'PROD' }));
-    keepDraft(one!.own, { at: 1, drafts: {}, beside: null }, shelf);
-    expect(keptDraft(one!.own, shelf)).not.toBeNull();
-    expect(keptDraft(other!.own, shelf)).toBeNull();
-    expect(keptDraft(other!.released, shelf)).toBeNull();
+    saveDraft(one!.own, { at: 1, drafts: {}, beside: null }, shelf);
+    expect(loadSavedDraft(one!.own, shelf)).not.toBeNull();
+    expect(loadSavedDraft(other!.own, shelf)).toBeNull();
+    expect(loadSavedDraft(other!.released, shelf)).toBeNull();
   });
 
   it('is kept until it is forgotten, integers beyond 2^53 exactly', () => {
@@ -29,21 +29,21 @@ describe('what somebody was typing', () => {
       drafts: { name: 'S', sources: [{ name: 'O' }] },
       beside: [{ path: ['later'], value: { big: 18_446_744_073_709_551_615n } }],
     };
-    keepDraft('one', draft, shelf);
-    expect(keptDraft('one', shelf)).toEqual(draft);
-    expect(keptDraft('two', shelf)).toBeNull();
+    saveDraft('one', draft, shelf);
+    expect(loadSavedDraft('one', shelf)).toEqual(draft);
+    expect(loadSavedDraft('two', shelf)).toBeNull();
     forgetDraft('one', shelf);
-    expect(keptDraft('one', shelf)).toBeNull();
+    expect(loadSavedDraft('one', shelf)).toBeNull();
   });
 
   it.each(['', 'null', '7', '[]', '{"at":"x","drafts":{}}', '{"drafts":{}}', '{broken'])(
     '%s in the store is taken for nothing',
     (text) => {
       const shelf = memory();
-      keepDraft('one', { at: 1, drafts: {}, beside: null }, shelf);
+      saveDraft('one', { at: 1, drafts: {}, beside: null }, shelf);
       const [key = ''] = shelf.texts.keys();
       shelf.set(key, text);
-      expect(keptDraft('one', shelf)).toBeNull();
+      expect(loadSavedDraft('one', shelf)).toBeNull();
     },
   );
 });

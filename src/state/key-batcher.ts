@@ -8,11 +8,11 @@ export interface KnownKeys {
 }
 
 /** From that many keys on, drawing the list anew is work that is done once a second (ms), not with every report. */
-const many = 5000;
-const pause = 1000;
+const batchingThreshold = 5000;
+const batchInterval = 1000;
 
 /** The keys of one watch: reports are handed on as they come while there are few keys, and then those of a second together. */
-export class GatheredKeys {
+export class KeyBatcher {
   #known: KnownKeys = { rows: [], complete: false, cut: false };
   #changed: KeyRow[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -24,14 +24,14 @@ export class GatheredKeys {
     this.#changed = this.#changed.concat(changed);
     const completes = complete && !this.#known.complete;
     this.#known = { rows: this.#known.rows, complete: this.#known.complete || complete, cut };
-    if (completes || this.#known.rows.length < many) this.flush();
+    if (completes || this.#known.rows.length < batchingThreshold) this.flush();
     else this.#timer ??= setTimeout(() => this.flush(), Math.max(0, this.#next - performance.now()));
   }
 
   /** Hands on what was gathered. */
   flush(): void {
     this.stop();
-    this.#next = performance.now() + pause;
+    this.#next = performance.now() + batchInterval;
     this.#known = { ...this.#known, rows: mergeKeys(this.#known.rows, this.#changed) };
     this.#changed = [];
     this.tell(this.#known);

@@ -7,7 +7,12 @@ import { err, ok, type Result } from '../lib/result';
 import type { EngineClient } from './engine-client';
 import { EngineProvider } from './engine-context';
 import { queries } from './queries';
-import { forgetInside, patience, useInside, useToldInside } from './use-inside';
+import {
+  invalidateAccountQuery,
+  transientRetryDelay,
+  useAccountQuery,
+  useAccountQueryWithLast,
+} from './use-account-query';
 
 const stream = 'S' as StreamKey;
 const silent: AccountQueryFailure = { kind: 'silent' };
@@ -33,11 +38,11 @@ async function answer(value: Answer) {
 const pass = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
 
 function Message({ seq, keep }: { readonly seq: number; readonly keep: boolean }) {
-  const told = useInside('message', { stream, at: { kind: 'sequence', seq } }, { keep });
+  const told = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep });
   return <p>{told === null ? 'waiting' : JSON.stringify(told)}</p>;
 }
 function Objects() {
-  const { answer: newest, told } = useToldInside('objectList', { stream }, { every: 5000 });
+  const { answer: newest, told } = useAccountQueryWithLast('objectList', { stream }, { every: 5000 });
   return (
     <p>{`${newest?.ok === false ? 'failed' : 'fine'}, ${told === null ? 'unknown' : told.value.objects.length} at ${told?.at}`}</p>
   );
@@ -76,31 +81,31 @@ describe('what is asked of an account for the screen', () => {
     await answer(err(silent));
     expect(shown()).toContain('silent');
     expect(answers).toHaveLength(0);
-    await pass(patience);
+    await pass(transientRetryDelay);
     await answer(ok(null));
     expect(shown()).toBe('{"ok":true,"value":null}');
-    await pass(10 * patience);
+    await pass(10 * transientRetryDelay);
     expect(answers).toHaveLength(0);
   });
 
   it('is asked again while there is no leader', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(err({ kind: 'refused', code: 10008, description: 'JetStream system temporarily unavailable' }));
-    await pass(2 * patience);
+    await pass(2 * transientRetryDelay);
     expect(answers).toHaveLength(1);
   });
 
   it('is not asked again when it was refused', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(err({ kind: 'denied' }));
-    await pass(10 * patience);
+    await pass(10 * transientRetryDelay);
     expect(answers).toHaveLength(0);
   });
 
   it('is asked again when it is known to be so no more', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(ok(null));
-    act(() => forgetInside('message'));
+    act(() => invalidateAccountQuery('message'));
     expect(answers).toHaveLength(1);
   });
 

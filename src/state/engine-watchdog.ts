@@ -2,37 +2,37 @@
  * Life of the engine. `silent`: nothing heard for 3 s, everything shown is old. `stopped`: it died three times within
  * five minutes, or never started; only the operator brings it back.
  */
-export type Health = 'starting' | 'answering' | 'silent' | 'restarting' | 'stopped';
+export type EngineHealth = 'starting' | 'answering' | 'silent' | 'restarting' | 'stopped';
 
-export interface HeartDeps {
-  readonly onHealth: (health: Health) => void;
+export interface EngineWatchdogDeps {
+  readonly onHealth: (health: EngineHealth) => void;
   readonly restart: () => void;
   readonly stop: () => void;
 }
 
-const silentAfter = 3;
+const unresponsiveAfter = 3;
 const restartAfter = 10;
 /** A script that cannot be loaded is told at once; one that is slow to come, on a slow machine, is waited for. */
-const greetedWithin = 20;
+const helloTimeout = 20;
 const restarts = { most: 3, within: 5 * 60 };
 
 /**
  * Counts its own seconds without a message instead of comparing clocks: a page that slept or was frozen, and its
  * engine with it, has not waited.
  */
-export class Heart {
-  readonly #deps: HeartDeps;
-  #health: Health = 'starting';
+export class EngineWatchdog {
+  readonly #deps: EngineWatchdogDeps;
+  #health: EngineHealth = 'starting';
   /** Seconds since anything was heard. */
   #quiet = 0;
   /** Seconds since the start of the page, while visible. */
   #second = 0;
   #restartedAt: number[] = [];
   #greeted = false;
-  #heardAt = Date.now();
+  #lastMessageAt = Date.now();
   #timer: ReturnType<typeof setInterval> | null = null;
 
-  constructor(deps: HeartDeps) {
+  constructor(deps: EngineWatchdogDeps) {
     this.#deps = deps;
     this.visible(true);
   }
@@ -49,7 +49,7 @@ export class Heart {
 
   beat(): void {
     this.#quiet = 0;
-    this.#heardAt = Date.now();
+    this.#lastMessageAt = Date.now();
     if (this.#greeted && this.#health !== 'stopped') this.#set('answering');
   }
 
@@ -60,7 +60,8 @@ export class Heart {
 
   visible(on: boolean): void {
     if (on && this.#timer === null) {
-      if (this.#greeted && Date.now() - this.#heardAt > silentAfter * 1000) this.#quiet = silentAfter - 1;
+      if (this.#greeted && Date.now() - this.#lastMessageAt > unresponsiveAfter * 1000)
+        this.#quiet = unresponsiveAfter - 1;
       this.#timer = setInterval(() => {
         this.#tick();
       }, 1000);
@@ -84,9 +85,9 @@ export class Heart {
     if (this.#health === 'stopped') return;
     this.#second += 1;
     this.#quiet += 1;
-    if (!this.#greeted && this.#quiet >= greetedWithin) this.#stop();
+    if (!this.#greeted && this.#quiet >= helloTimeout) this.#stop();
     else if (this.#greeted && this.#quiet >= restartAfter) this.#restart();
-    else if (this.#quiet >= silentAfter) this.#set('silent');
+    else if (this.#quiet >= unresponsiveAfter) this.#set('silent');
   }
 
   #restart(): void {
@@ -105,7 +106,7 @@ export class Heart {
     this.#deps.stop();
   }
 
-  #set(health: Health): void {
+  #set(health: EngineHealth): void {
     if (health === this.#health) return;
     this.#health = health;
     this.#deps.onHealth(health);

@@ -1,0 +1,44 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { accountId } from '../domain/base/ids';
+import { beginWork, confirmInterrupt, workInProgress, type WorkInProgress } from './work-in-progress';
+
+const app = accountId('APP');
+const restore: WorkInProgress = { kind: 'restore', name: 'ORDERS', account: app };
+const evacuation: WorkInProgress = { kind: 'evacuation', name: 'n3', account: null };
+
+describe('what ends with the page', () => {
+  afterEach(() => workInProgress.setState({ works: [], question: null }));
+
+  it('asks nothing where nothing runs, or no more', async () => {
+    expect(await confirmInterrupt()).toBe(true);
+    beginWork(restore)();
+    expect(await confirmInterrupt()).toBe(true);
+    expect(workInProgress.getState().question).toBeNull();
+  });
+
+  it('names what would end, and does as it is answered', async () => {
+    beginWork(evacuation);
+    const end = beginWork(restore);
+    const over = confirmInterrupt(({ account }) => account === app);
+    expect(workInProgress.getState().question?.works).toEqual([restore]);
+    workInProgress.getState().question?.answer(false);
+    expect(await over).toBe(false);
+    const all = confirmInterrupt();
+    expect(workInProgress.getState().question?.works).toEqual([evacuation, restore]);
+    workInProgress.getState().question?.answer(true);
+    expect(await all).toBe(true);
+    expect(workInProgress.getState().question).toBeNull();
+    end();
+    end();
+    expect(workInProgress.getState().works).toEqual([evacuation]);
+  });
+
+  it('takes a question that another one follows as answered with no', async () => {
+    beginWork(restore);
+    const first = confirmInterrupt();
+    const second = confirmInterrupt();
+    expect(await first).toBe(false);
+    workInProgress.getState().question?.answer(true);
+    expect(await second).toBe(true);
+  });
+});
