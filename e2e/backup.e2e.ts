@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { patient } from '../src/testing/new-stream';
+import { retryingPublishOptions } from '../src/testing/new-stream';
 import { askApp, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';
@@ -24,7 +24,7 @@ test.beforeAll(async () => {
     return bytes;
   };
   for (let sent = 0; sent < count; sent += 1) {
-    await outside.jetstream().publish(`SHELF.${String(sent % 3)}`, body(), patient);
+    await outside.jetstream().publish(`SHELF.${String(sent % 3)}`, body(), retryingPublishOptions);
   }
   const manager = await outside.jetstreamManager();
   await manager.streams.deleteMessage('SHELF', 7);

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { patient } from '../src/testing/new-stream';
+import { retryingPublishOptions } from '../src/testing/new-stream';
 import { askApp, createStream } from './support/account';
 import { goTo, openDemo } from './support/console';
 import { startRelay, type Relay } from './support/relay';
@@ -25,7 +25,8 @@ test.beforeAll(async () => {
   await world.cluster.waitUntilHealthy();
   await createStream(world.cluster, { name: 'BIG', subjects: ['BIG.>'], num_replicas: 3 });
   const outside = await connectAs(world.cluster, 'app');
-  for (let sent = 0; sent < count; sent += 1) await outside.jetstream().publish('BIG.a', randomBytes(100_000), patient);
+  for (let sent = 0; sent < count; sent += 1)
+    await outside.jetstream().publish('BIG.a', randomBytes(100_000), retryingPublishOptions);
   await outside.close();
   await createStream(world.cluster, {
     name: 'OBJ_files',

@@ -2,7 +2,7 @@ import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { createHash, randomBytes } from 'node:crypto';
 import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { patient } from '../src/testing/new-stream';
+import { retryingPublishOptions } from '../src/testing/new-stream';
 import { createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';
@@ -121,7 +121,9 @@ test('a file of 50 MB is uploaded, and comes back as it was', full, async ({ pag
 test('what other clients wrote into a store or a bucket is text, and harms nothing', full, async ({ page }) => {
   const outside = await connectAs(world.cluster, 'app');
   const send = (subject: string, body: unknown) =>
-    outside.jetstream().publish(subject, typeof body === 'string' ? body : JSON.stringify(body), patient);
+    outside
+      .jetstream()
+      .publish(subject, typeof body === 'string' ? body : JSON.stringify(body), retryingPublishOptions);
   const entry = (name: string) =>
     Buffer.from(name)
       .toString('base64url')

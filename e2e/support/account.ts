@@ -2,7 +2,7 @@ import type { LoginName } from '../../scripts/cluster/accounts.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
-import { patient } from '../../src/testing/new-stream';
+import { retryingPublishOptions } from '../../src/testing/new-stream';
 import type { Cluster } from './world';
 
 /**
@@ -47,7 +47,7 @@ export async function createStream(
 /** Publishes as a client of the account APP, and waits until each is stored. */
 export async function publishAsApp(cluster: Cluster, subject: string, ...bodies: readonly string[]) {
   const app = await connectAs(cluster, 'app');
-  for (const body of bodies) await app.jetstream().publish(subject, body, patient);
+  for (const body of bodies) await app.jetstream().publish(subject, body, retryingPublishOptions);
   await app.close();
 }
 

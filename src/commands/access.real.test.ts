@@ -17,7 +17,7 @@ import {
   defaultAccountClosed,
   defaultAccountOnly,
   signedAccounts,
-  type AccountWorld,
+  type AccountSetup,
 } from '../testing/account-worlds';
 import { startTestPage, type TestPage } from '../testing/engine/test-page';
 import { connectTransport } from '../transport/connect';
@@ -185,7 +185,7 @@ const kinds = isFull ? (['configuration', 'operator mode'] as const) : (['config
 
 describeLines('2.10')('access to accounts on %s', (line) => {
   describe.each(kinds)('in %s', (kind) => {
-    let world: AccountWorld;
+    let world: AccountSetup;
     beforeAll(async () => {
       world = kind === 'configuration' ? configuredAccounts() : await signedAccounts();
       await start(line, { accounts: world.accounts, names: ['n1', 'n2', 'n3'] });

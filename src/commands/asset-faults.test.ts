@@ -4,7 +4,7 @@ import { accountId, consumerKey, consumerName, domainName, streamKey, streamName
 import { serverMs } from '../domain/base/time';
 import { jsonText } from '../domain/config/schema/json-text';
 import type { Json } from '../domain/config/schema/write';
-import { describeFaults, outcomeOf, type FaultCase, type Session } from '../testing/command-faults';
+import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '../testing/command-faults';
 import { commandSession, replyOf } from '../testing/command-session';
 import { electMetaLeader } from '../testing/scripted-server/answer';
 import { addStream, type ScriptedConsumer } from '../testing/scripted-server/cluster';
@@ -19,16 +19,16 @@ const nothing = () => Promise.resolve();
 /** What servers fill in where it is left out. */
 const filled = { duplicate_window: 120_000_000_000 };
 
-const tell = ({ stream: one }: Session, told: ScriptedConsumer) => void one.consumerStates?.set('C', told);
+const tell = ({ stream: one }: CommandTestSession, told: ScriptedConsumer) => void one.consumerStates?.set('C', told);
 const withConsumer =
   (told: ScriptedConsumer = {}) =>
-  (session: Session) => {
+  (session: CommandTestSession) => {
     session.stream.consumers = ['C'];
     tell(session, told);
     return nothing();
   };
 /** It was deleted and made anew under its name. */
-const madeAnew = (session: Session) => tell(session, { created: session.clock.now() });
+const madeAnew = (session: CommandTestSession) => tell(session, { created: session.clock.now() });
 
 const until = serverMs(1_900_000_000_000);
 const pausedConfig = { config: { pause_until: new Date(until).toISOString() }, more: { paused: true } };

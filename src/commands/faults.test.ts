@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { rescueChecks } from '../domain/actions/commands/command';
 import { accountId, clusterName, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import { describeFaults, outcomeOf, type FaultCase, type Session } from '../testing/command-faults';
+import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '../testing/command-faults';
 import { commandSession, replyOf } from '../testing/command-session';
 import { electMetaLeader, electStreamLeader } from '../testing/scripted-server/answer';
 import { nodeOf, streamId } from '../testing/scripted-server/cluster';
@@ -11,20 +11,20 @@ const hub = domainName('');
 const stream = streamKey(hub, accountId('APP'), streamName('S'));
 const key = streamId('APP', 'S');
 
-function rescued({ cluster, transport }: Session): void {
+function rescued({ cluster, transport }: CommandTestSession): void {
   cluster.rescuedTo = 2;
   electMetaLeader(cluster, 'n1', transport.emit);
 }
 const n2 = serverName('n2');
 const nothing = () => Promise.resolve();
-function connectClient({ cluster, clock }: Session, more: number): void {
+function connectClient({ cluster, clock }: CommandTestSession, more: number): void {
   nodeOf(cluster, 'n2').clients = new Map([[7, clock.now() + more]]);
 }
-const withClient = (session: Session) => {
+const withClient = (session: CommandTestSession) => {
   connectClient(session, 0);
   return nothing();
 };
-const kill = (name: string) => async (session: Session) => {
+const kill = (name: string) => async (session: CommandTestSession) => {
   nodeOf(session.cluster, name).up = false;
   await session.clock.advance(8000);
 };

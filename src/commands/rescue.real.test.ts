@@ -12,7 +12,7 @@ import { domainName, serverName } from '../domain/base/ids';
 import type { Finding } from '../domain/cluster/model/finding';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { leaderlessLonger } from '../testing/leaderless';
-import { prove, wordsOf } from '../testing/proofs';
+import { prove, summarizeOutcome } from '../testing/proofs';
 import { createCommands } from './create-commands';
 
 const hub = domainName('');
@@ -77,7 +77,7 @@ describeLines('2.14')('two of three servers of %s lost for good', (line) => {
   async function run(page: TestPage, plan: Plan): Promise<Outcome> {
     const outcome = await page.call('runCommand', plan);
     if (!outcome.ok) throw new Error(outcome.error.code);
-    prove(line, plan.command.kind, wordsOf(outcome.value));
+    prove(line, plan.command.kind, summarizeOutcome(outcome.value));
     return outcome.value;
   }
 

@@ -8,7 +8,7 @@ import type { ConnectionFacts } from '../domain/replies/servers';
 import { EngineClient } from '../state/engine-client';
 import { EngineProvider } from '../state/engine-context';
 import { stubWindowSize } from '../testing/window-size';
-import { englishWords, speakEnglish } from '../testing/words';
+import { englishTranslator, loadEnglishMessages } from '../testing/words';
 import { ClientsPanel } from './clients-panel';
 import { describeEffect } from './command-text';
 
@@ -18,7 +18,7 @@ const [client, leafNode] = [connection(1, 'Client', 'shop'), connection(2, 'Leaf
 const server = serverName('n1');
 
 beforeAll(async () => {
-  await speakEnglish();
+  await loadEnglishMessages();
   stubWindowSize();
 });
 afterEach(cleanup);
@@ -58,7 +58,7 @@ it('a leaf node is told as such, and is not asked to leave, which its server can
 });
 
 it('who closes the connection of a leaf node is told what is cut off', async () => {
-  const t = await englishWords();
+  const t = await englishTranslator();
   const words = (one: ConnectionFacts) =>
     describeEffect(
       t,

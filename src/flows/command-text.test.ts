@@ -10,7 +10,7 @@ import {
   streamName,
 } from '../domain/base/ids';
 import { localMs, serverMs } from '../domain/base/time';
-import { englishWords } from '../testing/words';
+import { englishTranslator } from '../testing/words';
 import { describeEffect } from './command-text';
 
 const domain = domainName('');
@@ -21,7 +21,7 @@ const unpin: Command = { kind: 'consumerUnpin', consumer, group: 'jobs' };
 async function paragraphs(command: Command, effect: Effect): Promise<readonly string[]> {
   const basis = { leader: null, members: [] };
   return describeEffect(
-    await englishWords(),
+    await englishTranslator(),
     { command, effect, basis, permit: { kind: 'allowed' }, request: null, cli: '', madeAt: localMs(0) },
     (account) => account,
   );

@@ -5,7 +5,7 @@ import type { Credentials } from '../domain/session/access/credentials';
 import { disableAnonymousSnippet } from '../domain/session/access/snippet';
 
 /** Servers of which the system account imports one JetStream account, and not the other. */
-export interface AccountWorld {
+export interface AccountSetup {
   readonly accounts: Accounts;
   /** Of a user of the system account. */
   readonly system: Credentials;
@@ -15,18 +15,18 @@ export interface AccountWorld {
   readonly ids: Readonly<Record<'IMPORTED' | 'ORDERS', string>>;
 }
 
-const nobody = { user: 'none', password: 'none' };
+const placeholderUser = { user: 'none', password: 'none' };
 
-type Login = Accounts['logins']['admin'];
+type UserAndPassword = Accounts['logins']['admin'];
 
-function loginsOf(admin: Login, orders: Login = nobody): Accounts['logins'] {
-  return { admin, observer: nobody, orders, app: nobody };
+function usersOf(admin: UserAndPassword, orders: UserAndPassword = placeholderUser): Accounts['logins'] {
+  return { admin, observer: placeholderUser, orders, app: placeholderUser };
 }
 
 const password = (user: string) => ({ kind: 'password', user, password: `of-${user}-in-this-test` }) as const;
 
 /** Accounts in a configuration file. */
-export function configuredAccounts(): AccountWorld {
+export function configuredAccounts(): AccountSetup {
   const [system, imported, orders] = [password('admin'), password('imported'), password('orders')];
   const users = (login: ReturnType<typeof password>) =>
     `users: [ { user: "${login.user}", password: "${login.password}" } ]`;
@@ -41,7 +41,7 @@ export function configuredAccounts(): AccountWorld {
 }
 system_account: "$SYS"
 `,
-      logins: loginsOf(system, orders),
+      logins: usersOf(system, orders),
     },
     system,
     of: { IMPORTED: imported, ORDERS: orders },
@@ -56,7 +56,7 @@ export function defaultAccountOnly(): { readonly accounts: Accounts; readonly sy
   return {
     accounts: {
       text: `accounts { "$SYS" { users: [ ${user} ] } }\nsystem_account: "$SYS"\n`,
-      logins: loginsOf(system),
+      logins: usersOf(system),
     },
     system,
   };
@@ -83,7 +83,7 @@ export function auditedAccounts(): {
   readonly audit: Credentials;
 } {
   const [system, audit] = [password('admin'), password('auditor')];
-  const users = (login: Login) => `users: [ { user: "${login.user}", password: "${login.password}" } ]`;
+  const users = (login: UserAndPassword) => `users: [ { user: "${login.user}", password: "${login.password}" } ]`;
   return {
     accounts: {
       text: `accounts {
@@ -94,7 +94,7 @@ export function auditedAccounts(): {
 }
 system_account: "$SYS"
 `,
-      logins: loginsOf(system),
+      logins: usersOf(system),
     },
     system,
     audit,
@@ -107,7 +107,7 @@ const limits = {
 };
 
 /** The same in operator mode: accounts are known by public keys, and have friendly names. */
-export async function signedAccounts(): Promise<AccountWorld> {
+export async function signedAccounts(): Promise<AccountSetup> {
   const operator = createOperator();
   const keys = { system: createAccount(), IMPORTED: createAccount(), ORDERS: createAccount() };
   const ids = { IMPORTED: keys.IMPORTED.getPublicKey(), ORDERS: keys.ORDERS.getPublicKey() };
@@ -144,7 +144,7 @@ resolver: MEMORY
 resolver_preload: { ${jwts.map((entry) => entry.join(': ')).join(', ')} }
 `;
   return {
-    accounts: { text, logins: loginsOf(nobody) },
+    accounts: { text, logins: usersOf(placeholderUser) },
     system: await credsOf(keys.system),
     of: { IMPORTED: await credsOf(keys.IMPORTED), ORDERS: await credsOf(keys.ORDERS) },
     ids,

@@ -4,7 +4,7 @@ import { aCluster, at, peerRow, type TestCluster } from './builders';
 import { fc } from './property';
 
 /** One thing that happens to a cluster. */
-export type Happening =
+export type ClusterIncident =
   | { readonly kind: 'kill'; readonly server: string }
   | { readonly kind: 'restart'; readonly server: string }
   | { readonly kind: 'stop'; readonly server: string }
@@ -21,7 +21,7 @@ const streams = ['S0', 'S1', 'S2', 'S3'];
 const server = fc.constantFrom(...servers);
 const stream = fc.constantFrom(...streams);
 
-const happening: fc.Arbitrary<Happening> = fc.oneof(
+const anyIncident: fc.Arbitrary<ClusterIncident> = fc.oneof(
   fc.record({ kind: fc.constant('kill' as const), server }),
   fc.record({ kind: fc.constant('restart' as const), server }),
   fc.record({ kind: fc.constant('stop' as const), server }),
@@ -44,30 +44,30 @@ export const cluster: fc.Arbitrary<TestCluster> = fc
   );
 
 /** What an engine took in, poll by poll, and the cluster as it then is. */
-export interface Watched {
+export interface PolledScenario {
   readonly polls: readonly (readonly Observation[])[];
   readonly cluster: TestCluster;
 }
 
 /** A cluster to which things happen: one poll every 2 s, the first at 0. */
-export const watchedFrom = (start: fc.Arbitrary<TestCluster>): fc.Arbitrary<Watched> =>
-  fc.tuple(start, fc.array(happening, { minLength: 1, maxLength: 8 })).map(([first, happenings]) => {
+export const scenarioFrom = (start: fc.Arbitrary<TestCluster>): fc.Arbitrary<PolledScenario> =>
+  fc.tuple(start, fc.array(anyIncident, { minLength: 1, maxLength: 8 })).map(([first, incidents]) => {
     const polls: (readonly Observation[])[] = [first.poll(0)];
-    const last = happenings.reduce<TestCluster>((now, what, index) => {
+    const last = incidents.reduce<TestCluster>((now, what, index) => {
       const ms = (index + 1) * 2_000;
-      const next = happen(now, what, ms);
+      const next = applyIncident(now, what, ms);
       polls.push([...announcements(now, what, ms), ...next.poll(ms)]);
       return next;
     }, first);
     return { polls, cluster: last };
   });
 
-export const watched = watchedFrom(cluster);
+export const anyScenario = scenarioFrom(cluster);
 
 /** Its polls alone. */
-export const history = watched.map(({ polls }) => polls);
+export const history = anyScenario.map(({ polls }) => polls);
 
-function happen(now: TestCluster, what: Happening, ms: number): TestCluster {
+function applyIncident(now: TestCluster, what: ClusterIncident, ms: number): TestCluster {
   switch (what.kind) {
     case 'kill':
     case 'stop':
@@ -92,7 +92,7 @@ function happen(now: TestCluster, what: Happening, ms: number): TestCluster {
   }
 }
 
-function announcements(now: TestCluster, what: Happening, ms: number): readonly Observation[] {
+function announcements(now: TestCluster, what: ClusterIncident, ms: number): readonly Observation[] {
   if (what.kind === 'stop') return now.server(what.server).up ? [now.departureOf(what.server, ms - 700)] : [];
   if (what.kind !== 'delete') return [];
   const account = accountId(what.stream === 'S3' ? 'OTHER' : 'APP');

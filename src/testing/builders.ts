@@ -70,7 +70,7 @@ export interface ServerSpec {
   readonly tags: readonly string[];
 }
 
-interface State {
+interface TestClusterState {
   readonly servers: readonly ServerSpec[];
   readonly streams: readonly StreamSpec[];
   /** By domain; `null`: none. */
@@ -85,7 +85,7 @@ interface State {
 
 /** A cluster as it really is; says what its servers would answer. Immutable: every change is a new cluster. */
 export class TestCluster {
-  constructor(private readonly state: State) {}
+  constructor(private readonly state: TestClusterState) {}
 
   withServers(...names: readonly string[]): TestCluster {
     return names.reduce<TestCluster>((cluster, name) => cluster.withServer(name), this);
@@ -370,7 +370,7 @@ export class TestCluster {
     return peerRow(member, { ...(isDead ? { active: 12_000, current: false } : {}), ...this.state.metaRows[member] });
   }
 
-  private with(change: Partial<State>): TestCluster {
+  private with(change: Partial<TestClusterState>): TestCluster {
     return new TestCluster({ ...this.state, ...change });
   }
 }

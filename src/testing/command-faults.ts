@@ -4,17 +4,17 @@ import type { CommandFactory } from '../engine/deps';
 import type { TransportError } from '../transport/transport';
 import { commandSession, failing, replyOf } from './command-session';
 
-export type Session = Awaited<ReturnType<typeof commandSession>>;
+export type CommandTestSession = Awaited<ReturnType<typeof commandSession>>;
 
 /** One kind of change, and what may come in its way. */
 export interface FaultCase {
   readonly command: Command;
   /** What has to be so before it is permitted. */
-  readonly prepare: (session: Session) => Promise<void>;
+  readonly prepare: (session: CommandTestSession) => Promise<void>;
   /** What the servers do when they do it. */
-  readonly apply: (session: Session) => void;
+  readonly apply: (session: CommandTestSession) => void;
   /** Someone else acts between the plan and the sending. */
-  readonly interfere: (session: Session) => void;
+  readonly interfere: (session: CommandTestSession) => void;
 }
 
 /** The request was never on its way. */
@@ -39,7 +39,7 @@ const unknown: readonly TransportError[] = [
 
 /** Planned, permitted, and run; `between`: what happens meanwhile. */
 export async function outcomeOf(
-  session: Session,
+  session: CommandTestSession,
   command: Command,
   between: () => void = () => undefined,
 ): Promise<Outcome> {

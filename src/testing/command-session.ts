@@ -15,7 +15,7 @@ import { fakeClock } from './fakes/fake-clock';
 import { fakeTransport } from './fakes/fake-transport';
 import { addStream, generateCluster } from './scripted-server/cluster';
 
-export interface SessionOptions {
+export interface CommandSessionOptions {
   readonly isReadOnly?: boolean;
   readonly permissions?: UserPermissions | null;
   /** Where changes are written down; nowhere unless told. */
@@ -26,7 +26,7 @@ export interface SessionOptions {
   readonly dialled?: Result<Transport, LinkProblem>;
 }
 
-const unwritten: Pick<AuditLog, 'target' | 'keep'> = { target: null, keep: () => Promise.resolve() };
+const noAuditStream: Pick<AuditLog, 'target' | 'keep'> = { target: null, keep: () => Promise.resolve() };
 const unreachable: Result<Transport, LinkProblem> = err({ code: 'unreachable', url: null, detail: null });
 
 /** Commands over a made-up cluster of five servers, with a clock that only a test moves. */
@@ -37,8 +37,8 @@ export async function commandSession(
     permissions = null,
     dialled = unreachable,
     imports = ['APP'],
-    audit = unwritten,
-  }: SessionOptions = {},
+    audit = noAuditStream,
+  }: CommandSessionOptions = {},
 ) {
   const clock = fakeClock();
   const cluster = generateCluster({

@@ -29,16 +29,16 @@ export function aRun(change: Partial<EvacuationRun> = {}): EvacuationRun {
   };
 }
 
-export interface Known extends Evacuation {
+export interface EvacuationFixture extends Evacuation {
   readonly cluster: EvacuationCluster;
 }
 
 /** The evacuation of n1, as everybody sees it who looks at these servers. */
-export function evacuationOf(cluster: TestCluster, run: EvacuationRun | null = null): Known {
+export function evacuationOf(cluster: TestCluster, run: EvacuationRun | null = null): EvacuationFixture {
   return evacuationIn(modelOf(cluster.poll(0), 100), run);
 }
 
-export function evacuationIn(model: ClusterModel, run: EvacuationRun | null = null): Known {
+export function evacuationIn(model: ClusterModel, run: EvacuationRun | null = null): EvacuationFixture {
   const cluster = evacuationClusterOf(model);
   return { cluster, ...evacuation(cluster, serverName('n1'), hub, run) };
 }

@@ -15,20 +15,20 @@ import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
 import type { Observation } from '../domain/replies/observation';
 import { objectText, outcomeWords, wordOf } from '../widgets/command-words';
-import { releasedFile, releasedInventory, releasedJournal, releasedLines, releasedText } from './first-release';
+import { releasedAuditLog, releasedFile, releasedInventory, releasedLines, releasedText } from './first-release';
 import { fold, Replay } from './replay';
 import { replay } from './replay-recording';
-import { englishWords } from './words';
+import { englishTranslator } from './words';
 
 const beyond = 9_007_199_254_740_993n;
 const parsed = (line: string): object => JSON.parse(line) as object;
 
 describe('the journal of the first release', () => {
   it('has a sentence for every change and for what came of it', async () => {
-    const t = await englishWords();
+    const t = await englishTranslator();
     // A text that is missing is told by its key, such as `refused.noLeader`.
     const isKey = /\b(done|verified|notVerified|refused)\.\w|\{\{/;
-    for (const { command, end } of releasedJournal) {
+    for (const { command, end } of releasedAuditLog) {
       expect(t(`actions:done.${wordOf(command)}`)).not.toMatch(isKey);
       if (!command.kind.startsWith('meta')) expect(objectText(command, (account) => account)).toMatch(/\w/);
       if (end === null) continue;
@@ -40,7 +40,7 @@ describe('the journal of the first release', () => {
 
   it('is exported with all that it was', () => {
     for (const line of releasedLines('changes.jsonl').map(parsed)) {
-      const entries = releasedJournal.filter(({ id }) => 'id' in line && id === line.id);
+      const entries = releasedAuditLog.filter(({ id }) => 'id' in line && id === line.id);
       expect(parsed(auditLines(entries, 'C1'))).toMatchObject(line);
     }
   });
@@ -48,7 +48,7 @@ describe('the journal of the first release', () => {
   it('is sent to an audit stream with all that was in its records', () => {
     for (const record of releasedLines('audit-records.jsonl').map(parsed)) {
       const { id, phase } = record as { readonly id: string; readonly phase: string };
-      const entry = releasedJournal.find((one) => one.id === id)!;
+      const entry = releasedAuditLog.find((one) => one.id === id)!;
       const told = auditRecord(phase === 'intent' ? { ...entry, end: null } : entry, 'C1');
       expect(parsed(told)).toMatchObject(record);
     }

@@ -11,19 +11,19 @@ export function releasedFile(name: string): Buffer<ArrayBuffer> {
 export const releasedText = (name: string): string => releasedFile(name).toString('utf8');
 export const releasedLines = (name: string): readonly string[] => releasedText(name).trimEnd().split('\n');
 
-interface Rows<Value> {
+interface StoredTableRow<Value> {
   readonly key: IDBValidKey;
   readonly value: Value;
 }
 
 const { tables } = JSON.parse(releasedText('indexed-db.json'), revive) as {
   readonly tables: {
-    readonly audit: readonly Rows<AuditEntry>[];
-    readonly inventory: readonly Rows<{ readonly key: string; readonly block: ReadonlyMap<never, never> }>[];
+    readonly audit: readonly StoredTableRow<AuditEntry>[];
+    readonly inventory: readonly StoredTableRow<{ readonly key: string; readonly block: ReadonlyMap<never, never> }>[];
   };
 };
 
-export const releasedJournal: readonly AuditEntry[] = tables.audit.map(({ value }) => value);
+export const releasedAuditLog: readonly AuditEntry[] = tables.audit.map(({ value }) => value);
 export const releasedInventory: Inventory = {
   blocks: new Map(tables.inventory.map(({ value: { key, block } }) => [key, block])),
 };

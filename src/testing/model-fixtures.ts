@@ -27,7 +27,7 @@ export type FixtureName = (typeof fixtureNames)[number];
 /** The moment of every fixture, for the clock of whoever draws it. */
 export const fixtureNow = at(60_000);
 /** When the silent servers of the fixtures were last heard, in ms as `at` takes them: 14 s before. */
-const silence = 46_000;
+const outageStartMs = 46_000;
 
 export function modelFixture(name: FixtureName): ClusterModel {
   switch (name) {
@@ -55,11 +55,11 @@ export function modelFixture(name: FixtureName): ClusterModel {
 /** Polls as the engine does: all is well for a minute, then some servers fall silent and the others elect. */
 function watch(cluster: TestCluster, silent: readonly string[] = [], electsSoon = true): Replay {
   const replay = new Replay();
-  for (let ms = 0; ms <= silence - 2_000; ms += 2_000) replay.then(ms + 100, polled(cluster, ms));
+  for (let ms = 0; ms <= outageStartMs - 2_000; ms += 2_000) replay.then(ms + 100, polled(cluster, ms));
   const unheard = { current: false, active: 14_000 };
   const left = silent.reduce((all, name) => all.withMetaRow(name, unheard), cluster.kill(...silent));
-  for (let ms = silence; ms <= 58_000; ms += 2_000) {
-    const now = ms > silence + 4_000 && electsSoon ? elected(left, silent) : left;
+  for (let ms = outageStartMs; ms <= 58_000; ms += 2_000) {
+    const now = ms > outageStartMs + 4_000 && electsSoon ? elected(left, silent) : left;
     replay.then(ms + 100, polled(now, ms));
   }
   replay.then(60_000, []);
@@ -172,10 +172,10 @@ const gib = 1024 ** 3;
 
 /** A poll with what real servers would add: tags, load, storage, and sizes that fit the number of messages. */
 function polled(cluster: TestCluster, ms: number): readonly Observation[] {
-  return cluster.poll(ms).map((observation) => dressed(observation, ms));
+  return cluster.poll(ms).map((observation) => withRealisticDetails(observation, ms));
 }
 
-function dressed(observation: Observation, ms: number): Observation {
+function withRealisticDetails(observation: Observation, ms: number): Observation {
   if (observation.kind === 'statsz') {
     const { reply } = observation;
     const load = loadOf(reply.load, indexOf(reply.server.name), ms);

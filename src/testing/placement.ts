@@ -13,13 +13,13 @@ import { aCluster, streamConfig, type StreamSpec } from './builders';
 import { modelOf } from './replay';
 
 /** What the placement screen makes of a model. */
-export interface Placed {
+export interface PlacementFixture {
   readonly servers: readonly ServerModel[];
   readonly rows: readonly PlacementRow[];
   readonly columns: readonly PlacementColumn[];
 }
 
-export function placed(model: ClusterModel, order: ColumnOrder = 'name'): Placed {
+export function placed(model: ClusterModel, order: ColumnOrder = 'name'): PlacementFixture {
   const servers = [...model.servers.values()];
   const rows = [...model.streams.values()].map((stream) => placementRow(stream, unreadServers(servers)));
   return { servers, rows, columns: placementColumns(servers, holdersOf(rows), order) };
@@ -65,7 +65,7 @@ export function serversWith(
 }
 
 /** A stream with one of its copies changed. */
-export function withCopy(stream: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
+export function withChangedReplica(stream: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
   const copies = stream.replicas.map((copy) => (copy.server === serverName(server) ? { ...copy, ...change } : copy));
   return { ...stream, replicas: copies };
 }

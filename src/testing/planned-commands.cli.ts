@@ -4,19 +4,19 @@ import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { backupCommands } from '../domain/account/backup/commands';
 import type { Command } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { startWorld, type World } from './asset-config/cluster';
+import { startConfigTestbed, type ConfigTestbed } from './asset-config/cluster';
 import { hostileNames } from './asset-config/hostile-texts';
 import { cliFor, type NatsCli } from './asset-config/nats-cli';
-import { toolCommand } from './tool-words';
+import { natsCliCommand } from './tool-words';
 
 const domain = domainName('');
 
 describeLines('2.10')('planned commands in the words of the tool on %s', (line) => {
-  let world: World;
+  let world: ConfigTestbed;
   let cli: NatsCli;
 
   beforeAll(async () => {
-    world = await startWorld(line);
+    world = await startConfigTestbed(line);
     cli = cliFor(world);
   });
   afterAll(async () => {
@@ -32,7 +32,7 @@ describeLines('2.10')('planned commands in the words of the tool on %s', (line) 
   it.each(hostileNames)('of the stream and consumer %j', async (name) => {
     const stream = streamKey(domain, accountId('APP'), streamName(name));
     const consumer = consumerKey(stream, consumerName(name));
-    const run = (command: Command) => cli.run(toolCommand(name, command));
+    const run = (command: Command) => cli.run(natsCliCommand(name, command));
 
     await world.make('APP', 'STREAM', name, { name, subjects: ['hostile.>'], num_replicas: 3 });
     try {

@@ -22,7 +22,7 @@ export function prove(line: Line, kind: CommandKind, result: string): void {
   if (test) (test.meta.proofs ??= []).push({ line, kind, result });
 }
 
-export function wordsOf(outcome: Outcome): string {
+export function summarizeOutcome(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'verified':
       return `verified (${outcome.result.kind})`;

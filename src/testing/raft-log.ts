@@ -45,6 +45,6 @@ export function raftPeer(name: string, lastReplicated: Count | null): RaftPeer {
 }
 
 /** A reply to RAFTZ about one group. */
-export function raftWordOf(cluster: TestCluster, name: string, ms: number, node: RaftNode): Observation {
+export function raftzObservation(cluster: TestCluster, name: string, ms: number, node: RaftNode): Observation {
   return { kind: 'raft', at: at(ms), reply: { server: cluster.info(name, ms), groups: [node] } };
 }

@@ -7,36 +7,36 @@ import type { CommandFactory } from '../engine/deps';
 import { err, type Result } from '../lib/result';
 import type { Reply, Transport, TransportError } from '../transport/transport';
 import { recordedBackup, tarOf } from './backups';
-import { commandSession, replyOf, type SessionOptions } from './command-session';
+import { commandSession, replyOf, type CommandSessionOptions } from './command-session';
 import { FakeLink } from './fakes/fake-link';
 import { addStream, streamId, type ScriptedStream } from './scripted-server/cluster';
 
-type Answer = Result<Reply, TransportError>;
+type RestoreRequestResult = Result<Reply, TransportError>;
 /** `null`: not a word. */
-type Word = Uint8Array | 'nobody' | null;
+type RestoreChunkReply = Uint8Array | 'nobody' | null;
 
 /** What the servers say to each step of a restore. */
 interface RestoreScript {
-  request: () => Answer;
+  request: () => RestoreRequestResult;
   /** To a piece of the data, from 1 on. */
-  piece: (number: number) => Word;
+  piece: (number: number) => RestoreChunkReply;
   /** To the end of the data. */
-  end: () => Word;
+  end: () => RestoreChunkReply;
   /** To the deletion of what is left. */
-  remove: () => Answer;
+  remove: () => RestoreRequestResult;
   /** A name that the meta group keeps, without a stream: it is listed, and nobody answers for it. */
   isKept: boolean;
   /** To the question for the names from an offset on; `null`: as they are. */
-  names: ((offset: number) => Answer) | null;
+  names: ((offset: number) => RestoreRequestResult) | null;
   /** Of the stream where changes are written down. */
-  audit: () => Answer;
+  audit: () => RestoreRequestResult;
 }
 
-export const nothingSaid = new Uint8Array();
-export const wordOf = (json: unknown) => new TextEncoder().encode(JSON.stringify(json));
+export const emptyPayload = new Uint8Array();
+export const jsonPayload = (json: unknown) => new TextEncoder().encode(JSON.stringify(json));
 export const refusal = (code: number, description: string) => ({ error: { code: 400, err_code: code, description } });
 const offsetIn = (body: string) => (JSON.parse(body || '{}') as { readonly offset?: number }).offset ?? 0;
-export const lost: Answer = err({ code: 'timeout' });
+export const lost: RestoreRequestResult = err({ code: 'timeout' });
 
 const { reply, data } = recordedBackup('2.15.1');
 /** When its last message came. */
@@ -44,7 +44,7 @@ export const newest = Date.parse('2026-11-21T19:26:41.171Z');
 
 /** As a server of 2.15.1 made it: ten messages from 2 to 12, and one consumer. */
 export function chosenBackup(packed: Uint8Array = data): ChosenFile {
-  const tar = tarOf({ [backupJsonFile]: wordOf(reply), [dataFile]: packed });
+  const tar = tarOf({ [backupJsonFile]: jsonPayload(reply), [dataFile]: packed });
   return { name: 'SHELF.tar', content: new Blob([tar]) };
 }
 
@@ -68,7 +68,7 @@ export type BeginRestore = (
 ) => { readonly stop: () => void; readonly ended: Promise<JobEnd> };
 
 /** A restore on a made-up cluster, which does what a script says. Data go in nine pieces of up to 100 bytes. */
-export async function restoreSession(createCommands: CommandFactory, options: SessionOptions = {}) {
+export async function restoreSession(createCommands: CommandFactory, options: CommandSessionOptions = {}) {
   const given: Deps[] = [];
   const session = await commandSession((deps) => {
     given.push(deps);
@@ -80,10 +80,10 @@ export async function restoreSession(createCommands: CommandFactory, options: Se
   const deps: Deps = made;
   const script: RestoreScript = {
     request: () => replyOf({ deliver_subject: '$JS.SNAPSHOT.RESTORE.SHELF.x' }),
-    piece: () => nothingSaid,
+    piece: () => emptyPayload,
     end: () => {
       stand();
-      return wordOf({ config: {}, state: {} });
+      return jsonPayload({ config: {}, state: {} });
     },
     remove: () => {
       const isThere = cluster.streams.delete(streamId('APP', 'SHELF')) || script.isKept;
@@ -113,7 +113,7 @@ export async function restoreSession(createCommands: CommandFactory, options: Se
         if (transport.state !== 'live') return;
         const word = number === 0 ? script.end() : script.piece(number);
         if (word === null) return;
-        const message = word === 'nobody' ? { data: nothingSaid, headers: { code: 503 } } : { data: word };
+        const message = word === 'nobody' ? { data: emptyPayload, headers: { code: 503 } } : { data: word };
         told.forEach((tell) => tell({ subject: inbox, ...message } as unknown as Msg));
       });
     },

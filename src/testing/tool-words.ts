@@ -6,7 +6,7 @@ import { aCluster, at } from './builders';
 import { modelOf } from './replay';
 
 /** The command that the console shows for the `nats` tool, where streams and servers have such names. */
-export function toolCommand(name: string, command: Command): string {
+export function natsCliCommand(name: string, command: Command): string {
   const cluster = aCluster().withServers('n1', 'n2', name).withStream(name, ['n1', 'n2', name], { config: true });
   const apiPrefix = (account: string) => [account, '$JS', 'API'];
   return planCommand(modelOf(cluster.poll(0), 200), command, {
@@ -15,14 +15,14 @@ export function toolCommand(name: string, command: Command): string {
 }
 
 /** What a shell hands to the `nats` tool where a command is pasted into it, word by word; and nothing else may run. */
-export function toolWords(command: string, shell: 'sh' | 'bash'): readonly string[] {
+export function shellArguments(command: string, shell: 'sh' | 'bash'): readonly string[] {
   const script = `nats() { printf '%s\\0' "$@"; }\n${command}\n`;
   const printed = execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8', env: { PATH: '' }, stdio: 'pipe' });
   return printed.split('\0').slice(0, -1);
 }
 
 /** Names and options as the tool tells them apart (https://github.com/choria-io/fisk/blob/v0.9.1/parser.go#L159). */
-export function readByTool(words: readonly string[]): {
+export function parseCliArguments(words: readonly string[]): {
   readonly names: readonly string[];
   readonly options: readonly string[];
 } {

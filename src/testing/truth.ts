@@ -1,4 +1,4 @@
-import { cluster, watchedFrom } from './arbitrary';
+import { cluster, scenarioFrom } from './arbitrary';
 import type { StreamSpec, TestCluster } from './builders';
 
 /*
@@ -7,7 +7,7 @@ import type { StreamSpec, TestCluster } from './builders';
  */
 
 /** Whose configurations are known. */
-export const histories = watchedFrom(cluster.map((one) => one.changeStreams(() => ({ config: true }))));
+export const histories = scenarioFrom(cluster.map((one) => one.changeStreams(() => ({ config: true }))));
 
 export const serverNames = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -16,7 +16,7 @@ export function isUp(one: TestCluster, name: string): boolean {
 }
 
 /** A copy that runs and lacks nothing that the leader has. */
-export function isWhole(one: TestCluster, stream: StreamSpec, name: string): boolean {
+export function isReplicaInSync(one: TestCluster, stream: StreamSpec, name: string): boolean {
   return isUp(one, name) && positionOf(stream, name) >= positionOf(stream, stream.leader ?? '');
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { faults, score, type Fact, type Said, type Timeline } from './truthfulness';
+import { faults, score, type Fact, type DisplayedState, type Timeline } from './truthfulness';
 
 const span = { from: 0, to: 10_000, floor: () => 1_000 };
-const said = (state: string, leader = 'n1'): Said => ({ state, leader });
+const said = (state: string, leader = 'n1'): DisplayedState => ({ state, leader });
 const from = <T>(...moments: readonly (readonly [number, T])[]): Timeline<T> =>
   moments.map(([at, value]) => ({ at, value }));
-const ask = (facts: Timeline<Fact>, words: Timeline<Said>) =>
+const ask = (facts: Timeline<Fact>, words: Timeline<DisplayedState>) =>
   score(faults(new Map([['A', facts]]), new Map([['A', words]]), span), span);
 
 describe('what a page said', () => {

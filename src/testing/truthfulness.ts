@@ -17,7 +17,7 @@ export type Fact =
   /** A server that ran did not tell in time. */
   | 'open';
 
-export interface Said {
+export interface DisplayedState {
   /** Mark of the row: ok, busy, warn, crit, unknown. */
   readonly state: string;
   /** Server that is said to lead; empty: none. */
@@ -47,14 +47,14 @@ export interface Score {
 export interface Fault {
   readonly kind: keyof Score;
   readonly row: string;
-  readonly said: Said;
+  readonly said: DisplayedState;
   readonly fact: Fact;
   /** Beginning and end (ms). */
   readonly from: number;
   to: number;
 }
 
-export interface Span {
+export interface ScoringWindow {
   readonly from: number;
   readonly to: number;
   /** So long a wrong word may stand (ms): until the next poll that tells of it. */
@@ -70,8 +70,8 @@ export function valueAt<T>(timeline: Timeline<T>, at: number): T | undefined {
 /** All that was wrong for longer than it may be. */
 export function faults(
   facts: ReadonlyMap<string, Timeline<Fact>>,
-  said: ReadonlyMap<string, Timeline<Said>>,
-  { from, to, floor }: Span,
+  said: ReadonlyMap<string, Timeline<DisplayedState>>,
+  { from, to, floor }: ScoringWindow,
 ): readonly Fault[] {
   const found: Fault[] = [];
   const open = new Map<string, Fault>();
@@ -94,7 +94,7 @@ export function faults(
 }
 
 /** Seconds in which at least one row was wrong, by kind, beyond that time. */
-export function score(found: readonly Fault[], { from, to, floor }: Span): Score {
+export function score(found: readonly Fault[], { from, to, floor }: ScoringWindow): Score {
   const secondsOf = (kind: keyof Score) => {
     const own = found.filter((fault) => fault.kind === kind);
     let ticks = 0;
@@ -110,15 +110,15 @@ export function score(found: readonly Fault[], { from, to, floor }: Span): Score
   };
 }
 
-function faultOf(fact: Fact | undefined, said: Said | undefined): keyof Score | null {
+function faultOf(fact: Fact | undefined, said: DisplayedState | undefined): keyof Score | null {
   if (fact === undefined || fact === 'open' || said === undefined) return null;
-  if (fact === 'well') return wellCalled[said.state] ?? null;
+  if (fact === 'well') return faultByMarkWhenHealthy[said.state] ?? null;
   const isUnled = fact === 'leaderless' || fact === 'lost';
   if (said.state === 'ok' && fact !== 'behind') return 'falseGreen';
   return isUnled && said.leader !== '' ? 'falseGreen' : null;
 }
 
-const wellCalled: Readonly<Record<string, keyof Score>> = {
+const faultByMarkWhenHealthy: Readonly<Record<string, keyof Score>> = {
   warn: 'falseAlarm',
   crit: 'falseAlarm',
   busy: 'amber',

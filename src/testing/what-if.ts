@@ -15,9 +15,9 @@ export function rowsOf({ servers, metas, streams, consumers }: ClusterModel): Fa
 }
 
 /** Every subset of one to `most` of them. */
-export function subsetsUpTo<T>(items: readonly T[], most: number): readonly (readonly T[])[] {
+export function subsetsUpTo<T>(items: readonly T[], maxSize: number): readonly (readonly T[])[] {
   const all = items.reduce<readonly (readonly T[])[]>(
-    (subsets, item) => [...subsets, ...subsets.filter(({ length }) => length < most).map((set) => [...set, item])],
+    (subsets, item) => [...subsets, ...subsets.filter(({ length }) => length < maxSize).map((set) => [...set, item])],
     [[]],
   );
   return all.filter(({ length }) => length > 0);
@@ -26,7 +26,7 @@ export function subsetsUpTo<T>(items: readonly T[], most: number): readonly (rea
 const names = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8'];
 
 /** Up to eight servers, some of them silent, some without a vote in the meta group, with up to twelve streams. */
-export const wide: fc.Arbitrary<TestCluster> = fc
+export const anyLargeCluster: fc.Arbitrary<TestCluster> = fc
   .integer({ min: 3, max: names.length })
   .chain((size) => {
     const servers = names.slice(0, size);
@@ -51,8 +51,8 @@ export const wide: fc.Arbitrary<TestCluster> = fc
   );
 
 /** All steps at once. */
-export function smallestStoppingSets(cluster: FailureImpactCluster, most: number): CriticalSets {
-  const steps = criticalSetSteps(cluster, most);
+export function smallestStoppingSets(cluster: FailureImpactCluster, maxSize: number): CriticalSets {
+  const steps = criticalSetSteps(cluster, maxSize);
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;

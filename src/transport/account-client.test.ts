@@ -1,7 +1,7 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
 import type { ConnectionState } from '../domain/replies/observation';
-import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
+import { FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
 import { pull, sendOnce, subjectOf } from './account-client';
 import { subject } from './subject';
 import type { Transport } from './transport';
@@ -13,7 +13,7 @@ type Callback = (error: Error | null, message: Msg) => void;
 
 /** A live transport whose server a test plays. */
 function world(state: ConnectionState = 'live') {
-  const clock = new FakeClock();
+  const clock = new FakeLinkClock();
   const published: { readonly subject: string; readonly size: number; readonly headers: readonly string[] }[] = [];
   const listeners = new Set<(state: ConnectionState) => void>();
   const pulls: Callback[] = [];

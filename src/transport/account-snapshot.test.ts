@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { localMs } from '../domain/base/time';
 import type { ConnectionState } from '../domain/replies/observation';
 import { ok, type Result } from '../lib/result';
-import { FakeClock, FakeLink, settle } from '../testing/fakes/fake-link';
+import { FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
 import { deliver } from './account-delivery';
 import { receiveSnapshot } from './account-snapshot';
 import { subject } from './subject';
@@ -13,7 +13,7 @@ type Callback = (error: Error | null, message: Msg) => void;
 
 /** A live transport whose server a test plays. */
 function world(answer: Result<Reply, TransportError> = ok(reply())) {
-  const clock = new FakeClock();
+  const clock = new FakeLinkClock();
   const published: { readonly subject: string; readonly size: number; readonly reply: string }[] = [];
   const listeners = new Set<(state: ConnectionState) => void>();
   const callbacks: Callback[] = [];

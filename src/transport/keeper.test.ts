@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { FakeClock, FakeDial, FakeLink, settle } from '../testing/fakes/fake-link';
+import { FakeDial, FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
 import { Keeper } from './keeper';
 
-let clock: FakeClock;
+let clock: FakeLinkClock;
 let dial: FakeDial;
 beforeEach(() => {
-  clock = new FakeClock();
+  clock = new FakeLinkClock();
   dial = new FakeDial();
 });
 

@@ -1,19 +1,19 @@
 import { gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { FakeClock, FakeDial, FakeLink, settle } from '../testing/fakes/fake-link';
+import { FakeDial, FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
 import { Keeper } from './keeper';
 import { Session } from './session';
 import { subject } from './subject';
 import type { Reply } from './transport';
 
 const question = subject('question');
-let clock: FakeClock;
+let clock: FakeLinkClock;
 let dial: FakeDial;
 let link: FakeLink;
 let keeper: Keeper;
 let session: Session;
 beforeEach(async () => {
-  clock = new FakeClock();
+  clock = new FakeLinkClock();
   dial = new FakeDial();
   link = new FakeLink('a');
   dial.outcomes.push(link);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { VerifiedResult } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { englishWords } from '../testing/words';
+import { englishTranslator } from '../testing/words';
 import { objectText, outcomeWords } from './command-words';
 
 it('what a change is about begins with what its account is called', () => {
@@ -15,12 +15,12 @@ it('what a change is about begins with what its account is called', () => {
 });
 
 it('an action that was not sent gives the reason as a sentence', async () => {
-  const { text } = outcomeWords(await englishWords(), { kind: 'aborted', reason: 'leaderSilent' });
+  const { text } = outcomeWords(await englishTranslator(), { kind: 'aborted', reason: 'leaderSilent' });
   expect(text).toBe('Not sent. The leader is not responding.');
 });
 
 it('connection ids and sequences have no digit separators', async () => {
-  const t = await englishWords();
+  const t = await englishTranslator();
   const textOf = (result: VerifiedResult) => outcomeWords(t, { kind: 'verified', result, tookMs: 5 }).text;
   expect(textOf({ kind: 'clientGone', cid: 12_345 })).toContain('#12345');
   expect(textOf({ kind: 'reset', next: 12_345 })).toContain('sequence 12345');

@@ -2,13 +2,13 @@ import { beforeAll, expect, test } from 'vitest';
 import { domainName } from '../domain/base/ids';
 import type { Finding } from '../domain/cluster/model/finding';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
-import { englishWords } from '../testing/words';
+import { englishTranslator } from '../testing/words';
 import type { Translate } from '../ui/translate';
 import { findingWords } from './finding-words';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 const finding = (code: Finding['code'], values: Finding['values']): Finding => ({

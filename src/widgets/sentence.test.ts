@@ -6,13 +6,13 @@ import type { Leadership } from '../domain/cluster/raft/leadership';
 import type { Quorum } from '../domain/cluster/raft/quorum';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
 import { fc, test as property } from '../testing/property';
-import { englishWords } from '../testing/words';
+import { englishTranslator } from '../testing/words';
 import type { Translate } from '../ui/translate';
 import { sentence, type SentenceInput } from './sentence';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 const now = localMs(1_700_000_100_000);

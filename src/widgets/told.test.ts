@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { englishTranslator } from '../testing/words';
 import type { Translate } from '../ui/translate';
-import { englishWords } from '../testing/words';
 import { toldWords } from './told';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 const at = new Date(2026, 10, 21, 1, 3, 46, 912).getTime();
 

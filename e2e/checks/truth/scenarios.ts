@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { patient } from '../../../src/testing/new-stream';
-import { askAs, askApp, createStream } from '../../support/account';
+import { retryingPublishOptions } from '../../../src/testing/new-stream';
+import { askApp, askAs, createStream } from '../../support/account';
 import { streamRow } from '../../support/console';
 import { holderOf } from '../../support/monitoring';
 import { heal, type World, type WorldOptions } from '../../support/world';
@@ -149,7 +149,7 @@ export const scenarios: readonly Scenario[] = [
     async run({ world, facts, look }) {
       await createStream(world.cluster, { name: 'FULL', subjects: ['full'], max_bytes: 65_536, discard: 'new' });
       const app = await connectAs(world.cluster, 'app');
-      const send = () => app.jetstream().publish('full', new Uint8Array(4_096), patient);
+      const send = () => app.jetstream().publish('full', new Uint8Array(4_096), retryingPublishOptions);
       for (;;) if (await send().then(() => false, isFull)) break;
       facts.tell('APP/FULL', 'refusing');
       await look(30);
@@ -234,7 +234,7 @@ export const scenarios: readonly Scenario[] = [
       await look(8);
       await client.close();
       const app = await connectAs(world.cluster, 'app');
-      for (let n = 0; n < 20; n += 1) await app.jetstream().publish('pushed', 'x', patient);
+      for (let n = 0; n < 20; n += 1) await app.jetstream().publish('pushed', 'x', retryingPublishOptions);
       facts.tell('client', 'refusing');
       await look(25);
       await app.close();
@@ -252,7 +252,7 @@ export const scenarios: readonly Scenario[] = [
     },
     async run({ world, facts, look }) {
       const app = await connectAs(world.cluster, 'app');
-      for (let n = 0; n < 50; n += 1) await app.jetstream().publish('waiting', 'x', patient);
+      for (let n = 0; n < 50; n += 1) await app.jetstream().publish('waiting', 'x', retryingPublishOptions);
       const consumer = await app.jetstream().consumers.get('WAITING', 'stuck');
       let held = 0;
       for await (const { seq } of await consumer.fetch({ max_messages: 5, expires: 5_000 })) held = seq;

@@ -3,11 +3,11 @@ import {
   faults,
   score,
   valueAt,
+  type DisplayedState,
   type Fact,
   type Moment,
-  type Said,
   type Score,
-  type Span,
+  type ScoringWindow,
   type Timeline,
 } from '../../../src/testing/truthfulness';
 import { goTo, openDemo } from '../../support/console';
@@ -92,8 +92,8 @@ export async function watchPages(browser: Browser, world: World, consumersOf: st
   };
 }
 
-function linesOf(entries: readonly MarkEntry[]): ReadonlyMap<string, Timeline<Said>> {
-  const lines = new Map<string, Moment<Said>[]>();
+function linesOf(entries: readonly MarkEntry[]): ReadonlyMap<string, Timeline<DisplayedState>> {
+  const lines = new Map<string, Moment<DisplayedState>[]>();
   for (const { at, key, values } of entries) {
     const value = { state: values['data-state'] ?? '', leader: values['data-leader'] ?? '' };
     lines.set(key, [...(lines.get(key) ?? []), { at, value }]);
@@ -102,7 +102,7 @@ function linesOf(entries: readonly MarkEntry[]): ReadonlyMap<string, Timeline<Sa
 }
 
 /** Counted like a stream that is gone while the overview leaves one out. */
-function hidden({ lost }: Facts, said: readonly MarkEntry[], span: Span): number {
+function hidden({ lost }: Facts, said: readonly MarkEntry[], span: ScoringWindow): number {
   const counts = said
     .filter(({ key }) => key.startsWith('overview-sentence'))
     // Without a connection it says that it knows nothing.
@@ -129,7 +129,7 @@ function greenLost(ended: readonly Moment<string>[], said: readonly MarkEntry[])
   return times.length === 0 ? null : Math.max(...times);
 }
 
-function back(facts: Facts, words: ReadonlyMap<string, Timeline<Said>>): number | null {
+function back(facts: Facts, words: ReadonlyMap<string, Timeline<DisplayedState>>): number | null {
   const since = facts.wellSince();
   const latest = [...words.values()].map((line) => line.at(-1));
   if (since === null || latest.some((moment) => moment?.value.state !== 'ok')) return null;

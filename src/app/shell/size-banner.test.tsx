@@ -3,10 +3,10 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { Banners } from './banners';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 function show(servers: number, streams: number) {

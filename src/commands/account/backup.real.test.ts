@@ -20,8 +20,8 @@ import { accountId, domainName, streamKey, streamName } from '../../domain/base/
 import { serverMs } from '../../domain/base/time';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
-import { patient } from '../../testing/new-stream';
-import { prove, wordsOf } from '../../testing/proofs';
+import { retryingPublishOptions } from '../../testing/new-stream';
+import { prove, summarizeOutcome } from '../../testing/proofs';
 import { createCommands } from '../create-commands';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
@@ -84,7 +84,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
       // What no compression makes small.
       const body = new Uint8Array(size);
       for (let at = 0; at < size; at += 65_536) crypto.getRandomValues(body.subarray(at, at + 65_536));
-      return js.publish(`${name}.${String(index % 7)}`, body, { headers: lines, ...patient });
+      return js.publish(`${name}.${String(index % 7)}`, body, { headers: lines, ...retryingPublishOptions });
     });
     await Promise.all(sent);
   }
@@ -136,7 +136,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
   async function restore(client: ClientPage, files: readonly ChosenFile[], command: Command): Promise<RestoreReport> {
     const { report } = (await followRestore(client, files, command, ended)).news;
     if (report.kind !== 'restore') throw new Error('no restore');
-    if (report.outcome !== null) prove(line, 'streamRestore', wordsOf(report.outcome));
+    if (report.outcome !== null) prove(line, 'streamRestore', summarizeOutcome(report.outcome));
     return report;
   }
 

@@ -14,7 +14,7 @@ import { entryOf } from '../../domain/account/queries/object-entry';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
-import { patient } from '../../testing/new-stream';
+import { retryingPublishOptions } from '../../testing/new-stream';
 import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
 import type { CommandDeps } from '../deps';
@@ -70,7 +70,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     const js = outside.jetstream();
     const keys = await askUntilAnswered('a bucket', () => js.views.kv('settings', { history: 5, replicas: 3 }));
     // Nobody hears the first one before its subject is known everywhere.
-    await js.publish('$KV.settings.a.one', bytes('1'), patient);
+    await js.publish('$KV.settings.a.one', bytes('1'), retryingPublishOptions);
     for (const value of ['2', '3']) await keys.put('a.one', bytes(value));
     await keys.put('b', new Uint8Array([0, 255]));
     await keys.put('gone', 'x');
@@ -172,7 +172,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       const limits = { max_age: second, duplicate_window: second, subject_delete_marker_ttl: minute };
       await api('STREAM.CREATE.KV_mortal', { name: 'KV_mortal', allow_msg_ttl: true, ...common, ...limits });
       const { value } = await client();
-      await outside.jetstream().publish('$KV.mortal.a', 'x', patient);
+      await outside.jetstream().publish('$KV.mortal.a', 'x', retryingPublishOptions);
       const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_mortal'), filter: '>' } });
       const gone = (news: JobUpdate) => rowsOf(news).some(({ key, operation }) => key === 'a' && operation === 'purge');
       await follow(value, job, gone);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { JobReport } from '../../domain/account/queries/client-queries';
 import type { ConnectionState } from '../../domain/replies/observation';
-import { FakeClock, settle } from '../../testing/fakes/fake-link';
+import { FakeLinkClock, settle } from '../../testing/fakes/fake-link';
 import type { Transport } from '../../transport/transport';
 import { Jobs, type JobContext } from './jobs';
 
 const never = new AbortController().signal;
 
 function world() {
-  const clock = new FakeClock();
+  const clock = new FakeLinkClock();
   const listeners = new Set<(state: ConnectionState) => void>();
   const link = {
     onState: (listener: (state: ConnectionState) => void) => {

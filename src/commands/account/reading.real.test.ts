@@ -21,7 +21,7 @@ import { accountId, domainName, streamKey, streamName } from '../../domain/base/
 import { serverMs } from '../../domain/base/time';
 import { operate } from '../../testing/engine/operate';
 import type { TestPage } from '../../testing/engine/test-page';
-import { patient } from '../../testing/new-stream';
+import { retryingPublishOptions } from '../../testing/new-stream';
 import { createCommands } from '../create-commands';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
@@ -51,7 +51,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
 
   /** A subject is known everywhere a moment after its stream stands: till then nobody has the message. */
   async function publish(subject: string, body?: string | Uint8Array, options: Partial<JetStreamPublishOptions> = {}) {
-    await jetstream.publish(subject, body, { ...patient, ...options });
+    await jetstream.publish(subject, body, { ...retryingPublishOptions, ...options });
   }
 
   /** Said twice it is refused, and done all the same. */

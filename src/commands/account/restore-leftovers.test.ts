@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { serverMs } from '../../domain/base/time';
-import { replyOf, type SessionOptions } from '../../testing/command-session';
+import { replyOf, type CommandSessionOptions } from '../../testing/command-session';
 import { lost, newest, refusal, restoreOf, restoreSession } from '../../testing/restore-session';
 import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
@@ -12,7 +12,11 @@ const deleted = 'DELETE.SHELF';
 const named = (...streams: readonly string[]) => replyOf({ total: streams.length, streams });
 
 /** What is left of a restore that left its name in the meta group. */
-async function left(then: (world: World) => void = () => undefined, options: SessionOptions = {}, hasAnswered = false) {
+async function left(
+  then: (world: World) => void = () => undefined,
+  options: CommandSessionOptions = {},
+  hasAnswered = false,
+) {
   const world = await restoreSession(createCommands, options);
   const { deps, clock, script } = world;
   script.isKept = true;

@@ -5,12 +5,12 @@ import { recordedBackup } from '../../testing/backups';
 import { failing, replyOf } from '../../testing/command-session';
 import {
   chosenBackup,
+  emptyPayload,
+  jsonPayload,
   newest,
-  nothingSaid,
   refusal,
   restoreOf,
   restoreSession,
-  wordOf,
   type BeginRestore,
 } from '../../testing/restore-session';
 import type { TransportError } from '../../transport/transport';
@@ -74,7 +74,7 @@ describe('a restore', () => {
   it('whose first piece finds no responders sends it again, and no other piece before it is acknowledged', async () => {
     const { run, script, asked, sent } = await prepared();
     const replies = ['nobody' as const, 'nobody' as const];
-    script.piece = () => replies.shift() ?? nothingSaid;
+    script.piece = () => replies.shift() ?? emptyPayload;
     expect((await run()).report).toMatchObject({ outcome: { kind: 'verified' }, bytes: 814 });
     expect(sent.map(({ number }) => number)).toEqual([1, 1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0]);
     expect(asked()).toEqual([requested]);
@@ -82,7 +82,7 @@ describe('a restore', () => {
 
   it('whose later piece finds no responders fails: sent again, it would be out of order', async () => {
     const { run, script, sent } = await prepared();
-    script.piece = (number) => (number === 2 ? 'nobody' : nothingSaid);
+    script.piece = (number) => (number === 2 ? 'nobody' : emptyPayload);
     expect((await run()).report).toMatchObject({ outcome: { kind: 'failed', description: 'noResponders' } });
     expect(sent.filter(({ number }) => number === 2)).toHaveLength(1);
   });
@@ -92,7 +92,7 @@ describe('a restore', () => {
     script.end = () => {
       const stream = stand({ consumers: [] });
       clock.after(300, () => (stream.consumers = ['reader']));
-      return wordOf({ config: {} });
+      return jsonPayload({ config: {} });
     };
     const { report } = await run();
     expect(report).toMatchObject({ outcome: { kind: 'verified' }, found: back, left: null });
@@ -103,7 +103,7 @@ describe('a restore', () => {
     ['that brought fewer messages', { lastSeq: 11 }, { ...back, messages: 9, lastSeq: 11 }],
   ])('%s is told with what is there, and nothing of it is taken away', async (_, change, found) => {
     const { run, script, stand, asked } = await prepared();
-    script.end = () => (stand(change), wordOf({ config: {} }));
+    script.end = () => (stand(change), jsonPayload({ config: {} }));
     const { report } = await run();
     expect(report).toMatchObject({ outcome: { kind: 'notVerified', reason: 'holdsLess' }, found, left: null });
     expect(asked()).toEqual([requested]);
@@ -111,8 +111,8 @@ describe('a restore', () => {
 
   it.each([
     ['nothing that can be read', new Uint8Array([1, 2, 3])],
-    ['an empty word', nothingSaid],
-    ['something else', wordOf([])],
+    ['an empty word', emptyPayload],
+    ['something else', jsonPayload([])],
   ])('that ends with %s is looked for', async (_, word) => {
     const { run, script, stand } = await prepared();
     script.end = () => (stand(), word);
@@ -254,7 +254,7 @@ const troubles: Readonly<
     outcome: { kind: 'notVerified', reason: 'connectionLost' },
   },
   'whose data the server refuses': {
-    happens: ({ script }) => (script.piece = () => wordOf(noSpace)),
+    happens: ({ script }) => (script.piece = () => jsonPayload(noSpace)),
     outcome: inWords,
   },
   'whose data an old server refuses in a text': {
@@ -266,7 +266,7 @@ const troubles: Readonly<
     outcome: { kind: 'failed', description: 'noResponders' },
   },
   'whose data are not acknowledged': {
-    happens: ({ script }) => (script.piece = (number) => (number < 3 ? nothingSaid : null)),
+    happens: ({ script }) => (script.piece = (number) => (number < 3 ? emptyPayload : null)),
     outcome: { kind: 'notVerified', reason: 'connectionLost' },
   },
 };
@@ -387,7 +387,7 @@ describe('a restore whose data are all there', () => {
     const world = await prepared();
     world.script.end = () => {
       leave(world);
-      return wordOf(noSpace);
+      return jsonPayload(noSpace);
     };
     const { report } = await world.run();
     expect(report).toMatchObject({ stage: 'done', outcome: inWords, left, found: null });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import { describeQueryFailure } from './failure-text';
 
-const t = await englishWords();
+const t = await englishTranslator();
 
 it('explains a known error code, then quotes the server', () => {
   expect(describeQueryFailure(t, { kind: 'refused', code: 10109, description: 'sealed' })).toBe(

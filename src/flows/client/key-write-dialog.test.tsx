@@ -5,7 +5,7 @@ import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { KeyWriteDialog } from './key-write-dialog';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('BUCKET'));
@@ -14,7 +14,7 @@ const dialog = <KeyWriteDialog stream={stream} name="key" current={null} revisio
 
 let engine: EngineClient;
 beforeAll(async () => {
-  await speakEnglish();
+  await loadEnglishMessages();
   // jsdom has dialogs that cannot be shown.
   HTMLDialogElement.prototype.showModal = () => undefined;
   HTMLDialogElement.prototype.close = () => undefined;

@@ -2,10 +2,10 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { emptyDraft, faultsOf } from '../../domain/account/queries/publish-draft';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { PublishForm } from './publish-form';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 it('shows the template marks as they are typed, although they look like placeholders', () => {

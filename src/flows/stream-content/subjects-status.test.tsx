@@ -7,10 +7,10 @@ import { localMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
 import type { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { SubjectsStatus } from './subjects-status';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 it('of a million subjects the first are shown as such, and more are read when that is asked for', async () => {

@@ -3,10 +3,10 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { ImportedConfig } from '../../domain/config/form/import-config';
 import type { StreamConfig } from '../../domain/config/stream/fields';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { PastePanel } from './paste-panel';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 /** What the panel hands over, one after the other. */

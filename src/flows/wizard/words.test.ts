@@ -18,8 +18,8 @@ import { accountOf, consumerContext } from '../../testing/asset-config/consumer-
 import { Random } from '../../testing/asset-config/random';
 import { brokenStream } from '../../testing/asset-config/random-stream';
 import { streamBreakages } from '../../testing/asset-config/stream-breakages';
-import { contextOf, worldLimits } from '../../testing/asset-config/stream-world';
-import { englishWords } from '../../testing/words';
+import { contextOf, testbedLimits } from '../../testing/asset-config/stream-world';
+import { englishTranslator } from '../../testing/words';
 import type { Translate } from '../../ui/translate';
 import { consumerFormTexts, consumerOptions } from './consumer/consumer-form-text';
 import { partFields } from './form/part-fields';
@@ -27,7 +27,7 @@ import { streamFormTexts, streamOptions } from './stream/stream-form-text';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 const names = (record: object) =>
@@ -110,7 +110,7 @@ describe('every rule has words', () => {
     const words = streamFormTexts(t);
     for (let seed = 1; seed <= 10; seed += 1) {
       const tried = brokenStream(rule, new Random(seed));
-      for (const found of validateStream(tried.config, contextOf(tried, worldLimits, room, '2.15.1'))) {
+      for (const found of validateStream(tried.config, contextOf(tried, testbedLimits, room, '2.15.1'))) {
         const text = words.rule(found.rule, found.parameters);
         // A transform's own token may contain braces.
         const own = text.replace(`“${String(found.parameters['token'])}”`, '');
@@ -123,7 +123,7 @@ describe('every rule has words', () => {
     const words = consumerFormTexts(t);
     for (let seed = 1; seed <= 10; seed += 1) {
       const tried = brokenConsumer(rule, new Random(seed));
-      const context = consumerContext(tried, worldLimits[accountOf(tried.home)], '2.15.1');
+      const context = consumerContext(tried, testbedLimits[accountOf(tried.home)], '2.15.1');
       for (const found of validateConsumer(tried.config, context)) {
         const text = words.rule(found.rule, found.parameters);
         expect(isWhole(text), text).toBe(true);

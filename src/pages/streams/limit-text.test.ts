@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { streamConfig } from '../../testing/builders';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import { describeStreamLimits } from './limit-text';
 
 it('names every limit that a stream has, and none only where it has none', async () => {
-  const t = await englishWords();
+  const t = await englishTranslator();
   const plain = streamConfig({ name: 'S', replicas: 1 });
   expect(describeStreamLimits(t, plain)).toBe('none');
   expect(describeStreamLimits(t, { ...plain, maxMessagesPerSubject: 1 })).toBe('1 message per subject');

@@ -12,23 +12,23 @@ import type { Json } from '../../domain/config/schema/write';
 import type { AccountLimits, Limits, PlacementScope } from '../../domain/config/stream/context';
 import type { JszTotals } from '../../domain/replies/jsz';
 import { limitsOf } from '../server-limits';
-import { accountNames, type AccountName } from './stream-world';
+import { accountNames, type TestbedAccount } from './stream-world';
 
 /** Three servers in three zones, with the accounts of the world. */
-export async function startWorld(line: Line): Promise<World> {
+export async function startConfigTestbed(line: Line): Promise<ConfigTestbed> {
   const cluster = await startCluster({
     binary: (await ensureNatsServer({ line })).path,
     names: ['n1', 'n2', 'n3'],
     accounts: { text: accountsText, logins: { admin, observer: admin, orders: admin, app: login('APP') } },
   });
   await cluster.waitUntilHealthy();
-  return new World(cluster);
+  return new ConfigTestbed(cluster);
 }
 
 const login = (account: string) => ({ user: account.toLowerCase(), password: 'only-here' });
 const admin = login('ADMIN');
 
-const jetstream: Readonly<Record<AccountName, string>> = {
+const jetstream: Readonly<Record<TestbedAccount, string>> = {
   APP: 'enabled',
   BARE: 'enabled',
   LIMITED:
@@ -46,7 +46,7 @@ system_account: "$SYS"
 `;
 
 /** What a server answers to a request of its JetStream API. */
-export interface Answer {
+export interface JetStreamApiResult {
   readonly error: { readonly code: number; readonly text: string } | null;
   readonly reply: Readonly<Record<string, unknown>>;
 }
@@ -55,21 +55,27 @@ export interface Answer {
 const unavailable = 10008;
 const [noStream, noConsumer] = [10059, 10014];
 
-type Kind = 'STREAM' | 'CONSUMER';
+type ApiAssetKind = 'STREAM' | 'CONSUMER';
 
-function passes({ reply, error }: Answer): boolean {
+function isRetryableApiResult({ reply, error }: JetStreamApiResult): boolean {
   return error?.code === noConsumer || mayPass({ api_error: reply['error'] ?? {} });
 }
 
-export class World {
+export class ConfigTestbed {
   constructor(readonly cluster: Cluster) {}
 
   /** One request; while the cluster says that it is not available for the moment, once more. Integers are exact both ways. */
-  async api(account: AccountName, what: string, body?: Json): Promise<Answer> {
+  async api(account: TestbedAccount, what: string, body?: Json): Promise<JetStreamApiResult> {
     const port = this.cluster.servers[0]!.clientPort;
     const text = body === undefined ? undefined : { toJSON: () => JSON.parse(jsonText(body)) as unknown };
-    const ask = async (): Promise<Answer | null> => {
-      const reply = (await request(port, login(account), `$JS.API.${what}`, text, 10_000)) as Answer['reply'];
+    const ask = async (): Promise<JetStreamApiResult | null> => {
+      const reply = (await request(
+        port,
+        login(account),
+        `$JS.API.${what}`,
+        text,
+        10_000,
+      )) as JetStreamApiResult['reply'];
       const error = reply['error'] as { readonly err_code: number; readonly description: string } | undefined;
       if (error?.err_code === unavailable) return null;
       return { reply, error: error === undefined ? null : { code: error.err_code, text: error.description } };
@@ -78,10 +84,10 @@ export class World {
   }
 
   /** {@link api}, for what must succeed, sooner or later: the meta leader may not know yet what has just been made. */
-  async must(account: AccountName, what: string, body?: Json): Promise<Answer['reply']> {
-    const ask = async (): Promise<Answer> => {
+  async must(account: TestbedAccount, what: string, body?: Json): Promise<JetStreamApiResult['reply']> {
+    const ask = async (): Promise<JetStreamApiResult> => {
       const answer = await this.api(account, what, body);
-      if (passes(answer)) throw new Error(`${answer.error?.code} ${answer.error?.text}`);
+      if (isRetryableApiResult(answer)) throw new Error(`${answer.error?.code} ${answer.error?.text}`);
       return answer;
     };
     const { reply, error } = await waitFor(ask, { what });
@@ -90,13 +96,13 @@ export class World {
   }
 
   /** Makes a stream or a consumer (`STREAM`, `S`), and waits until the meta leader tells of it. */
-  async make(account: AccountName, kind: Kind, place: string, body: Json): Promise<void> {
+  async make(account: TestbedAccount, kind: ApiAssetKind, place: string, body: Json): Promise<void> {
     await this.must(account, `${kind}.CREATE.${place}`, body);
     await this.untilListed(account, kind, place);
   }
 
   /** By the meta leader: what it does not know yet is not found by who asks for it. */
-  async untilListed(account: AccountName, kind: Kind, place: string): Promise<void> {
+  async untilListed(account: TestbedAccount, kind: ApiAssetKind, place: string): Promise<void> {
     const [stream, name = stream] = place.split('.');
     const what = kind === 'STREAM' ? 'STREAM.NAMES' : `CONSUMER.NAMES.${stream}`;
     const isListed = async () => {
@@ -108,7 +114,7 @@ export class World {
   }
 
   /** Deletes a stream or a consumer (`STREAM`, `S`). 2.10 does not answer while a move or a change of copies is under way. */
-  async remove(account: AccountName, kind: Kind, place: string): Promise<void> {
+  async remove(account: TestbedAccount, kind: ApiAssetKind, place: string): Promise<void> {
     const port = this.cluster.servers[0]!.clientPort;
     await request(port, login(account), `$JS.API.${kind}.DELETE.${place}`, undefined, 1_000).catch(() => undefined);
     const isGone = async () =>
@@ -116,11 +122,11 @@ export class World {
     await waitFor(isGone, { what: `the end of ${place}` });
   }
 
-  async limits(): Promise<Readonly<Record<AccountName, Limits>>> {
+  async limits(): Promise<Readonly<Record<TestbedAccount, Limits>>> {
     const all = await Promise.all(
       accountNames.map(async (name) => [name, readLimits(await this.must(name, 'INFO'))] as const),
     );
-    return Object.fromEntries(all) as Record<AccountName, Limits>;
+    return Object.fromEntries(all) as Record<TestbedAccount, Limits>;
   }
 
   /** The servers as their monitoring ports tell of them. */
@@ -137,7 +143,7 @@ export class World {
   }
 }
 
-interface Told {
+interface MonitoredJszTotals {
   readonly memory: number;
   readonly storage: number;
   readonly reserved_memory: number;
@@ -146,7 +152,7 @@ interface Told {
 }
 
 function totalsOf(jsz: unknown): Partial<JszTotals> {
-  const told = jsz as Told;
+  const told = jsz as MonitoredJszTotals;
   return {
     memory: told.memory,
     storage: told.storage,
@@ -213,7 +219,7 @@ const noTotals: JszTotals = {
   limits: limitsOf(),
 };
 
-function readLimits(info: Answer['reply']): Limits {
+function readLimits(info: JetStreamApiResult['reply']): Limits {
   const told = info['limits'] as Readonly<Record<string, number | boolean>>;
   const limit = (name: string) => (Number(told[name] ?? -1) < 0 ? 'unlimited' : Number(told[name]));
   const limits: AccountLimits = {

@@ -1,12 +1,12 @@
 import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
 import type { ConsumerRule } from '../../domain/config/consumer/rules';
 import { durationNs, hour, microsecond, millisecond, minute, second } from '../../domain/config/schema/duration';
-import type { ConsumerTry } from './consumer-world';
+import type { ConsumerCase } from './consumer-world';
 import type { Random } from './random';
 
-type Change = Partial<ConsumerConfig> & Partial<Pick<ConsumerTry, 'home' | 'before'>>;
+type ConsumerCaseChange = Partial<ConsumerConfig> & Partial<Pick<ConsumerCase, 'home' | 'before'>>;
 /** Breaks one rule of a good configuration, each time a little differently. */
-type Breakage = (good: ConsumerConfig, random: Random) => Change;
+type ConsumerBreakage = (good: ConsumerConfig, random: Random) => ConsumerCaseChange;
 
 /** Rules that no request can break on the newest server, with no limits but those of accounts. */
 export type UnreachableConsumerRule =
@@ -19,7 +19,7 @@ export type UnreachableConsumerRule =
   | 'requestBatchBeyondServer';
 
 /** Warnings: nothing is refused. */
-export type ConsumerDoubt =
+export type ConsumerWarningRule =
   | 'sameConsumerExists'
   | 'metadataReserved'
   | 'ackWaitOverruled'
@@ -30,7 +30,11 @@ export type ConsumerDoubt =
   | 'deliverSubjectMoves'
   | 'pauseNotByEdit';
 
-const edit = (good: ConsumerConfig, before: Partial<ConsumerConfig>, after: Partial<ConsumerConfig>): Change => ({
+const edit = (
+  good: ConsumerConfig,
+  before: Partial<ConsumerConfig>,
+  after: Partial<ConsumerConfig>,
+): ConsumerCaseChange => ({
   before: { ...good, ...before },
   ...before,
   ...after,
@@ -40,7 +44,7 @@ const flow = { ...push, ackPolicy: 'flow_control' } as const;
 const named = (name: string) => ({ name, durableName: name });
 
 export const consumerBreakages: Readonly<
-  Record<Exclude<ConsumerRule, UnreachableConsumerRule | ConsumerDoubt>, Breakage>
+  Record<Exclude<ConsumerRule, UnreachableConsumerRule | ConsumerWarningRule>, ConsumerBreakage>
 > = {
   nameHasSeparator: (_, random) => named(`A${random.pick(['.', '*', '>', ' ', '\t'])}B`),
   nameHasPathSeparator: (_, random) => named(`A${random.pick(['/', '\\'])}B`),
@@ -98,14 +102,14 @@ export const consumerBreakages: Readonly<
 
   filtersGivenTwice: () => ({ filterSubject: 'plain.a', filterSubjects: ['plain.b'] }),
   filterInvalid: (_, random) =>
-    random.pick<Change>([{ filterSubject: 'plain..a' }, { filterSubjects: ['plain.a', 'plain.b c'] }]),
+    random.pick<ConsumerCaseChange>([{ filterSubject: 'plain..a' }, { filterSubjects: ['plain.a', 'plain.b c'] }]),
   filterEmpty: () => ({ filterSubjects: ['plain.a', ''] }),
   filtersOverlap: (_, random) => ({
     filterSubjects: ['plain.a.*', random.pick(['plain.a.b', 'plain.>', 'plain.a.*'])],
   }),
 
   startNotMeant: (_, random) =>
-    random.pick<Change>([
+    random.pick<ConsumerCaseChange>([
       { optStartSeq: 5 },
       { optStartTime: '2026-01-02T03:04:05Z' },
       { deliverPolicy: 'new', optStartSeq: 5 },
@@ -132,13 +136,13 @@ export const consumerBreakages: Readonly<
   }),
   workQueueSecondUnfiltered: () => ({ home: 'QUEUE' }),
   workQueueFilterTaken: (_, random) =>
-    random.pick<Change>([
+    random.pick<ConsumerCaseChange>([
       { home: 'QUEUE', filterSubject: random.pick(['queue.first.a', 'queue.*.b', 'queue.>']) },
       { home: 'WHOLE', filterSubject: 'whole.a' },
     ]),
 
   fieldChanged: (good, random) =>
-    random.pick<Change>([
+    random.pick<ConsumerCaseChange>([
       edit(good, {}, { deliverPolicy: 'new' }),
       edit(good, { deliverPolicy: 'by_start_sequence', optStartSeq: 5 }, { optStartSeq: 6 }),
       edit(
@@ -158,7 +162,7 @@ export const consumerBreakages: Readonly<
 };
 
 /** A consumer that breaks one rule alone. */
-export function brokenConsumer(rule: keyof typeof consumerBreakages, random: Random): ConsumerTry {
+export function brokenConsumer(rule: keyof typeof consumerBreakages, random: Random): ConsumerCase {
   const name = `B${random.word(10)}`;
   const good = consumerConfig({
     ...named(name),

@@ -15,9 +15,9 @@ import { jsonText } from '../../domain/config/schema/json-text';
 import { supportsRelease, unsupportedFields } from '../../domain/config/schema/release';
 import { streamConfig } from '../../domain/config/stream/fields';
 import { streamRequest } from '../../domain/config/stream/wire';
-import { startWorld, type World } from './cluster';
+import { startConfigTestbed, type ConfigTestbed } from './cluster';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
-import { consumerHomes } from './consumer-world';
+import { hostStreams } from './consumer-world';
 import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts';
 import { cliFor, type NatsCli } from './nats-cli';
 import { Random } from './random';
@@ -33,14 +33,14 @@ function withoutZeroTime({ pause_until: until, ...rest }: Readonly<Record<string
 
 describeLines('2.10')('consumers on %s', (line) => {
   const known = parseVersion(`${line}.0`);
-  let world: World;
+  let world: ConfigTestbed;
   let cli: NatsCli;
 
   beforeAll(async () => {
-    world = await startWorld(line);
+    world = await startConfigTestbed(line);
     cli = cliFor(world);
     const home = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });
-    for (const stream of [home, ...Object.values(consumerHomes).map((one) => one.stream)])
+    for (const stream of [home, ...Object.values(hostStreams).map((one) => one.stream)])
       await world.must('APP', `STREAM.CREATE.${stream.name}`, streamRequest(stream));
   });
   afterAll(async () => {

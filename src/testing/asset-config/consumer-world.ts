@@ -6,13 +6,13 @@ import { consumerConfig, nameOfConsumer, type ConsumerConfig } from '../../domai
 import type { Limits } from '../../domain/config/stream/context';
 import { effectiveStream } from '../../domain/config/stream/effective';
 import { streamConfig } from '../../domain/config/stream/fields';
-import type { AccountName } from './stream-world';
+import type { TestbedAccount } from './stream-world';
 
 const consumer = (durableName: string, given: Partial<ConsumerConfig> = {}) =>
   consumerConfig({ durableName, name: durableName, ackPolicy: 'explicit', ...given });
 
 /** The streams that consumers are tried on, with the consumers that each has from the start. */
-export const consumerHomes = {
+export const hostStreams = {
   PLAIN: {
     stream: streamConfig({ name: 'PLAIN', subjects: ['plain.>'], replicas: 3 }),
     consumers: [consumer('THERE')],
@@ -44,22 +44,22 @@ export const consumerHomes = {
   SMALL: { stream: streamConfig({ name: 'SMALL', subjects: ['small.>'], maxBytes: 100_000 }), consumers: [] },
 } as const;
 
-export type HomeName = keyof typeof consumerHomes;
-export const homeNames = Object.keys(consumerHomes) as HomeName[];
-export const accountOf = (home: HomeName): AccountName => (home === 'SMALL' ? 'LIMITED' : 'APP');
+export type HostStreamName = keyof typeof hostStreams;
+export const hostStreamNames = Object.keys(hostStreams) as HostStreamName[];
+export const accountOf = (home: HostStreamName): TestbedAccount => (home === 'SMALL' ? 'LIMITED' : 'APP');
 
 /** One try: a consumer to create, or to give another configuration. */
-export interface ConsumerTry {
-  readonly home: HomeName;
+export interface ConsumerCase {
+  readonly home: HostStreamName;
   readonly config: ConsumerConfig;
   readonly before: ConsumerConfig | null;
 }
 
-export function consumerContext({ home, before }: ConsumerTry, limits: Limits, version: string): ConsumerContext {
+export function consumerContext({ home, before }: ConsumerCase, limits: Limits, version: string): ConsumerContext {
   const known = parseVersion(version);
-  const stream = effectiveStream(consumerHomes[home].stream, { version: known, find: () => null, serverLimits: null });
+  const stream = effectiveStream(hostStreams[home].stream, { version: known, find: () => null, serverLimits: null });
   const effective = (config: ConsumerConfig) => effectiveConsumer(config, { stream, limits, serverLimits: null });
-  const all = [...consumerHomes[home].consumers, ...(before === null ? [] : [before])];
+  const all = [...hostStreams[home].consumers, ...(before === null ? [] : [before])];
   return {
     version: known,
     stream,

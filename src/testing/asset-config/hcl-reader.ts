@@ -8,7 +8,7 @@ import type { Json } from '../../domain/config/schema/write';
  */
 
 export function readHcl(text: string): HclBlock {
-  const reader = new Reader(text);
+  const reader = new HclParser(text);
   const block = reader.block();
   reader.end();
   return block;
@@ -18,7 +18,7 @@ const identifier = /[A-Za-z_][A-Za-z0-9_-]*/y;
 const number = /-?\d+/y;
 const blanks = /[ \n]*/y;
 
-class Reader {
+class HclParser {
   readonly #text: string;
   #at = 0;
 

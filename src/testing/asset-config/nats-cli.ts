@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { World } from './cluster';
+import type { ConfigTestbed } from './cluster';
 
 /** The `nats` tool as an operator has it: in a shell, with a folder of its own for its settings. */
 export class NatsCli {
@@ -55,7 +55,7 @@ export class NatsCli {
 }
 
 /** The tool, logged in to the account APP of a world. */
-export function cliFor({ cluster }: World): NatsCli {
+export function cliFor({ cluster }: ConfigTestbed): NatsCli {
   const tool = process.env['NATS_CLI'];
   if (tool === undefined) throw new Error('this runs by `npm run check:exports`');
   const url = `nats://127.0.0.1:${cluster.servers[0]!.clientPort}`;

@@ -1,12 +1,12 @@
 import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
 import { hour, microsecond, millisecond, minute, second } from '../../domain/config/schema/duration';
-import { homeNames, type ConsumerTry } from './consumer-world';
+import { hostStreamNames, type ConsumerCase } from './consumer-world';
 import type { Random } from './random';
 
 /** A consumer of many settings at once, some of which may not go together. */
-export function anyConsumer(random: Random): ConsumerTry {
+export function anyConsumer(random: Random): ConsumerCase {
   const name = `R${random.word(10)}`;
-  const home = random.pick([...homeNames, 'PLAIN', 'PLAIN'] as const);
+  const home = random.pick([...hostStreamNames, 'PLAIN', 'PLAIN'] as const);
   const edits = random.chance(0.2) && home === 'PLAIN';
   const base = consumerConfig({ name, durableName: random.chance(0.8) ? name : '', ackPolicy: 'explicit' });
   const density = random.pick([0.03, 0.06, 0.13]);

@@ -3,10 +3,10 @@ import { streamConfig, type StreamConfig } from '../../domain/config/stream/fiel
 import type { Random } from './random';
 import { source } from './sources';
 import { plainStream, streamBreakages } from './stream-breakages';
-import { accountNames, type StreamTry } from './stream-world';
+import { accountNames, type StreamCase } from './stream-world';
 
 /** A stream that breaks one rule alone. */
-export function brokenStream(rule: keyof typeof streamBreakages, random: Random): StreamTry {
+export function brokenStream(rule: keyof typeof streamBreakages, random: Random): StreamCase {
   const name = `B${random.word(10)}`;
   const good = streamConfig(plainStream(random, { name, subjects: [`${name}.>`] }));
   const { account = 'APP', before = null, consumer = null, ...change } = streamBreakages[rule](good, random);
@@ -14,7 +14,7 @@ export function brokenStream(rule: keyof typeof streamBreakages, random: Random)
 }
 
 /** A stream of many settings at once, some of which may not go together. */
-export function anyStream(random: Random): StreamTry {
+export function anyStream(random: Random): StreamCase {
   const name = `R${random.word(10)}`;
   const config = streamConfig({ name, subjects: [`${name}.>`], ...someSettings(name, random) });
   const edits = random.chance(0.25);

@@ -3,14 +3,14 @@ import type { StreamConfig } from '../../domain/config/stream/fields';
 import type { StreamRule } from '../../domain/config/stream/rules';
 import type { Random } from './random';
 import { source } from './sources';
-import type { StreamTry } from './stream-world';
+import type { StreamCase } from './stream-world';
 
 /** Breaks one rule of a good configuration, each time a little differently. */
-type Breakage = (good: StreamConfig, random: Random) => Change;
-type Change = Partial<StreamConfig> & Partial<Pick<StreamTry, 'account' | 'before' | 'consumer'>>;
+type StreamBreakage = (good: StreamConfig, random: Random) => StreamCaseChange;
+type StreamCaseChange = Partial<StreamConfig> & Partial<Pick<StreamCase, 'account' | 'before' | 'consumer'>>;
 
 /** Rules that no request can break on the newest server with accounts of a configuration file, and no limits of its own. */
-export type Unreachable =
+export type UnreachableStreamRule =
   | 'nameNotSendable'
   | 'notSupported'
   | 'accountHasNoTier'
@@ -20,7 +20,7 @@ export type Unreachable =
   | 'retentionChanged';
 
 /** Warnings: nothing is refused. */
-export type Doubt =
+export type StreamWarningRule =
   | 'sameStreamExists'
   | 'metadataReserved'
   | 'replicasEven'
@@ -36,13 +36,15 @@ export type Doubt =
 const mirror = (random: Random) => ({ subjects: [], mirror: source({ name: random.pick(['GONE', 'ELSEWHERE']) }) });
 const from = (name: string) => source({ name });
 /** An edit of the configuration as it is. */
-const edit = (good: StreamConfig, before: Partial<StreamConfig>, after: Partial<StreamConfig>): Change => ({
+const edit = (good: StreamConfig, before: Partial<StreamConfig>, after: Partial<StreamConfig>): StreamCaseChange => ({
   before: { ...good, ...before },
   ...before,
   ...after,
 });
 
-export const streamBreakages: Readonly<Record<Exclude<StreamRule, Unreachable | Doubt>, Breakage>> = {
+export const streamBreakages: Readonly<
+  Record<Exclude<StreamRule, UnreachableStreamRule | StreamWarningRule>, StreamBreakage>
+> = {
   nameMissing: () => ({ name: '' }),
   nameHasSeparator: (_, random) => ({ name: `A${random.pick(['.', '*', '>', ' ', '\t', '\n'])}B` }),
   nameHasPathSeparator: (_, random) => ({ name: `A${random.pick(['/', '\\'])}B` }),
@@ -259,7 +261,7 @@ export const streamBreakages: Readonly<Record<Exclude<StreamRule, Unreachable | 
 
   placementPreferred: () => ({ placement: { cluster: '', tags: [], preferred: 'n1' } }),
   placementImpossible: (_, random) =>
-    random.pick<Change>([
+    random.pick<StreamCaseChange>([
       { placement: { cluster: '', tags: ['nowhere'], preferred: '' } },
       { placement: { cluster: '', tags: ['az:a'], preferred: '' }, replicas: 3 },
       { placement: { cluster: 'C9', tags: [], preferred: '' } },

@@ -5,7 +5,7 @@ import { streamConfig, type StreamConfig } from '../../domain/config/stream/fiel
 import { isRefused, validateStream } from '../../domain/config/stream/validate';
 
 /** Nothing is known but the version, so that a configuration is judged by itself. */
-export const alone: StreamContext = {
+export const emptyStreamContext: StreamContext = {
   version: parseVersion('2.15.1'),
   streams: [],
   limits: null,
@@ -14,14 +14,14 @@ export const alone: StreamContext = {
 };
 
 /** Streams that are there. */
-export const beside = (...streams: readonly Partial<StreamConfig>[]): Pick<StreamContext, 'streams'> => ({
+export const withExistingStreams = (...streams: readonly Partial<StreamConfig>[]): Pick<StreamContext, 'streams'> => ({
   streams: streams.map((given) => ({ name: streamName(given.name ?? ''), config: streamConfig(given) })),
 });
 
 /** What a server would refuse of a stream `S` that takes in `s.>`, each as its rule and the fields that it blames. */
 export function errorsOf(given: Partial<StreamConfig>, context: Partial<StreamContext> = {}): readonly string[] {
   const config = streamConfig({ name: 'S', subjects: ['s.>'], ...given });
-  return validateStream(config, { ...alone, ...context })
+  return validateStream(config, { ...emptyStreamContext, ...context })
     .filter((problem) => isRefused([problem]))
     .map(({ rule, fields }) => [rule, ...fields].join(' '));
 }

@@ -10,26 +10,26 @@ import { natsStreamAdd, natsStreamEdit } from '../../domain/config/stream/nats-c
 import { streamTemplates } from '../../domain/config/stream/templates';
 import { isRefused, validateStream } from '../../domain/config/stream/validate';
 import { streamRequest } from '../../domain/config/stream/wire';
-import { startWorld, type World } from './cluster';
+import { startConfigTestbed, type ConfigTestbed } from './cluster';
 import { hostileMetadata, hostileNames, hostileTexts } from './hostile-texts';
 import { cliFor, type NatsCli } from './nats-cli';
 import { Random } from './random';
 import { anyStream } from './random-stream';
 import { moreStreamSamples, streamSamples } from './stream-samples';
-import { contextOf, worldLimits, worldStreams, type StreamTry } from './stream-world';
+import { contextOf, testbedLimits, testbedStreams, type StreamCase } from './stream-world';
 
 /** Whole configurations of many settings at once. */
 const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
 
 describeLines('2.10')('streams on %s', (line) => {
   const known = parseVersion(`${line}.0`);
-  let world: World;
+  let world: ConfigTestbed;
   let cli: NatsCli;
 
   beforeAll(async () => {
-    world = await startWorld(line);
+    world = await startConfigTestbed(line);
     cli = cliFor(world);
-    for (const stream of worldStreams.APP)
+    for (const stream of testbedStreams.APP)
       await world.must('APP', `STREAM.CREATE.${stream.name}`, streamRequest(stream));
   });
   afterAll(async () => {
@@ -121,11 +121,13 @@ describeLines('2.10')('streams on %s', (line) => {
     const description = random.pick(hostileTexts);
     const metadata = hostileMetadata(random);
     for (;;) {
-      const tried: StreamTry = { ...anyStream(random), account: 'APP', before: null };
+      const tried: StreamCase = { ...anyStream(random), account: 'APP', before: null };
       const config = { ...tooled(tried.config), description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
       // An older server drops what it does not know, and the tool refuses to ask it for that.
       if (unsupportedFields(streamFields, config, known).length > 0) continue;
-      if (isRefused(validateStream(config, contextOf({ ...tried, config }, worldLimits, null, world.cluster.version))))
+      if (
+        isRefused(validateStream(config, contextOf({ ...tried, config }, testbedLimits, null, world.cluster.version)))
+      )
         continue;
       const { error } = await world.api('APP', `STREAM.CREATE.${config.name}`, streamRequest(config));
       if (error !== null) continue;

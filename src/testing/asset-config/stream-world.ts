@@ -6,7 +6,7 @@ import { streamConfig, type StreamConfig } from '../../domain/config/stream/fiel
 import { source } from './sources';
 
 /** The accounts that the configurations are tried in, and the streams that each has from the start. */
-export const worldStreams: Readonly<Record<AccountName, readonly StreamConfig[]>> = {
+export const testbedStreams: Readonly<Record<TestbedAccount, readonly StreamConfig[]>> = {
   APP: [
     streamConfig({ name: 'TAKEN', subjects: ['taken.>', 'also.*.taken'] }),
     streamConfig({ name: 'ORIGIN', subjects: ['origin.>'], maxMsgSize: 2048, allowDirect: true }),
@@ -24,8 +24,8 @@ export const worldStreams: Readonly<Record<AccountName, readonly StreamConfig[]>
   FULL: [streamConfig({ name: 'ONLY', subjects: ['only.one'] })],
 };
 
-export type AccountName = 'APP' | 'BARE' | 'LIMITED' | 'REQUIRED' | 'FULL';
-export const accountNames: readonly AccountName[] = ['APP', 'BARE', 'LIMITED', 'REQUIRED', 'FULL'];
+export type TestbedAccount = 'APP' | 'BARE' | 'LIMITED' | 'REQUIRED' | 'FULL';
+export const accountNames: readonly TestbedAccount[] = ['APP', 'BARE', 'LIMITED', 'REQUIRED', 'FULL'];
 
 const unlimited: AccountLimits = {
   maxMemory: 'unlimited',
@@ -39,7 +39,7 @@ const unlimited: AccountLimits = {
 };
 
 /** What the servers' configuration gives each account; read from the servers where there are some. */
-export const worldLimits: Readonly<Record<AccountName, Limits>> = {
+export const testbedLimits: Readonly<Record<TestbedAccount, Limits>> = {
   APP: { kind: 'flat', limits: unlimited },
   BARE: { kind: 'flat', limits: unlimited },
   LIMITED: {
@@ -59,8 +59,8 @@ export const worldLimits: Readonly<Record<AccountName, Limits>> = {
 };
 
 /** One try: a configuration to create, or to give to a stream that was created with `before`. */
-export interface StreamTry {
-  readonly account: AccountName;
+export interface StreamCase {
+  readonly account: TestbedAccount;
   readonly config: StreamConfig;
   readonly before: StreamConfig | null;
   /** A consumer that the stream has by then. */
@@ -69,15 +69,15 @@ export interface StreamTry {
 
 /** What is known when it is sent. */
 export function contextOf(
-  tried: StreamTry,
-  limits: Readonly<Record<AccountName, Limits>>,
+  tried: StreamCase,
+  limits: Readonly<Record<TestbedAccount, Limits>>,
   room: PlacementScope | null,
   version: string,
 ): StreamContext {
   const known = parseVersion(version);
   const effective = (config: StreamConfig) =>
     effectiveStream(config, { version: known, find: () => null, serverLimits: null });
-  const streams = worldStreams[tried.account].map((config) => ({
+  const streams = testbedStreams[tried.account].map((config) => ({
     name: streamName(config.name),
     config: effective(config),
   }));

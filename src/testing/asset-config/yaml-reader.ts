@@ -12,13 +12,13 @@ export function readYaml(text: string): Json {
   );
   if (bad !== null || text.includes('\ufeff')) throw new Error('a character that YAML does not have');
   if (/[\r\u0085\u2028\u2029]/.test(text)) throw new Error('another end of a line');
-  const reader = new Reader(lines);
+  const reader = new YamlParser(lines);
   const value = reader.block(0);
   if (!reader.isDone) throw new Error(`left over: ${text}`);
   return value;
 }
 
-class Reader {
+class YamlParser {
   #at = 0;
   readonly #lines: string[];
 

@@ -11,11 +11,11 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { EngineDeps } from '../../engine/deps';
 import type { ClusterRow } from '../../engine/protocol';
 import { connectTransport } from '../../transport/connect';
-import { prove, wordsOf } from '../proofs';
+import { prove, summarizeOutcome } from '../proofs';
 import { startTestPage, type TestPage } from './test-page';
 
 /** What a server's own monitoring port says of a stream: outside of all that is tested. */
-export interface Copy {
+export interface MonitoredReplica {
   readonly server: ServerName;
   readonly leads: boolean;
   readonly messages: number;
@@ -61,8 +61,8 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   }
 
   /** From the monitoring ports of the servers that are up. */
-  async function copies(name: string): Promise<readonly Copy[]> {
-    const found: Copy[] = [];
+  async function copies(name: string): Promise<readonly MonitoredReplica[]> {
+    const found: MonitoredReplica[] = [];
     for (const { name: server, state } of cluster().servers) {
       if (state !== 'running') continue;
       const jsz = (await cluster().monitor(server, '/jsz?streams=true')) as Jsz;
@@ -76,7 +76,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   }
 
   /** The same, once they are on these servers alone: who has lost its copy lists it for a moment more. */
-  async function copiesOn(name: string, servers: readonly ServerName[]): Promise<readonly Copy[]> {
+  async function copiesOn(name: string, servers: readonly ServerName[]): Promise<readonly MonitoredReplica[]> {
     const wanted = [...servers].sort().join();
     const isThere = async () => {
       const held = await copies(name);
@@ -176,7 +176,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
       const outcome = await page.call('runCommand', await permitted(page, command));
       if (!outcome.ok) throw new Error(outcome.error.code);
       if (outcome.value.kind === 'aborted' && performance.now() < until) continue;
-      prove(line, command.kind, wordsOf(outcome.value));
+      prove(line, command.kind, summarizeOutcome(outcome.value));
       return outcome.value;
     }
   }

@@ -44,7 +44,7 @@ interface TestTopic<Row> {
 }
 
 /** A command that copies reads, sends and looks for 30 s what came of it (ms). */
-const answerWithin = 60_000;
+const callTimeoutMs = 60_000;
 
 export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
   const { port1, port2 } = new MessageChannel();
@@ -107,7 +107,7 @@ export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
       const answer = await until(
         () => messages.find((message) => message.type === 'res' && message.id === id),
         `answer to ${op}`,
-        answerWithin,
+        callTimeoutMs,
       );
       if (answer.type !== 'res') throw new Error('unreachable');
       return (answer.ok ? { ok: true, value: answer.value } : { ok: false, error: answer.error }) as never;

@@ -10,7 +10,7 @@ export interface Writers {
   readonly close: () => Promise<void>;
 }
 
-interface Reply {
+interface WriterReply {
   readonly seq?: number;
   readonly error?: unknown;
   readonly message?: { readonly data?: string };
@@ -21,9 +21,9 @@ export async function startWriters(cluster: Cluster, streams: readonly string[],
   const acknowledged = new Map(streams.map((name) => [name, new Map<number, string>()]));
   const state = { writing: true };
 
-  async function ask(subject: string, body: string): Promise<Reply | null> {
+  async function ask(subject: string, body: string): Promise<WriterReply | null> {
     try {
-      return (await connection.request(subject, body, { timeout: 5000 })).json<Reply>();
+      return (await connection.request(subject, body, { timeout: 5000 })).json<WriterReply>();
     } catch {
       return null;
     }

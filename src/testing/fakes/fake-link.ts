@@ -5,7 +5,7 @@ import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from '../../trans
 import type { LinkProblem } from '../../transport/transport';
 
 /** A clock for tests: stands still until it is told to go on. */
-export class FakeClock implements Clock {
+export class FakeLinkClock implements Clock {
   #now = 1_000_000;
   #timers: { at: number; run: () => void }[] = [];
   /** What `random` says; 0.5 leaves delays as they are. */

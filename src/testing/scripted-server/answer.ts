@@ -1,12 +1,12 @@
+import { consumerInfo, message, streamInfo } from './asset-replies';
 import { nextLeader, streamId, type ScriptedCluster, type ScriptedNode } from './cluster';
 import { gatewayz, leafz, routez } from './link-replies';
-import { consumerInfo, message, streamInfo } from './asset-replies';
 import { raftz } from './raft-replies';
-import { accountJsz, accountz, idz, jsz, statsz, time, userInfo, type JszOptions } from './replies';
+import { accountJsz, accountz, idz, jsz, statsz, time, userInfo, type ScriptedJszOptions } from './replies';
 import { connz, healthz, varz } from './server-replies';
 
 /** What a request brings: replies by server (`null`: of the cluster), or the server's word that nobody listens. */
-export type Answer =
+export type ScriptedResponse =
   | {
       readonly kind: 'replies';
       readonly replies: readonly { readonly server: string | null; readonly json: unknown }[];
@@ -19,23 +19,23 @@ export interface ScriptedEvent {
   readonly json: unknown;
 }
 
-export interface Asker {
+export interface ScriptedRequester {
   readonly user: string;
   readonly account: string;
   /** The server that it is connected with. */
   readonly server: string | undefined;
 }
 
-const nobody: Answer = { kind: 'noResponders' };
+const noRespondersResponse: ScriptedResponse = { kind: 'noResponders' };
 
 /** Answers a request as the servers of the cluster would, and changes the cluster where the request does. */
 export function answer(
   cluster: ScriptedCluster,
   subject: string,
   body: string,
-  asker: Asker,
+  asker: ScriptedRequester,
   emit: (event: ScriptedEvent) => void,
-): Answer {
+): ScriptedResponse {
   const up = [...cluster.nodes.values()].filter((node) => node.up);
   const ping = /^\$SYS\.REQ\.SERVER\.PING(?:\.(\w+))?$/.exec(subject);
   if (ping) return pinged(cluster, up, ping[1] ?? 'STATSZ', body);
@@ -55,7 +55,7 @@ export function answer(
   if (api?.[1] !== undefined && api[2] !== undefined && cluster.imports.has(api[1])) {
     return accountApi(cluster, api[1], api[2], body);
   }
-  return nobody;
+  return noRespondersResponse;
 }
 
 /** Moves the leadership of the meta group, as after a crash or a step-down. */
@@ -100,10 +100,10 @@ export function electStreamLeader(
   });
 }
 
-function pinged(cluster: ScriptedCluster, up: readonly ScriptedNode[], what: string, body: string): Answer {
+function pinged(cluster: ScriptedCluster, up: readonly ScriptedNode[], what: string, body: string): ScriptedResponse {
   switch (what) {
     case 'IDZ':
-      return isOld(cluster, 10) ? nobody : each(up, idz);
+      return isOld(cluster, 10) ? noRespondersResponse : each(up, idz);
     case 'STATSZ':
       return each(up, (node) => statsz(cluster, node));
     case 'JSZ':
@@ -117,22 +117,22 @@ function pinged(cluster: ScriptedCluster, up: readonly ScriptedNode[], what: str
     case 'LEAFZ':
       return each(up, (node) => leafz(cluster, node));
     case 'RAFTZ':
-      return isOld(cluster, 10) ? nobody : each(up, (node) => raftz(cluster, node, body));
+      return isOld(cluster, 10) ? noRespondersResponse : each(up, (node) => raftz(cluster, node, body));
     case 'ACCOUNTZ':
       return each(up, (node) => accountz(cluster, node));
     default:
-      return nobody;
+      return noRespondersResponse;
   }
 }
 
-function info(cluster: ScriptedCluster, up: readonly ScriptedNode[], asker: Asker): Answer {
+function info(cluster: ScriptedCluster, up: readonly ScriptedNode[], asker: ScriptedRequester): ScriptedResponse {
   const own = up.find(({ id }) => id === asker.server);
-  if (!own || isOld(cluster, 10)) return nobody;
+  if (!own || isOld(cluster, 10)) return noRespondersResponse;
   return { kind: 'replies', replies: [{ server: null, json: userInfo(cluster, own, asker.user, asker.account) }] };
 }
 
 /** Without a leader nobody handles the request: silence, not an error. */
-function metaStepDown(cluster: ScriptedCluster, emit: (event: ScriptedEvent) => void): Answer {
+function metaStepDown(cluster: ScriptedCluster, emit: (event: ScriptedEvent) => void): ScriptedResponse {
   if (cluster.metaLeader === null || !cluster.nodes.get(cluster.metaLeader)?.up) {
     return { kind: 'replies', replies: [] };
   }
@@ -142,7 +142,7 @@ function metaStepDown(cluster: ScriptedCluster, emit: (event: ScriptedEvent) => 
 }
 
 /** Streams that the account knows; a dead server's are among them. */
-function accountApi(cluster: ScriptedCluster, account: string, what: string, body: string): Answer {
+function accountApi(cluster: ScriptedCluster, account: string, what: string, body: string): ScriptedResponse {
   const streams = [...cluster.streams.values()]
     .filter((stream) => stream.account === account)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -209,7 +209,7 @@ function page(field: string, all: readonly unknown[], limit: number, body: strin
   return { total: all.length, offset, limit, [field]: items.length > 0 ? items : null };
 }
 
-function api(type: string, fields: object): Answer {
+function api(type: string, fields: object): ScriptedResponse {
   return {
     kind: 'replies',
     replies: [{ server: null, json: { type: `io.nats.jetstream.api.v1.${type}_response`, ...fields } }],
@@ -224,12 +224,12 @@ function advisory(cluster: ScriptedCluster, type: string) {
   return { type: `io.nats.jetstream.advisory.v1.${type}`, id, timestamp: time(cluster.now()) };
 }
 
-function each(nodes: readonly ScriptedNode[], make: (node: ScriptedNode) => unknown): Answer {
+function each(nodes: readonly ScriptedNode[], make: (node: ScriptedNode) => unknown): ScriptedResponse {
   return { kind: 'replies', replies: nodes.map((node) => ({ server: node.name, json: make(node) })) };
 }
 
-function options(body: string): JszOptions {
-  return body === '' ? {} : (JSON.parse(body) as JszOptions);
+function options(body: string): ScriptedJszOptions {
+  return body === '' ? {} : (JSON.parse(body) as ScriptedJszOptions);
 }
 
 function offsetOf(body: string): number {

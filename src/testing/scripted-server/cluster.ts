@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { allJoined, type ScriptedLinks } from './links';
+import { fullyConnectedLinks, type ScriptedLinks } from './links';
 
 /** A server of a made-up cluster. Mutable: a test lets it fall silent, restart and return. */
 export interface ScriptedNode {
@@ -121,7 +121,7 @@ export function generateCluster(shape: ClusterShape): ScriptedCluster {
     metaMembers: [...names],
     now,
     jetstream: true,
-    links: allJoined(),
+    links: fullyConnectedLinks(),
   };
 }
 

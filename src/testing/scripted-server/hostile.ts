@@ -1,5 +1,5 @@
 /** A change to the JSON text of a reply before it is sent. */
-export type Spoiler = (text: string) => string;
+export type ReplyCorrupter = (text: string) => string;
 
 /** Replies as a broken or malicious server might send them; whoever reads them must neither crash nor believe them. */
 export const hostile = {
@@ -15,7 +15,7 @@ export const hostile = {
   negativeNumbers: (text) => text.replace(/"(last_seq|messages|bytes|storage)":\d+/g, '"$1":-5'),
   prototype: (text) =>
     text.replace(/^\{/, '{"__proto__":{"polluted":true},"constructor":{"prototype":{"polluted":true}},'),
-} as const satisfies Record<string, Spoiler>;
+} as const satisfies Record<string, ReplyCorrupter>;
 
 /** Gives all streams of a reply the same hostile name. */
 function renamed(text: string, name: string): string {

@@ -8,7 +8,7 @@ export interface ScriptedLinks {
   readonly leafs: Set<string>;
 }
 
-export function allJoined(): ScriptedLinks {
+export function fullyConnectedLinks(): ScriptedLinks {
   return { cut: new Set(), rtt: () => 0.4, leafs: new Set() };
 }
 

@@ -1,7 +1,7 @@
 import { nodeOf, type ScriptedCluster, type ScriptedNode, type ScriptedStream } from './cluster';
 
 /** Options of JSZ that a scripted server knows. */
-export interface JszOptions {
+export interface ScriptedJszOptions {
   readonly accounts?: boolean;
   readonly streams?: boolean;
   readonly consumer?: boolean;
@@ -62,7 +62,7 @@ export function statsz(cluster: ScriptedCluster, node: ScriptedNode) {
   };
 }
 
-export function jsz(cluster: ScriptedCluster, node: ScriptedNode, options: JszOptions) {
+export function jsz(cluster: ScriptedCluster, node: ScriptedNode, options: ScriptedJszOptions) {
   const details = options.accounts || options.streams || options.consumer || options.account;
   return {
     server: serverInfo(cluster, node),
@@ -77,7 +77,7 @@ export function jsz(cluster: ScriptedCluster, node: ScriptedNode, options: JszOp
   };
 }
 
-export function accountJsz(cluster: ScriptedCluster, node: ScriptedNode, account: string, options: JszOptions) {
+export function accountJsz(cluster: ScriptedCluster, node: ScriptedNode, account: string, options: ScriptedJszOptions) {
   const server = serverInfo(cluster, node);
   if (!cluster.accounts.includes(account)) {
     return { server, data: null, error: { code: 500, description: `account ${JSON.stringify(account)} not found` } };
@@ -141,12 +141,12 @@ function totalsOf(cluster: ScriptedCluster, node: ScriptedNode) {
   };
 }
 
-function accountDetails(cluster: ScriptedCluster, node: ScriptedNode, options: JszOptions) {
+function accountDetails(cluster: ScriptedCluster, node: ScriptedNode, options: ScriptedJszOptions) {
   const wanted = cluster.accounts.filter((account) => !options.account || options.account === account);
   return wanted.map((account) => accountDetail(account, cluster, node, options));
 }
 
-function accountDetail(account: string, cluster: ScriptedCluster, node: ScriptedNode, options: JszOptions) {
+function accountDetail(account: string, cluster: ScriptedCluster, node: ScriptedNode, options: ScriptedJszOptions) {
   const here = [...cluster.streams.values()].filter(
     (stream) => stream.account === account && stream.copies.includes(node.name),
   );
@@ -166,7 +166,12 @@ function accountDetail(account: string, cluster: ScriptedCluster, node: Scripted
   };
 }
 
-function streamDetail(stream: ScriptedStream, cluster: ScriptedCluster, node: ScriptedNode, options: JszOptions) {
+function streamDetail(
+  stream: ScriptedStream,
+  cluster: ScriptedCluster,
+  node: ScriptedNode,
+  options: ScriptedJszOptions,
+) {
   const lastSeq = stream.lastSeq - (stream.behind.get(node.name) ?? 0);
   return {
     name: stream.name,

@@ -4,7 +4,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { answer, electMetaLeader, electStreamLeader, type ScriptedEvent } from './answer';
 import { ClientParser, type ClientCommand, type ConnectFields } from './client-parser';
 import { nextLeader, nodeOf, streamId, type ScriptedCluster } from './cluster';
-import type { Spoiler } from './hostile';
+import type { ReplyCorrupter } from './hostile';
 import { matches } from './match';
 import { serverInfo, statsz } from './replies';
 
@@ -56,10 +56,10 @@ interface Switches {
   /** Subject patterns that are never answered. */
   silent: string[];
   /** Spoils the replies to these subject patterns; of one server, or of all. */
-  spoil: { readonly pattern: string; readonly server?: string; readonly spoiler: Spoiler }[];
+  spoil: { readonly pattern: string; readonly server?: string; readonly spoiler: ReplyCorrupter }[];
 }
 
-interface Client {
+interface ScriptedClient {
   readonly socket: WebSocket;
   readonly listener: number;
   readonly subscriptions: Map<string, string>;
@@ -77,7 +77,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     spoil: [],
   };
   const requests: { subject: string; body: string; gzip: boolean }[] = [];
-  const clients = new Set<Client>();
+  const clients = new Set<ScriptedClient>();
   const frozen = new Set<number>();
   const timers = new Set<ReturnType<typeof setTimeout>>();
   let sent = 0;
@@ -87,7 +87,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
   );
 
   function accept(socket: WebSocket, listener: number): void {
-    const client: Client = { socket, listener, subscriptions: new Map(), user: '' };
+    const client: ScriptedClient = { socket, listener, subscriptions: new Map(), user: '' };
     const parser = new ClientParser();
     clients.add(client);
     socket.on('close', () => clients.delete(client));
@@ -119,7 +119,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     };
   }
 
-  function handle(client: Client, command: ClientCommand): void {
+  function handle(client: ScriptedClient, command: ClientCommand): void {
     switch (command.kind) {
       case 'connect': {
         connect(client, command.options);
@@ -149,7 +149,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     }
   }
 
-  function connect(client: Client, fields: ConnectFields): void {
+  function connect(client: ScriptedClient, fields: ConnectFields): void {
     const { login } = options;
     client.user = fields.user ?? '';
     if (!login || (fields.user === login.user && fields.pass === login.password)) return;
@@ -157,7 +157,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     client.socket.close(1008, 'Authentication Failure');
   }
 
-  function published(client: Client, { subject, reply, headers, body }: ClientCommand & { kind: 'pub' }): void {
+  function published(client: ScriptedClient, { subject, reply, headers, body }: ClientCommand & { kind: 'pub' }): void {
     if (refuses(switches.denyPublish, subject)) {
       violation(client, 'Publish', subject);
       return;
@@ -176,7 +176,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     timers.add(timer);
   }
 
-  function respond(client: Client, subject: string, reply: string, body: string, gzip: boolean): void {
+  function respond(client: ScriptedClient, subject: string, reply: string, body: string, gzip: boolean): void {
     const account = options.account ?? cluster.systemAccount;
     const asker = { user: client.user, account, server: connectedNode(client.listener)?.id };
     const events: ScriptedEvent[] = [];
@@ -206,7 +206,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     for (const client of clients) deliver(client, event.subject, payload, '');
   }
 
-  function deliver(client: Client, subject: string, payload: Buffer, headers: string): void {
+  function deliver(client: ScriptedClient, subject: string, payload: Buffer, headers: string): void {
     for (const [sid, pattern] of client.subscriptions) {
       if (!matches(pattern, subject)) continue;
       const head = headers
@@ -216,11 +216,11 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     }
   }
 
-  function violation(client: Client, what: string, subject: string): void {
+  function violation(client: ScriptedClient, what: string, subject: string): void {
     write(client, `-ERR 'Permissions Violation for ${what} to "${subject}"'\r\n`);
   }
 
-  function write(client: Client, data: string | Buffer): void {
+  function write(client: ScriptedClient, data: string | Buffer): void {
     if (frozen.has(client.listener)) return;
     const bytes = typeof data === 'string' ? Buffer.from(data) : data;
     const size = options.frameBytes ?? Math.max(bytes.length, 1);

@@ -6,10 +6,10 @@ import { serverName } from '../../domain/base/ids';
 import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { ConsequenceBar } from './consequence-bar';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 function show(fixture: FixtureName, names: readonly string[], loaded = true) {

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { domainName, serverName } from '../../domain/base/ids';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import type { Translate } from '../../ui/translate';
 import { resilienceWords } from './resilience-words';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 type Known = Parameters<typeof resilienceWords>[1];

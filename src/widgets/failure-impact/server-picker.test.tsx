@@ -7,11 +7,11 @@ import { serverName, type ServerName } from '../../domain/base/ids';
 import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { ConsequenceLines } from './consequence-lines';
 import { ServerPicker } from './server-picker';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 function Picker() {

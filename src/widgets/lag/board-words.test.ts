@@ -4,14 +4,14 @@ import { LagHistory } from '../../domain/cluster/lag/history';
 import type { LagBoard } from '../../domain/cluster/lag/lag-model';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { Replay } from '../../testing/replay';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { boardMarks, boardWords, historyNote } from './board-words';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 const healthy = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { lastSeq: 10_000 });

@@ -8,7 +8,7 @@ import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { aCluster, type TestCluster } from '../../testing/builders';
 import { fixtureNow, modelFixture } from '../../testing/model-fixtures';
 import { modelOf } from '../../testing/replay';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { MetaDrawing } from './drawing';
 
 beforeAll(async () => {
@@ -20,7 +20,7 @@ beforeAll(async () => {
       disconnect() {}
     },
   );
-  await speakEnglish();
+  await loadEnglishMessages();
 });
 afterEach(cleanup);
 

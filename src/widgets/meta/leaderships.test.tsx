@@ -4,13 +4,13 @@ import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
 import type { LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { at, peerOf } from '../../testing/builders';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { MetaLeaderships } from './leaderships';
 import { MetaTimeline } from './timeline';
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: at(100_000) });
-  await speakEnglish();
+  await loadEnglishMessages();
 });
 afterEach(cleanup);
 

@@ -5,13 +5,13 @@ import { explain } from '../../domain/cluster/placement/explain';
 import { placementRow } from '../../domain/cluster/placement/row';
 import type { ReportedStreamConfig } from '../../domain/replies/jsz';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import type { Translate } from '../../ui/translate';
 import { explanationWords } from './explanation-words';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 const model = oneStream(['n1', 'n2', 'n3']);

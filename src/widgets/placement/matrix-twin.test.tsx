@@ -5,13 +5,13 @@ import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { arrange } from '../../domain/cluster/placement/arrange';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
-import { speakEnglish } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/words';
 import { linesOf } from './matrix-lines';
 import { MatrixTwin } from './matrix-twin';
 import { spotOn } from './spot';
 import { useMatrixWords } from './use-matrix-words';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 function twin(name: FixtureName, server?: string) {

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { at, peerOf } from '../../testing/builders';
 import { aLane, aPosition, aRaftLog, type LaneSpec } from '../../testing/lanes';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import { formatClock } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { laneMarks } from './lane-marks';
@@ -19,7 +19,7 @@ import {
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 const asOf = at(0);

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { TestTopology } from '../../testing/topology';
-import { englishWords } from '../../testing/words';
+import { englishTranslator } from '../../testing/words';
 import { formatRtt, linkMarks, linkText, linkWords, type LinkWords } from './link-words';
 
 let words: LinkWords;
 beforeAll(async () => {
-  words = linkWords(await englishWords());
+  words = linkWords(await englishTranslator());
 });
 
 const three = new TestTopology().mesh('C1', ['n1', 'n2', 'n3']);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Watched } from '../../../testing/arbitrary';
+import type { PolledScenario } from '../../../testing/arbitrary';
 import { live } from '../../../testing/builders';
 import { test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
-import { histories, isUp, isWhole, leaderOf, serverNames } from '../../../testing/truth';
+import { histories, isReplicaInSync, isUp, leaderOf, serverNames } from '../../../testing/truth';
 import { domainName, serverName } from '../../base/ids';
 import { evacuationClusterOf } from '../evacuation/evacuation';
 import type { ChecklistStep } from './checklist';
@@ -14,7 +14,7 @@ const hub = domainName('');
 const always = () => true;
 /** Enough that each has its turn. */
 const many = { numRuns: 300 };
-const seen = ({ polls }: Watched, upTo = polls.length) =>
+const seen = ({ polls }: PolledScenario, upTo = polls.length) =>
   evacuationClusterOf(modelOf([live(), ...polls.slice(0, upTo).flat()], (upTo - 1) * 2000 + 200));
 const isOpen = (steps: readonly ChecklistStep[], id: ChecklistStep['id']) =>
   steps.some((step) => step.id === id && step.state === 'open');
@@ -30,7 +30,7 @@ describe('whatever happens to a cluster', () => {
       const { current, steps, ended } = rollingRestart(seen(history), hub, since, always);
       const { cluster: one } = history;
       const isAllWhole = one.streams.every(
-        (stream) => leaderOf(one, stream) !== null && stream.on.every((name) => isWhole(one, stream, name)),
+        (stream) => leaderOf(one, stream) !== null && stream.on.every((name) => isReplicaInSync(one, stream, name)),
       );
       if (ended) expect([isAllWhole, serverNames.every((name) => isUp(one, name))]).toEqual([true, true]);
       if (!isOpen(steps, 'stop') || current === null) return;

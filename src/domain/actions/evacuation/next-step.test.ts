@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, type TestCluster } from '../../../testing/builders';
-import { aRun, changed, evacuationIn, evacuationOf, type Known } from '../../../testing/evacuate';
+import { aRun, changed, evacuationIn, evacuationOf, type EvacuationFixture } from '../../../testing/evacuate';
 import { fc, test, tries } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName, type StreamKey } from '../../base/ids';
@@ -12,8 +12,8 @@ const five = ['A', 'B', 'C'].reduce<TestCluster>(
   (cluster, name) => cluster.withStream(name, ['n1', 'n2', 'n3'], { config: true, leader: 'n2' }),
   aCluster().withServers('n2', 'n1', 'n3', 'n4', 'n5').withMetaLeader('n2'),
 );
-const step = (known: Known, run: EvacuationRun = aRun()) => nextStep(known.cluster, known, run);
-const within = (known: Known, cluster: EvacuationCluster, run = aRun()) => nextStep(cluster, known, run);
+const step = (known: EvacuationFixture, run: EvacuationRun = aRun()) => nextStep(known.cluster, known, run);
+const within = (known: EvacuationFixture, cluster: EvacuationCluster, run = aRun()) => nextStep(cluster, known, run);
 
 describe('the next step of an evacuation', () => {
   it('begins two moves at most, and the next when one of them is done', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Watched } from '../../../testing/arbitrary';
+import type { PolledScenario } from '../../../testing/arbitrary';
 import { at, live, type StreamSpec, type TestCluster } from '../../../testing/builders';
 import { test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
-import { histories, isUp, isWhole, leaderOf, serverNames as names } from '../../../testing/truth';
+import { histories, isReplicaInSync, isUp, leaderOf, serverNames as names } from '../../../testing/truth';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
@@ -19,7 +19,7 @@ const domain = domainName('');
 const majority = (of: number) => Math.floor(of / 2) + 1;
 
 /** Is it permitted, at the end of a history? */
-function judge({ polls }: Watched) {
+function judge({ polls }: PolledScenario) {
   const ms = (polls.length - 1) * 2000 + 200;
   const model = modelOf([live(), ...polls.flat()], ms);
   return (command: Command, looked: PreflightResult = noPreflightResult): boolean => {
@@ -57,7 +57,7 @@ describe('whatever happens to a cluster', () => {
           expect(stream.on).toContain(server);
           expect(isUp(one, server)).toBe(false);
           expect(othersOf(stream, server).length).toBeGreaterThan(0);
-          expect(othersOf(stream, server).every((other) => isWhole(one, stream, other))).toBe(true);
+          expect(othersOf(stream, server).every((other) => isReplicaInSync(one, stream, other))).toBe(true);
           expect(leaderOf(one, stream)).not.toBeNull();
           expect(sparesOf(one, stream)).not.toEqual([]);
         }
@@ -111,7 +111,7 @@ describe('whatever happens to a cluster', () => {
           if (!allowed(command.kind, may(command, looked))) continue;
           const kept = replicas === 1 ? [leaderOf(one, stream) ?? ''] : stream.on;
           expect(leaderOf(one, stream)).not.toBeNull();
-          expect(kept.every((name) => isWhole(one, stream, name))).toBe(true);
+          expect(kept.every((name) => isReplicaInSync(one, stream, name))).toBe(true);
           expect(replicas).not.toBe(stream.replicas);
           expect(replicas).toBeGreaterThan(0);
           expect(replicas - stream.on.length).toBeLessThanOrEqual(sparesOf(one, stream).length);
@@ -161,7 +161,7 @@ describe('whatever happens to a cluster', () => {
         if (!allowed(command.kind, may(command))) continue;
         expect(isUp(one, server)).toBe(true);
         for (const stream of one.streams.filter(({ on }) => on.includes(server))) {
-          expect(stream.on.every((name) => isWhole(one, stream, name))).toBe(true);
+          expect(stream.on.every((name) => isReplicaInSync(one, stream, name))).toBe(true);
           expect(leaderOf(one, stream)).not.toBeNull();
           expect(sparesOf(one, stream)).not.toEqual([]);
         }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { hostileNames } from '../../../testing/asset-config/hostile-texts';
-import { readByTool, toolCommand, toolWords } from '../../../testing/tool-words';
+import { natsCliCommand, parseCliArguments, shellArguments } from '../../../testing/tool-words';
 import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import type { Command } from '../commands/command';
@@ -37,25 +37,27 @@ function commandsOf(name: string): readonly (readonly [Command, readonly string[
 describe('the command for the nats tool reaches it with its names, and nothing else runs', () => {
   it.each(hostileNames)('%j', (name) => {
     for (const [command, names] of commandsOf(name)) {
-      const text = toolCommand(name, command);
+      const text = natsCliCommand(name, command);
       // Pasted, a control character acts on the terminal before a shell reads it.
       expect(text).not.toMatch(/\p{Cc}/u);
       for (const shell of ['sh', 'bash'] as const)
-        expect(readByTool(toolWords(text, shell)).names, text).toEqual(expect.arrayContaining([...names]));
+        expect(parseCliArguments(shellArguments(text, shell)).names, text).toEqual(expect.arrayContaining([...names]));
     }
   });
 
   it('names the domain, where a stream of the same name in another one would be meant without', () => {
     const stream = streamKey(domainName('hub'), accountId('APP'), streamName('S'));
     const consumer = consumerKey(stream, consumerName('C'));
-    expect(toolCommand('S', { kind: 'streamDelete', stream })).toBe('nats --js-domain=hub stream rm S --force');
-    expect(toolCommand('S', { kind: 'consumerDelete', consumer })).toBe('nats --js-domain=hub consumer rm S C --force');
-    expect(toolCommand('S', { kind: 'messageDelete', stream, sequence: 7, erase: false })).toContain(
+    expect(natsCliCommand('S', { kind: 'streamDelete', stream })).toBe('nats --js-domain=hub stream rm S --force');
+    expect(natsCliCommand('S', { kind: 'consumerDelete', consumer })).toBe(
+      'nats --js-domain=hub consumer rm S C --force',
+    );
+    expect(natsCliCommand('S', { kind: 'messageDelete', stream, sequence: 7, erase: false })).toContain(
       `nats request '$JS.hub.API.STREAM.MSG.DELETE.S' `,
     );
   });
 
   it('is none where no argument can hold a name', () => {
-    for (const [command] of commandsOf('a\0b')) expect(toolCommand('a\0b', command)).toBe('');
+    for (const [command] of commandsOf('a\0b')) expect(natsCliCommand('a\0b', command)).toBe('');
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { watched, type Watched } from '../../../testing/arbitrary';
+import { anyScenario, type PolledScenario } from '../../../testing/arbitrary';
 import { aCluster, at, live, peerOf, type TestCluster } from '../../../testing/builders';
 import { fc, test } from '../../../testing/property';
 import { fold, modelOf, Replay } from '../../../testing/replay';
@@ -13,7 +13,7 @@ const isReplicated = ({ group, configuredReplicas: replicas }: StreamModel) =>
   group.quorum.of > 1 || (replicas ?? 1) > 1;
 
 /** The model after a history, and a way to see it once one more server is dead. */
-function endOf({ polls, cluster }: Watched) {
+function endOf({ polls, cluster }: PolledScenario) {
   const replay = new Replay();
   polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
   const ms = polls.length * 2_000;
@@ -38,7 +38,7 @@ function countLost(
 }
 
 describe('the cost of the next loss', () => {
-  test.prop([watched])('is what really stops when that one server is lost', (history) => {
+  test.prop([anyScenario])('is what really stops when that one server is lost', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const told = new Map(model.summary.nextLoss.map(({ server, stops }) => [server, stops]));
@@ -49,7 +49,7 @@ describe('the cost of the next loss', () => {
     for (const name of told.keys()) expect(up).toContain(name);
   });
 
-  test.prop([watched])('of single copies is the number of streams that then nobody has', (history) => {
+  test.prop([anyScenario])('of single copies is the number of streams that then nobody has', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const told = new Map(model.summary.single.map(({ server, streams }) => [server, streams]));
@@ -64,7 +64,7 @@ describe('the cost of the next loss', () => {
     }
   });
 
-  test.prop([watched])('of the meta group names exactly those without whom it has no quorum', (history) => {
+  test.prop([anyScenario])('of the meta group names exactly those without whom it has no quorum', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const has = ({ metas }: ClusterModel) =>
@@ -73,7 +73,7 @@ describe('the cost of the next loss', () => {
       expect([name, model.summary.metaNextLoss.includes(name)]).toEqual([name, has(model) && !has(without(name))]);
   });
 
-  test.prop([watched])('spares the streams that survive the loss of any one server, and no others', (history) => {
+  test.prop([anyScenario])('spares the streams that survive the loss of any one server, and no others', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const after = up.map(without);
@@ -91,7 +91,7 @@ describe('the cost of the next loss', () => {
 });
 
 describe('the counts of the headline', () => {
-  test.prop([watched])('are the counts of the rows', (history) => {
+  test.prop([anyScenario])('are the counts of the rows', (history) => {
     const { model } = endOf(history);
     const rows = [...model.streams.values()];
     const withHealth = (health: StreamModel['health']) => rows.filter((row) => row.health === health).length;
@@ -107,7 +107,7 @@ describe('the counts of the headline', () => {
     });
   });
 
-  test.prop([watched])(
+  test.prop([anyScenario])(
     'put every replicated stream into one of three: survives, does not, cannot be said',
     (history) => {
       const { replicated, surviveOne, uncertain } = endOf(history).model.summary;
@@ -116,7 +116,7 @@ describe('the counts of the headline', () => {
     },
   );
 
-  test.prop([watched])('name each server as answering, silent or unheard, once', (history) => {
+  test.prop([anyScenario])('name each server as answering, silent or unheard, once', (history) => {
     const { servers, summary } = endOf(history).model;
     const answering = [...servers.values()].filter(({ presence }) => presence.kind === 'answering');
     const named = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { fc, test } from '../../../testing/property';
-import { raftNode, raftWordOf } from '../../../testing/raft-log';
+import { raftNode, raftzObservation } from '../../../testing/raft-log';
 import { fold } from '../../../testing/replay';
 import { accountId, serverName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
@@ -9,7 +9,7 @@ import { maxRaftReports, raftKey } from './raft-reports';
 
 const cluster = aCluster().withServers('n1', 'n2');
 const word = (server: string, ms: number, stream: string, committed = ms): Observation =>
-  raftWordOf(cluster, server, ms, raftNode(server, stream, { committed }));
+  raftzObservation(cluster, server, ms, raftNode(server, stream, { committed }));
 const keyOf = (stream: string) => raftKey(accountId('APP'), `S-R3F-${stream}`);
 
 describe('words on Raft groups', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { watched } from '../../../testing/arbitrary';
+import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
 import { fc, test, tries } from '../../../testing/property';
 import { fold, modelOf, Replay } from '../../../testing/replay';
-import { rowsOf, smallestStoppingSets, subsetsUpTo, wide } from '../../../testing/what-if';
+import { anyLargeCluster, rowsOf, smallestStoppingSets, subsetsUpTo } from '../../../testing/what-if';
 import type { ServerName } from '../../base/ids';
 import { advanceModel, initialModelState } from '../assembly/model-state';
 import { emptyInventory } from '../inventory/inventory';
@@ -61,7 +61,7 @@ function settled(cluster: TestCluster, whole: TestCluster): FailureImpactCluster
 }
 
 describe('the smallest sets that stop something', () => {
-  test.prop([watched], tries(1_000))(
+  test.prop([anyScenario], tries(1_000))(
     'are those that trying all sets of up to three finds, after whatever happened',
     ({ polls }) => {
       const replay = new Replay();
@@ -71,7 +71,7 @@ describe('the smallest sets that stop something', () => {
     240_000,
   );
 
-  test.prop([wide], tries(1_000))(
+  test.prop([anyLargeCluster], tries(1_000))(
     'are those that trying all sets of up to three finds, in clusters of up to eight',
     (cluster) => {
       const whole = cluster.up.length === 0 ? cluster : revived(cluster);
@@ -80,7 +80,7 @@ describe('the smallest sets that stop something', () => {
     240_000,
   );
 
-  test.prop([wide, fc.integer({ min: 1, max: 6 })])(
+  test.prop([anyLargeCluster, fc.integer({ min: 1, max: 6 })])(
     'are the first of them all, however few are asked for',
     (cluster, most) => {
       const rows = rowsOf(modelOf(cluster.poll(0), 500));
@@ -91,7 +91,7 @@ describe('the smallest sets that stop something', () => {
     },
   );
 
-  test.prop([wide])('come by size, then by how many streams they stop', (cluster) => {
+  test.prop([anyLargeCluster])('come by size, then by how many streams they stop', (cluster) => {
     const { sets } = smallestStoppingSets(rowsOf(modelOf(cluster.poll(0), 500)), all);
     const order = sets.map(({ servers, streams }) => [servers.length, -streams.length] as const);
     expect(order).toEqual(order.toSorted((a, b) => a[0] - b[0] || a[1] - b[1]));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { watched } from '../../../testing/arbitrary';
+import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, aConsumer, at, live, type TestCluster } from '../../../testing/builders';
 import { fc, test, tries } from '../../../testing/property';
 import { fold, modelOf, Replay } from '../../../testing/replay';
@@ -16,7 +16,7 @@ const servers = (...list: readonly string[]) => list.map(serverName);
 const works = ({ group: { quorum } }: Pick<StreamModel, 'group'>) => quorum.have !== null && quorum.have >= quorum.need;
 
 describe('the consequence of a loss', () => {
-  test.prop([watched], tries(1_000))(
+  test.prop([anyScenario], tries(1_000))(
     'is what the console says once these servers really are lost, for each set of up to three',
     ({ polls, cluster }) => {
       const replay = new Replay();
@@ -51,7 +51,7 @@ describe('the consequence of a loss', () => {
     240_000,
   );
 
-  test.prop([watched, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'])])(
+  test.prop([anyScenario, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'])])(
     'puts each stream where it belongs, and none in two of: goes on, stops, stopped already, not known',
     ({ polls }, lost) => {
       const cluster = rowsOf(modelOf(polls.flat(), polls.length * 2_000));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { watched } from '../../../testing/arbitrary';
+import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
 import { historyOf, pairsOf, valueAt } from '../../../testing/lag';
 import { fc, test, tries } from '../../../testing/property';
@@ -282,36 +282,39 @@ function copiesIn(models: readonly ClusterModel[]) {
 }
 
 describe('whatever happens to a cluster', () => {
-  test.prop([watched], tries(150))('reading gives what was recorded, and what was not known is a gap', ({ polls }) => {
-    const watcher = new Watcher();
-    const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
-    const last = models.at(-1);
-    if (!last) return;
-    for (const { stream, server, store } of copiesIn(models)) {
-      const read = readSeries(watcher.history, stream, server);
-      const values = models.map((model) => {
-        const copy = model.streams.get(stream.key)?.replicas.find((other) => other.server === server);
-        return copy ? lagValueOf(copy.store) : gap;
-      });
-      // A gap may last longer than the silence, until the server says something newer; nothing else may differ.
-      const said = valueAt(read, last.now) ?? gap;
-      if (said !== gap) expect(said).toBe(lagValueOf(store));
-      if (lagValueOf(store) === gap) expect(said).toBe(gap);
-      for (const [index, model] of models.entries()) {
-        const known = values[index] ?? gap;
-        const next = values[index + 1] ?? known;
-        // Up to the next picture, which may tell of a moment before it.
-        for (const moment of [model.now + 1, model.now + 999, model.now + 1_899]) {
-          if (moment > last.now) continue;
-          expect([known, next, gap], `${stream.name} on ${server} at ${String(moment - at(0))}`).toContain(
-            valueAt(read, moment) ?? gap,
-          );
+  test.prop([anyScenario], tries(150))(
+    'reading gives what was recorded, and what was not known is a gap',
+    ({ polls }) => {
+      const watcher = new Watcher();
+      const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
+      const last = models.at(-1);
+      if (!last) return;
+      for (const { stream, server, store } of copiesIn(models)) {
+        const read = readSeries(watcher.history, stream, server);
+        const values = models.map((model) => {
+          const copy = model.streams.get(stream.key)?.replicas.find((other) => other.server === server);
+          return copy ? lagValueOf(copy.store) : gap;
+        });
+        // A gap may last longer than the silence, until the server says something newer; nothing else may differ.
+        const said = valueAt(read, last.now) ?? gap;
+        if (said !== gap) expect(said).toBe(lagValueOf(store));
+        if (lagValueOf(store) === gap) expect(said).toBe(gap);
+        for (const [index, model] of models.entries()) {
+          const known = values[index] ?? gap;
+          const next = values[index + 1] ?? known;
+          // Up to the next picture, which may tell of a moment before it.
+          for (const moment of [model.now + 1, model.now + 999, model.now + 1_899]) {
+            if (moment > last.now) continue;
+            expect([known, next, gap], `${stream.name} on ${server} at ${String(moment - at(0))}`).toContain(
+              valueAt(read, moment) ?? gap,
+            );
+          }
         }
       }
-    }
-  });
+    },
+  );
 
-  test.prop([watched], tries(150))(
+  test.prop([anyScenario], tries(150))(
     'copies of which nothing is known twice in a row have a gap in between',
     ({ polls }) => {
       const watcher = new Watcher();
@@ -329,7 +332,7 @@ describe('whatever happens to a cluster', () => {
     },
   );
 
-  test.prop([watched, fc.integer({ min: 400, max: 3_000 })], tries(60))(
+  test.prop([anyScenario, fc.integer({ min: 400, max: 3_000 })], tries(60))(
     'a small memory is kept, and what it dropped is no copy that was complete',
     ({ polls }, budget) => {
       const history = new LagHistory(budget);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { watched } from '../../../testing/arbitrary';
+import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, type TestCluster } from '../../../testing/builders';
 import { test, tries } from '../../../testing/property';
 import { modelOf, Replay } from '../../../testing/replay';
-import { rowsOf, subsetsUpTo, wide } from '../../../testing/what-if';
+import { anyLargeCluster, rowsOf, subsetsUpTo } from '../../../testing/what-if';
 import { clusterName, type ServerName } from '../../base/ids';
 import { failureImpactOf, type FailureImpactCluster } from '../failure-impact/failure-impact';
 import type { ServerModel } from './cluster-model';
@@ -31,7 +31,7 @@ function expectBruteForce(cluster: FailureImpactCluster) {
 }
 
 describe('what a cluster survives', () => {
-  test.prop([watched], tries(1_000))(
+  test.prop([anyScenario], tries(1_000))(
     'is the loss of any so many servers, and not of one more, after whatever happened',
     ({ polls }) => {
       const replay = new Replay();
@@ -41,7 +41,7 @@ describe('what a cluster survives', () => {
     240_000,
   );
 
-  test.prop([wide])('is the loss of any so many servers in clusters of up to eight', (cluster) => {
+  test.prop([anyLargeCluster])('is the loss of any so many servers in clusters of up to eight', (cluster) => {
     expectBruteForce(rowsOf(modelOf(cluster.poll(0), 500)));
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { watched } from '../../../testing/arbitrary';
+import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, peerRow } from '../../../testing/builders';
 import { modelFixture } from '../../../testing/model-fixtures';
-import { oneStream, placed, theStream, withCopy } from '../../../testing/placement';
+import { oneStream, placed, theStream, withChangedReplica } from '../../../testing/placement';
 import { test } from '../../../testing/property';
 import { modelOf, Replay, streamIn } from '../../../testing/replay';
 import { serverName } from '../../base/ids';
@@ -32,13 +32,13 @@ describe('the cells of a stream', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
     const behind = { mark: 'busy', store: { kind: 'behind', messages: 1_204, catchUp: null } } as const;
     const gaining = { ...behind, store: { ...behind.store, catchUp: { share: 0.97, rate: 410, left: 3_000 } } };
-    expect(read(streamCells(withCopy(stream, 'n2', behind), none))).toContain('n2 behind');
-    expect(read(streamCells(withCopy(stream, 'n2', gaining), none))).toContain('n2 catchingUp');
+    expect(read(streamCells(withChangedReplica(stream, 'n2', behind), none))).toContain('n2 behind');
+    expect(read(streamCells(withChangedReplica(stream, 'n2', gaining), none))).toContain('n2 catchingUp');
   });
 
   it('take a few messages that are under way for no lag', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
-    const busy = withCopy(stream, 'n2', { store: { kind: 'behind', messages: 3, catchUp: null } });
+    const busy = withChangedReplica(stream, 'n2', { store: { kind: 'behind', messages: 3, catchUp: null } });
     expect(read(streamCells(busy, none))).toContain('n2 follower');
   });
 
@@ -72,20 +72,27 @@ describe('the cells of a stream', () => {
 
   it('leave out members that nobody knows the name of', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
-    expect(read(streamCells(withCopy(stream, 'n2', { server: null }), none))).toHaveLength(2);
+    expect(read(streamCells(withChangedReplica(stream, 'n2', { server: null }), none))).toHaveLength(2);
   });
 
-  test.prop([watched])('are never drawn as well where the server does not answer, whatever happened', ({ polls }) => {
-    const replay = new Replay();
-    polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
-    const { rows, servers } = placed(replay.model);
-    const answering = new Set(servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name));
-    for (const { cells } of rows)
-      for (const { server, state } of cells)
-        expect(answering.has(server) ? !['silent'].includes(state) : ['silent', 'unknown'].includes(state)).toBe(true);
-  });
+  test.prop([anyScenario])(
+    'are never drawn as well where the server does not answer, whatever happened',
+    ({ polls }) => {
+      const replay = new Replay();
+      polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
+      const { rows, servers } = placed(replay.model);
+      const answering = new Set(
+        servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name),
+      );
+      for (const { cells } of rows)
+        for (const { server, state } of cells)
+          expect(answering.has(server) ? !['silent'].includes(state) : ['silent', 'unknown'].includes(state)).toBe(
+            true,
+          );
+    },
+  );
 
-  test.prop([watched])('have at most one leader, which is the one the stream names', ({ polls }) => {
+  test.prop([anyScenario])('have at most one leader, which is the one the stream names', ({ polls }) => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     for (const { cells, leader } of placed(replay.model).rows) {

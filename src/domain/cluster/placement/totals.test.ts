@@ -4,7 +4,7 @@ import { modelFixture } from '../../../testing/model-fixtures';
 import { placed, serversWith } from '../../../testing/placement';
 import { test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
-import { wide } from '../../../testing/what-if';
+import { anyLargeCluster } from '../../../testing/what-if';
 import { holdersOf, placementColumns } from './columns';
 import { columnTotals, holdingsOf, measured, skewed, skewOf } from './totals';
 
@@ -38,7 +38,7 @@ describe('totals of a column', () => {
     expect(totalsOf(model).map((totals) => measured(totals, 'copies'))).toEqual(Array(5).fill(null));
   });
 
-  test.prop([wide])('add up to the copies and leaders of all rows', (cluster) => {
+  test.prop([anyLargeCluster])('add up to the copies and leaders of all rows', (cluster) => {
     const { rows, columns } = placed(modelOf(cluster.poll(0), 500));
     const totals = columnTotals(holdingsOf(rows), columns);
     const sum = (of: (one: (typeof totals)[number]) => number | null) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, peerOf, type StreamSpec, type TestCluster } from '../../../testing/builders';
-import { raftNode, raftPeer, raftWordOf } from '../../../testing/raft-log';
+import { raftNode, raftPeer, raftzObservation } from '../../../testing/raft-log';
 import { fold } from '../../../testing/replay';
 import type { Count } from '../../base/count';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
@@ -33,8 +33,8 @@ function raftWords(of: TestCluster, ms: number, { confirmed, leader, followers }
   );
   return of.up.map((name) =>
     name === 'n2'
-      ? raftWordOf(of, name, ms, raftNode(name, 'S', { state: 'leader', peers, ...leader }))
-      : raftWordOf(of, name, ms, raftNode(name, 'S', followers)),
+      ? raftzObservation(of, name, ms, raftNode(name, 'S', { state: 'leader', peers, ...leader }))
+      : raftzObservation(of, name, ms, raftNode(name, 'S', followers)),
   );
 }
 

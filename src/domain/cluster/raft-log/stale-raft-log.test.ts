@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { aCluster, at, live } from '../../../testing/builders';
-import { raftNode, raftPeer, raftWordOf } from '../../../testing/raft-log';
+import { raftNode, raftPeer, raftzObservation } from '../../../testing/raft-log';
 import { fold } from '../../../testing/replay';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
 import { assemble } from '../assembly/assemble';
@@ -13,7 +13,10 @@ it('while nobody keeps a log up to date, positions stay and no word is left on h
     .withServers('n1', 'n2', 'n3')
     .withStream('S', ['n1', 'n2', 'n3'], { positions: { n2: 40 }, rows: { n2: { lag: 30, current: false } } });
   const leader = raftNode('n1', 'S', { state: 'leader', peers: [raftPeer('n2', 30), raftPeer('n3', 60)] });
-  const words = [raftWordOf(cluster, 'n1', 100, leader), raftWordOf(cluster, 'n2', 100, raftNode('n2', 'S'))];
+  const words = [
+    raftzObservation(cluster, 'n1', 100, leader),
+    raftzObservation(cluster, 'n2', 100, raftNode('n2', 'S')),
+  ];
   const facts = fold([live(), ...cluster.poll(0), ...words]);
   const key = streamKey(domainName(''), accountId('APP'), streamName('S'));
   const log = assembleRaftLog(facts, assemble(facts, emptyInventory(), null, at(200)), key)!;

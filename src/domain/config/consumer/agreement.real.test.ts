@@ -2,20 +2,20 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
 import { newestLine, type Line } from '../../../../scripts/nats-server/lines.mjs';
-import { startWorld, type Answer, type World } from '../../../testing/asset-config/cluster';
+import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
 import { blamedConsumerFields } from '../../../testing/asset-config/consumer-blame';
 import { brokenConsumer, consumerBreakages } from '../../../testing/asset-config/consumer-breakages';
 import {
   accountOf,
   consumerContext,
-  consumerHomes,
-  homeNames,
-  type ConsumerTry,
-  type HomeName,
+  hostStreamNames,
+  hostStreams,
+  type ConsumerCase,
+  type HostStreamName,
 } from '../../../testing/asset-config/consumer-world';
 import { Random } from '../../../testing/asset-config/random';
 import { anyConsumer } from '../../../testing/asset-config/random-consumer';
-import type { AccountName } from '../../../testing/asset-config/stream-world';
+import type { TestbedAccount } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { jsonText } from '../schema/json-text';
 import { unsupportedFields } from '../schema/release';
@@ -34,7 +34,7 @@ const mixed = full ? 400 : 60;
 
 const rules = Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[];
 const seeded = (seed: number) => new Random(seed * 7_919 + 2);
-const all: readonly ConsumerTry[] = [
+const all: readonly ConsumerCase[] = [
   ...rules.flatMap((rule, index) =>
     Array.from({ length: times }, (_, turn) => brokenConsumer(rule, seeded(index * 10 + turn))),
   ),
@@ -60,14 +60,14 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
   const isKnown = (config: ConsumerConfig | null) => unsupportedFields(consumerFields, config, known).length === 0;
   // What a line does not know is dropped or refused by its name: see the round trip.
   const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
-  let world: World;
-  let limits: Readonly<Record<AccountName, Limits>>;
-  const results: { tried: ConsumerTry; errors: readonly ConsumerProblem[]; answer: Answer }[] = [];
+  let world: ConfigTestbed;
+  let limits: Readonly<Record<TestbedAccount, Limits>>;
+  const results: { tried: ConsumerCase; errors: readonly ConsumerProblem[]; answer: JetStreamApiResult }[] = [];
 
   beforeAll(async () => {
-    world = await startWorld(line);
-    for (const home of homeNames) {
-      const { stream, consumers } = consumerHomes[home];
+    world = await startConfigTestbed(line);
+    for (const home of hostStreamNames) {
+      const { stream, consumers } = hostStreams[home];
       await world.make(accountOf(home), 'STREAM', stream.name, streamRequest(stream));
       for (const config of consumers) await create(home, config);
     }
@@ -87,12 +87,12 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
   }, 300_000);
   afterAll(() => world.cluster.dispose());
 
-  async function create(home: HomeName, config: ConsumerConfig): Promise<void> {
+  async function create(home: HostStreamName, config: ConsumerConfig): Promise<void> {
     const place = `${home}.${nameOfConsumer(config)}`;
     await world.make(accountOf(home), 'CONSUMER', place, consumerRequest(home, config, 'create'));
   }
 
-  async function attempt({ home, config, before }: ConsumerTry): Promise<Answer> {
+  async function attempt({ home, config, before }: ConsumerCase): Promise<JetStreamApiResult> {
     if (before !== null) await create(home, before);
     // What is no token of a subject is sent in the body alone, where the server looks at it as well.
     const name = nameOfConsumer(config);

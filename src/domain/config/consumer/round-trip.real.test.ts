@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
-import { startWorld, type World } from '../../../testing/asset-config/cluster';
+import { startConfigTestbed, type ConfigTestbed } from '../../../testing/asset-config/cluster';
 import { consumerSamples, moreConsumerSamples } from '../../../testing/asset-config/consumer-samples';
-import { worldLimits } from '../../../testing/asset-config/stream-world';
+import { testbedLimits } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { draftsOf, readDrafts } from '../form/draft';
 import { supportsRelease } from '../schema/release';
@@ -21,16 +21,16 @@ const applied = { timeout: 10_000, interval: 50 };
 const typed = (config: ConsumerConfig) => readDrafts(consumerFields, draftsOf(consumerFields, config)).config;
 
 describeLines('2.10')('what is sent is what %s tells again', (line) => {
-  let world: World;
+  let world: ConfigTestbed;
   const known = parseVersion(`${line}.0`);
   const home = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });
   const serverLimits = null;
   const stream = effectiveStream(home, { version: known, find: () => null, serverLimits });
-  const context = { stream, limits: worldLimits.APP, serverLimits };
+  const context = { stream, limits: testbedLimits.APP, serverLimits };
   const effective = (config: ConsumerConfig) => effectiveConsumer(config, context);
 
   beforeAll(async () => {
-    world = await startWorld(line);
+    world = await startConfigTestbed(line);
     await world.make('APP', 'STREAM', 'HOME', streamRequest(home));
   });
   afterAll(() => world.cluster.dispose());

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { brokenConsumer, consumerBreakages } from '../../../testing/asset-config/consumer-breakages';
-import { accountOf, consumerContext, type ConsumerTry } from '../../../testing/asset-config/consumer-world';
+import { accountOf, consumerContext, type ConsumerCase } from '../../../testing/asset-config/consumer-world';
 import { Random } from '../../../testing/asset-config/random';
-import { worldLimits } from '../../../testing/asset-config/stream-world';
+import { testbedLimits } from '../../../testing/asset-config/stream-world';
 import { minute, second } from '../schema/duration';
 import { consumerConfig, type ConsumerConfig } from './fields';
 import { consumerRules, type ConsumerRule } from './rules';
 import { validateConsumer } from './validate';
 
-const problemsOf = (tried: ConsumerTry, version = '2.15.3') =>
-  validateConsumer(tried.config, consumerContext(tried, worldLimits[accountOf(tried.home)], version));
-const tryOf = (config: Partial<ConsumerConfig>, before: ConsumerConfig | null = null): ConsumerTry => ({
+const problemsOf = (tried: ConsumerCase, version = '2.15.3') =>
+  validateConsumer(tried.config, consumerContext(tried, testbedLimits[accountOf(tried.home)], version));
+const tryOf = (config: Partial<ConsumerConfig>, before: ConsumerConfig | null = null): ConsumerCase => ({
   home: 'PLAIN',
   before,
   config: consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ...config }),

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
 import { newestLine } from '../../../../scripts/nats-server/lines.mjs';
-import { startWorld, type Answer, type World } from '../../../testing/asset-config/cluster';
+import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
 import { Random } from '../../../testing/asset-config/random';
 import { anyStream, brokenStream } from '../../../testing/asset-config/random-stream';
 import { blamedStreamFields } from '../../../testing/asset-config/stream-blame';
@@ -10,9 +10,9 @@ import { streamBreakages } from '../../../testing/asset-config/stream-breakages'
 import {
   accountNames,
   contextOf,
-  worldStreams,
-  type AccountName,
-  type StreamTry,
+  testbedStreams,
+  type StreamCase,
+  type TestbedAccount,
 } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { jsonText } from '../schema/json-text';
@@ -30,7 +30,7 @@ const mixed = full ? 600 : 60;
 
 const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
 const seeded = (seed: number) => new Random(seed * 7_919 + 1);
-const all: readonly StreamTry[] = [
+const all: readonly StreamCase[] = [
   ...rules.flatMap((rule, index) =>
     Array.from({ length: times }, (_, turn) => brokenStream(rule, seeded(index * 10 + turn))),
   ),
@@ -48,14 +48,14 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
   const isKnown = (config: StreamConfig | null) => unsupportedFields(streamFields, config, known).length === 0;
   // What a line does not know is dropped or refused by its name: see the round trip.
   const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
-  let world: World;
-  let limits: Readonly<Record<AccountName, Limits>>;
+  let world: ConfigTestbed;
+  let limits: Readonly<Record<TestbedAccount, Limits>>;
   let room: PlacementScope;
-  const results: { tried: StreamTry; errors: readonly StreamProblem[]; answer: Answer }[] = [];
+  const results: { tried: StreamCase; errors: readonly StreamProblem[]; answer: JetStreamApiResult }[] = [];
 
   beforeAll(async () => {
-    world = await startWorld(line);
-    for (const account of accountNames) for (const config of worldStreams[account]) await create(account, config);
+    world = await startConfigTestbed(line);
+    for (const account of accountNames) for (const config of testbedStreams[account]) await create(account, config);
     limits = await world.limits();
     room = await world.room();
     for (const tried of tries) {
@@ -68,12 +68,12 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
   }, 300_000);
   afterAll(() => world.cluster.dispose());
 
-  async function create(account: AccountName, config: StreamConfig): Promise<void> {
+  async function create(account: TestbedAccount, config: StreamConfig): Promise<void> {
     await world.make(account, 'STREAM', config.name, streamRequest({ ...config, sealed: false }));
     if (config.sealed) await world.must(account, `STREAM.UPDATE.${config.name}`, streamRequest(config));
   }
 
-  async function attempt({ account, config, before, consumer }: StreamTry): Promise<Answer> {
+  async function attempt({ account, config, before, consumer }: StreamCase): Promise<JetStreamApiResult> {
     // What is no token of a subject is sent in the body alone, where the server looks at it as well.
     const token = /^[^\s.*>]+$/.test(config.name) ? config.name : 'X';
     if (before === null) {

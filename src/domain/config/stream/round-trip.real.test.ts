@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
-import { startWorld, type World } from '../../../testing/asset-config/cluster';
+import { startConfigTestbed, type ConfigTestbed } from '../../../testing/asset-config/cluster';
 import { moreStreamSamples, streamSamples } from '../../../testing/asset-config/stream-samples';
-import { worldStreams } from '../../../testing/asset-config/stream-world';
+import { testbedStreams } from '../../../testing/asset-config/stream-world';
 import { parseVersion } from '../../base/version';
 import { draftsOf, readDrafts } from '../form/draft';
 import type { Field } from '../schema/field';
@@ -19,15 +19,15 @@ const applied = { timeout: 10_000, interval: 50 };
 const typed = (config: StreamConfig) => readDrafts(streamFields, draftsOf(streamFields, config)).config;
 
 describeLines('2.12')('what is sent is what %s tells again', (line) => {
-  let world: World;
+  let world: ConfigTestbed;
   const first = parseVersion(`${line}.0`);
   let known = first;
-  const [, origin] = worldStreams.APP;
+  const [, origin] = testbedStreams.APP;
   const find = (name: string) => (name === 'ORIGIN' ? (origin ?? null) : null);
   const effective = (config: StreamConfig) => effectiveStream(config, { version: known, find, serverLimits: null });
 
   beforeAll(async () => {
-    world = await startWorld(line);
+    world = await startConfigTestbed(line);
     known = parseVersion(world.cluster.version);
     if (origin) await world.make('APP', 'STREAM', 'ORIGIN', streamRequest(origin));
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { source } from '../../../testing/asset-config/sources';
-import { alone, beside, errorsOf } from '../../../testing/asset-config/stream-errors';
+import { emptyStreamContext, errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
 import { parseVersion } from '../../base/version';
 import { hour, millisecond, minute, second } from '../schema/duration';
 import { streamConfig, type StreamConfig } from './fields';
@@ -66,11 +66,11 @@ describe('a name', () => {
   });
 
   it('is in use once: for the same stream that is no refusal, and for a change it is its own', () => {
-    const there = beside({ name: 'S', subjects: ['s.>'] });
+    const there = withExistingStreams({ name: 'S', subjects: ['s.>'] });
     expect(errorsOf({}, there)).toEqual([]);
     expect(errorsOf({ duplicateWindow: 2 * minute }, there)).toEqual([]);
     expect(errorsOf({ description: 'another' }, there)).toEqual(['nameInUse name']);
-    expect(errorsOf({}, beside({ name: 's' }))).toEqual([]);
+    expect(errorsOf({}, withExistingStreams({ name: 's' }))).toEqual([]);
     const edited = { config: streamConfig({ name: 'S', subjects: ['s.>'] }), members: [], consumers: [] };
     expect(errorsOf({ description: 'another' }, { ...there, edited })).toEqual([]);
     expect(errorsOf({ name: 'T' }, { edited })).toEqual(['nameChanged name']);
@@ -137,7 +137,7 @@ describe('an integer that the JSON of a server does not hold is blamed, and the 
   });
 
   it('with what would be taken', () => {
-    const [problem] = validateStream(streamConfig({ name: 'S', firstSeq: 2n ** 64n }), alone);
+    const [problem] = validateStream(streamConfig({ name: 'S', firstSeq: 2n ** 64n }), emptyStreamContext);
     expect(problem).toMatchObject({ rule: 'outOfRange', code: 10025, parameters: { least: 0n, most: uint64 } });
   });
 });
@@ -233,7 +233,7 @@ describe('what excludes what is told of both together, and of neither alone', ()
 describe('a field of a newer release', () => {
   const at = (version: string, given: Given) =>
     validateStream(streamConfig({ name: 'S', subjects: ['s.>'], ...given }), {
-      ...alone,
+      ...emptyStreamContext,
       version: parseVersion(version),
     })
       .filter(({ rule }) => rule === 'notSupported')

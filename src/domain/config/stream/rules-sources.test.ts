@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { source } from '../../../testing/asset-config/sources';
-import { beside, errorsOf } from '../../../testing/asset-config/stream-errors';
+import { errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
 import type { StreamContext } from './context';
 import type { StreamConfig } from './fields';
 import type { StreamSourceConfig } from './source-fields';
@@ -49,7 +49,7 @@ describe('the stream that is copied', () => {
     ['unlimited', 1, true],
     [1, -1, true],
   ] as const)('with messages of %s bytes is copied by one with %s: %s', (theirs, own, isGood) => {
-    const there = beside({ name: 'A', subjects: ['a'], maxMsgSize: theirs });
+    const there = withExistingStreams({ name: 'A', subjects: ['a'], maxMsgSize: theirs });
     const said = (rule: string, at: string) => (isGood ? [] : [`${rule} maxMsgSize ${at}`]);
     expect(asMirror({}, { maxMsgSize: own }, there)).toEqual(said('mirrorMessageSize', 'mirror.name'));
     expect(asSource({}, { maxMsgSize: own }, there)).toEqual(said('sourceMessageSize', 'sources.1.name'));
@@ -226,7 +226,7 @@ describe('a prefix of elsewhere', () => {
   });
 
   it('must not deliver into what a source of this account takes in', () => {
-    const there = beside({ name: 'B', subjects: ['to.>'] });
+    const there = withExistingStreams({ name: 'B', subjects: ['to.>'] });
     const overlap = ['externalDeliverOverlaps sources.0.external.deliver'];
     expect(at('hub.api', 'to', there, [source({ name: 'B' })])).toEqual(overlap);
     expect(at('hub.api', 'from', there, [source({ name: 'B' })])).toEqual([]);
@@ -245,16 +245,20 @@ describe('a circle', () => {
   it('is found through any number of streams, and blamed on the first step', () => {
     expect(asMirror({ name: 'S' })).toEqual(circle('mirror'));
     expect(asSource({ name: 'S' })).toEqual(circle('sources.1'));
-    expect(asSource({}, {}, beside(copies('A', 'S')))).toEqual(circle('sources.1'));
-    expect(asMirror({}, {}, beside(copies('A', 'B'), copies('B', 'C'), copies('C', 'S')))).toEqual(circle('mirror'));
-    expect(asMirror({}, {}, beside({ name: 'A', mirror: source({ name: 'S' }) }))).toEqual(circle('mirror'));
+    expect(asSource({}, {}, withExistingStreams(copies('A', 'S')))).toEqual(circle('sources.1'));
+    expect(asMirror({}, {}, withExistingStreams(copies('A', 'B'), copies('B', 'C'), copies('C', 'S')))).toEqual(
+      circle('mirror'),
+    );
+    expect(asMirror({}, {}, withExistingStreams({ name: 'A', mirror: source({ name: 'S' }) }))).toEqual(
+      circle('mirror'),
+    );
   });
 
   it('is none where the filter lets nothing through, or the stream is of elsewhere', () => {
     const external = { api: 'hub.api', deliver: '' };
     expect(asSource({ name: 'S', external })).toEqual([]);
-    expect(asSource({}, {}, beside(copies('A', 'S', 'x.>')))).toEqual([]);
-    expect(asSource({}, {}, beside(copies('A', 'S', 'A.x')))).toEqual(circle('sources.1'));
-    expect(asSource({}, {}, beside(copies('A', 'B'), copies('B', 'C')))).toEqual([]);
+    expect(asSource({}, {}, withExistingStreams(copies('A', 'S', 'x.>')))).toEqual([]);
+    expect(asSource({}, {}, withExistingStreams(copies('A', 'S', 'A.x')))).toEqual(circle('sources.1'));
+    expect(asSource({}, {}, withExistingStreams(copies('A', 'B'), copies('B', 'C')))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { anyText } from '../../../testing/asset-config/any-config';
-import { beside, errorsOf } from '../../../testing/asset-config/stream-errors';
+import { errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
 import { fc, test } from '../../../testing/property';
 import { isSubject } from '../schema/subjects';
 import { streamConfig } from './fields';
@@ -42,13 +42,17 @@ describe('subjects', () => {
   );
 
   it('left out are the name, which must be apart from others, too', () => {
-    const there = beside({ name: 'OTHER', subjects: ['S'] });
+    const there = withExistingStreams({ name: 'OTHER', subjects: ['S'] });
     expect(errorsOf({ subjects: [] }, there)).toEqual(['subjectsOverlapStream subjects.0']);
     expect(errorsOf({ subjects: ['s'] }, there)).toEqual([]);
   });
 
   it('of another stream are told with that stream, once for each', () => {
-    const there = beside({ name: 'A', subjects: ['a.>'] }, { name: 'B', subjects: ['b', '*.x'] }, { name: 'C' });
+    const there = withExistingStreams(
+      { name: 'A', subjects: ['a.>'] },
+      { name: 'B', subjects: ['b', '*.x'] },
+      { name: 'C' },
+    );
     expect(errorsOf({ subjects: ['c', 'a.y', 'a.x'] }, there)).toEqual([
       'subjectsOverlapStream subjects.1',
       'subjectsOverlapStream subjects.2',
@@ -56,7 +60,7 @@ describe('subjects', () => {
   });
 
   it('of the stream itself, as it is there, are its own', () => {
-    const there = beside({ name: 'S', subjects: ['s.>'] });
+    const there = withExistingStreams({ name: 'S', subjects: ['s.>'] });
     const edited = { config: streamConfig({ name: 'S', subjects: ['s.>'] }), members: [], consumers: [] };
     expect(errorsOf({ subjects: ['s.>', 't'] }, { ...there, edited })).toEqual([]);
   });

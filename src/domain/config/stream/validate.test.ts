@@ -4,7 +4,7 @@ import { Random } from '../../../testing/asset-config/random';
 import { brokenStream } from '../../../testing/asset-config/random-stream';
 import { source } from '../../../testing/asset-config/sources';
 import { streamBreakages } from '../../../testing/asset-config/stream-breakages';
-import { contextOf, worldLimits, type StreamTry } from '../../../testing/asset-config/stream-world';
+import { contextOf, testbedLimits, type StreamCase } from '../../../testing/asset-config/stream-world';
 import { fc, test } from '../../../testing/property';
 import { limitsOf } from '../../../testing/server-limits';
 import { isToken } from '../../../transport/subject';
@@ -25,14 +25,14 @@ function room(totals: Partial<JszTotals> = {}, names = ['n1', 'n2', 'n3']): Plac
   return { fit: placementContext(servers), domain: domainName(''), cluster: clusterName('C1') };
 }
 
-const contextFor = (tried: StreamTry, version = '2.15.1') => contextOf(tried, worldLimits, room(), version);
-const tryOf = (config: Partial<StreamConfig>, before: StreamConfig | null = null): StreamTry => ({
+const contextFor = (tried: StreamCase, version = '2.15.1') => contextOf(tried, testbedLimits, room(), version);
+const tryOf = (config: Partial<StreamConfig>, before: StreamConfig | null = null): StreamCase => ({
   account: 'APP',
   before,
   consumer: null,
   config: streamConfig({ name: 'S', subjects: ['s.>'], ...config }),
 });
-const problemsOf = (tried: StreamTry, version?: string, change: Partial<StreamContext> = {}) =>
+const problemsOf = (tried: StreamCase, version?: string, change: Partial<StreamContext> = {}) =>
   validateStream(tried.config, { ...contextFor(tried, version), ...change });
 const rulesOf = (...args: Parameters<typeof problemsOf>) => problemsOf(...args).map(({ rule }) => rule);
 

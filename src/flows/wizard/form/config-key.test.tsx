@@ -7,7 +7,7 @@ import { blankDrafts } from '../../../domain/config/form/draft';
 import type { ConfigFields, EditRestriction, Shape, Shapes } from '../../../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../../../domain/config/stream/buckets';
 import { streamFields } from '../../../domain/config/stream/fields';
-import { speakEnglish } from '../../../testing/words';
+import { loadEnglishMessages } from '../../../testing/words';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { bucketFormTexts } from '../bucket/bucket-form-text';
 import { consumerFormTexts } from '../consumer/consumer-form-text';
@@ -16,7 +16,7 @@ import type { FormTexts } from './form-texts';
 import { FormFrameProvider } from './frame';
 import { FieldGrid } from './group-list';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 /** Drafts in which every optional part is present and every list of parts has one item. */

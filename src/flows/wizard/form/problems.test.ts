@@ -3,14 +3,14 @@ import { streamName } from '../../../domain/base/ids';
 import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
 import { source } from '../../../testing/asset-config/sources';
-import { englishWords } from '../../../testing/words';
+import { englishTranslator } from '../../../testing/words';
 import type { Translate } from '../../../ui/translate';
 import { streamFormTexts } from '../stream/stream-form-text';
 import { shownProblems } from './problems';
 
 let t: Translate;
 beforeAll(async () => {
-  t = await englishWords();
+  t = await englishTranslator();
 });
 
 it('a subject that seven streams take is one problem', () => {

@@ -4,11 +4,11 @@ import { FormProvider, useForm } from 'react-hook-form';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { Limit } from '../../../domain/base/count';
 import { streamFields } from '../../../domain/config/stream/fields';
-import { speakEnglish } from '../../../testing/words';
+import { loadEnglishMessages } from '../../../testing/words';
 import { FormFrameProvider, type FormFrame } from './frame';
 import { UnitControl } from './unit-control';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 const words = { fieldLabel: () => '', fieldHelp: () => '' } as unknown as FormFrame['words'];

@@ -3,10 +3,10 @@ import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { minute } from '../../../domain/config/schema/duration';
 import { streamConfig, type StreamConfig } from '../../../domain/config/stream/fields';
-import { speakEnglish } from '../../../testing/words';
+import { loadEnglishMessages } from '../../../testing/words';
 import { Estimates } from './estimates';
 
-beforeAll(speakEnglish);
+beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
 const context = { version: null, streams: [], limits: null, room: null, edited: null };
