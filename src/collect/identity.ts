@@ -2,7 +2,7 @@ import type { AccountId } from '../domain/base/ids';
 import { localMs, type LocalMs } from '../domain/base/time';
 import type { UserInfoReply } from '../domain/replies/servers';
 import type { Identity } from '../domain/session/access/identity';
-import { patiently } from '../transport/patient';
+import { retryOnTimeout } from '../transport/retry-on-timeout';
 import { subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { accountzReply } from '../wire/accountz';
@@ -33,7 +33,7 @@ export async function requestSelfInfo(
 ): Promise<SelfInfo> {
   const [user, accounts] = await Promise.all([
     requestOwnUser(transport, signal),
-    patiently((deadlineMs) =>
+    retryOnTimeout((deadlineMs) =>
       transport.request(subject('$SYS', 'REQ', 'SERVER', 'PING', 'ACCOUNTZ'), '', { deadlineMs, signal }),
     ),
   ]);

@@ -1,7 +1,7 @@
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { UserInfoReply } from '../domain/replies/servers';
 import { err, ok, type Result } from '../lib/result';
-import { patiently } from '../transport/patient';
+import { retryOnTimeout } from '../transport/retry-on-timeout';
 import { subject } from '../transport/subject';
 import type { Reply, Transport, TransportError } from '../transport/transport';
 import { userInfoReply } from '../wire/user-info';
@@ -28,7 +28,7 @@ export async function requestOwnUser(
   };
   const isOwn = ({ user }: OwnUser) => user.server?.id === transport.server?.id;
   const expect = (reply: Reply) => read(reply).some(isOwn);
-  const answer = await patiently((deadlineMs) =>
+  const answer = await retryOnTimeout((deadlineMs) =>
     transport.gather(subject('$SYS', 'REQ', 'USER', 'INFO'), '', { deadlineMs, signal, quietMs, expect }),
   );
   if (!answer.ok) return answer;

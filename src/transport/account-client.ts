@@ -2,18 +2,18 @@ import { headers as newHeaders, type Msg, type MsgHdrs, type NatsConnection } fr
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
-import type { Link } from './link';
+import type { ServerLink } from './link';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
 /** Name and value, in order; a name may come more than once. */
-type HeaderLines = readonly (readonly [name: string, value: string])[];
+type ClientHeaderLines = readonly (readonly [name: string, value: string])[];
 
 /** A message as a client of an account sends it. */
 export interface ClientMessage {
   readonly subject: Subject;
   readonly body: Uint8Array;
-  readonly headers: HeaderLines;
+  readonly headers: ClientHeaderLines;
 }
 
 /** One request for the next messages of a consumer. */
@@ -32,7 +32,7 @@ export interface PulledMessage {
   /** Where it is acknowledged: `$JS.ACK.…`, with the delivery's metadata in its tokens. */
   readonly reply: string;
   /** `null`: there are some that cannot be read. */
-  readonly headers: HeaderLines | null;
+  readonly headers: ClientHeaderLines | null;
   readonly body: Uint8Array;
 }
 
@@ -57,7 +57,7 @@ export interface Pulled {
 const grace: DurationMs = 2000;
 
 /** The client library's connection of a transport that is live. */
-export function nativeOf(transport: Transport): Result<{ link: Link; native: NatsConnection }, TransportError> {
+export function nativeOf(transport: Transport): Result<{ link: ServerLink; native: NatsConnection }, TransportError> {
   const { link, state } = transport;
   if (state !== 'live' || link?.native == null) return err({ code: 'notLive', state });
   return ok({ link, native: link.native });
@@ -206,7 +206,7 @@ export function headersOf(message: Msg): MsgHdrs | null {
   }
 }
 
-function headersOption(lines: HeaderLines): { readonly headers?: MsgHdrs } {
+function headersOption(lines: ClientHeaderLines): { readonly headers?: MsgHdrs } {
   if (lines.length === 0) return {};
   const headers = newHeaders();
   for (const [name, value] of lines) headers.append(name, value);

@@ -1,25 +1,25 @@
 import type { JetStreamClient, ObjectInfo, ObjectStore } from 'nats.ws';
 import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
-import { guarded, jetstream, type BucketPlace, type StoreFault } from './account-stores';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
 import { isToken } from './subject';
 import type { Transport } from './transport';
 
 /** A large file in many pieces may wait that long (ms) for the acknowledgement of one. */
-const pieceTimeout: DurationMs = 60_000;
+const chunkTimeout: DurationMs = 60_000;
 /** Pieces of a file that wait for their acknowledgement: the library by itself would send all of them at once. */
-const mostUnacknowledged = 8;
+const maxUnacknowledged = 8;
 /** Bytes read from the file in one go. */
 const readSize = 256 * 1024;
 /** A download that stands still for that long (ms) will not go on. */
-const stall: DurationMs = 20_000;
+const stallTimeout: DurationMs = 20_000;
 
 /** More copies than any server allows: a store that is not there cannot be made by looking at it. */
-const neverMade = { replicas: 99 };
+const preventCreation = { replicas: 99 };
 
 /** An object store that is there, of which `entry` alone is looked at. */
 async function storeAt(client: JetStreamClient, bucket: string, entry: string): Promise<ObjectStore> {
-  const store = await client.views.os(bucket, { ...neverMade });
+  const store = await client.views.os(bucket, { ...preventCreation });
   // The library's own way to the subject of an entry fails at names beyond Latin-1, and other clients do not find what it writes.
   return Object.assign(store, { _metaSubject: () => entrySubject(bucket, entry) });
 }
@@ -28,7 +28,7 @@ async function storeAt(client: JetStreamClient, bucket: string, entry: string): 
 export const entrySubject = (bucket: string, entry: string) => `$O.${bucket}.M.${entry}`;
 
 /** Subject of the pieces of one object; `*`: of all. */
-export const piecesSubject = (bucket: string, pieces: string) => `$O.${bucket}.C.${pieces}`;
+export const chunksSubject = (bucket: string, chunks: string) => `$O.${bucket}.C.${chunks}`;
 
 export interface Upload {
   readonly entry: string;
@@ -38,7 +38,7 @@ export interface Upload {
 }
 
 /** What is told while a file is written. */
-export interface UploadNews {
+export interface UploadListener {
   /** The subject of its pieces, before each is sent. They stay where the upload fails: an entry may name them all the same. */
   readonly begun: (subject: string) => void;
   /** Bytes that the stream has. */
@@ -48,27 +48,27 @@ export interface UploadNews {
 /** Writes a file; resolves with what the store then says of it. */
 export function putObject(
   transport: Transport,
-  { api, bucket }: BucketPlace,
+  { api, bucket }: BucketAddress,
   { entry, name, description, content }: Upload,
-  { begun, acknowledged }: UploadNews,
+  { begun, acknowledged }: UploadListener,
   signal: AbortSignal,
 ): Promise<Result<unknown, StoreFault>> {
-  return guarded(transport, 'change', async (native) => {
+  return runStoreOperation(transport, 'change', async (native) => {
     const client = jetstream(native, api);
-    const acks = new Acks(acknowledged);
+    const acks = new UploadAcks(acknowledged);
     const own = new Set<string>();
     const publish = client.publish.bind(client);
     client.publish = (subject, data, options) => {
-      if (subject.startsWith(piecesSubject(bucket, ''))) {
+      if (subject.startsWith(chunksSubject(bucket, ''))) {
         own.add(subject);
         begun(subject);
       }
       return acks.follow(publish(subject, data, options), sizeOf(data));
     };
-    keepPieces(client, own);
+    preventChunkPurge(client, own);
     const objects = await storeAt(client, bucket, entry);
-    assertOwnPieces(await objects.info(name));
-    const put = await objects.put({ name, description }, piecesOf(content, acks, signal), { timeout: pieceTimeout });
+    assertOwnChunks(await objects.info(name));
+    const put = await objects.put({ name, description }, chunksOf(content, acks, signal), { timeout: chunkTimeout });
     const stored = await objects.info(name);
     if (stored?.digest !== put.digest || stored.size !== content.size) {
       throw new Error('what the store has is not what was sent');
@@ -81,7 +81,7 @@ export function putObject(
  * The library purges what it has sent whenever anything fails, also where only the acknowledgement of the entry did not come:
  * an object without its pieces would stay. Whoever is told of `begun` removes them once it is known that no entry names them.
  */
-function keepPieces(client: JetStreamClient, own: ReadonlySet<string>): void {
+function preventChunkPurge(client: JetStreamClient, own: ReadonlySet<string>): void {
   const managerOf = client.jetstreamManager.bind(client);
   client.jetstreamManager = async (checkAPI) => {
     const manager = await managerOf(checkAPI);
@@ -96,7 +96,7 @@ function keepPieces(client: JetStreamClient, own: ReadonlySet<string>): void {
  * The library purges the pieces of what is replaced by the id that its entry gives. Any client may have written
  * that: a wildcard there would take the pieces of every other object along. Links need not have one.
  */
-function assertOwnPieces(info: ObjectInfo | null): void {
+function assertOwnChunks(info: ObjectInfo | null): void {
   const id: unknown = info?.nuid;
   if (id === undefined || (typeof id === 'string' && isToken(id))) return;
   throw new Error('the entry of the object names pieces that are not its own');
@@ -105,12 +105,12 @@ function assertOwnPieces(info: ObjectInfo | null): void {
 /** Reads a file; its digest is right once this resolves. `received` is told the bytes so far. */
 export function getObject(
   transport: Transport,
-  { api, bucket }: BucketPlace,
+  { api, bucket }: BucketAddress,
   { entry, name }: Pick<Upload, 'entry' | 'name'>,
   received: (bytes: number, size: number) => void,
   signal: AbortSignal,
 ): Promise<Result<{ readonly content: Blob; readonly info: unknown } | null, StoreFault>> {
-  return guarded(transport, 'read', async (native) => {
+  return runStoreOperation(transport, 'read', async (native) => {
     const objects = await storeAt(jetstream(native, api), bucket, entry);
     const found = await objects.info(name);
     if (found === null || found.deleted) return null;
@@ -120,17 +120,17 @@ export function getObject(
     if (object === null) return null;
     // It tells of the same failure as the stream does.
     object.error.catch(() => undefined);
-    const pieces: Uint8Array<ArrayBuffer>[] = [];
+    const chunks: Uint8Array<ArrayBuffer>[] = [];
     let bytes = 0;
     const reader = object.data.getReader();
     for (;;) {
-      const next = await inTime(reader.read(), signal);
+      const next = await unlessStalled(reader.read(), signal);
       if (next === null) {
         void reader.cancel();
         throw new Error('the download stood still');
       }
-      if (next.done) return { content: new Blob(pieces), info: rawInfo(object.info) };
-      pieces.push(new Uint8Array(next.value));
+      if (next.done) return { content: new Blob(chunks), info: rawInfo(object.info) };
+      chunks.push(new Uint8Array(next.value));
       bytes += next.value.byteLength;
       received(bytes, found.size);
     }
@@ -143,7 +143,7 @@ function rawInfo(info: object): unknown {
 }
 
 /** Acknowledgements on their way. The library looks at them when the whole file is sent; a failure must end it before. */
-class Acks {
+class UploadAcks {
   #bytes = 0;
   #waiting = 0;
   #failed: Error | null = null;
@@ -173,7 +173,7 @@ class Acks {
 
   /** Resolves when there is room for more; rejects when one was not acknowledged. */
   async room(): Promise<void> {
-    while (this.#failed === null && this.#waiting >= mostUnacknowledged) {
+    while (this.#failed === null && this.#waiting >= maxUnacknowledged) {
       await new Promise<void>((resolve) => (this.#wake = resolve));
     }
     if (this.#failed !== null) throw this.#failed;
@@ -185,7 +185,7 @@ class Acks {
   }
 }
 
-function piecesOf(content: Blob, acks: Acks, signal: AbortSignal): ReadableStream<Uint8Array> {
+function chunksOf(content: Blob, acks: UploadAcks, signal: AbortSignal): ReadableStream<Uint8Array> {
   let at = 0;
   return new ReadableStream<Uint8Array>(
     {
@@ -202,9 +202,9 @@ function piecesOf(content: Blob, acks: Acks, signal: AbortSignal): ReadableStrea
           controller.close();
           return;
         }
-        const piece = new Uint8Array(await content.slice(at, at + readSize).arrayBuffer());
-        at += piece.byteLength;
-        controller.enqueue(piece);
+        const chunk = new Uint8Array(await content.slice(at, at + readSize).arrayBuffer());
+        at += chunk.byteLength;
+        controller.enqueue(chunk);
       },
     },
     { highWaterMark: 0 },
@@ -216,11 +216,11 @@ function sizeOf(data: Uint8Array | string | undefined): number {
 }
 
 /** `null`: it took too long, or was given up. */
-export async function inTime<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
+export async function unlessStalled<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
   let cancel: () => void = () => undefined;
   const over = new Promise<null>((resolve) => {
     const end = () => resolve(null);
-    const timer = setTimeout(end, stall);
+    const timer = setTimeout(end, stallTimeout);
     signal.addEventListener('abort', end);
     if (signal.aborted) end();
     cancel = () => {

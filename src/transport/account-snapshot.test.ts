@@ -4,7 +4,7 @@ import { localMs } from '../domain/base/time';
 import type { ConnectionState } from '../domain/replies/observation';
 import { ok, type Result } from '../lib/result';
 import { FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { deliver } from './account-delivery';
+import { uploadRestoreData } from './account-restore';
 import { receiveSnapshot } from './account-snapshot';
 import { subject } from './subject';
 import type { Reply, Transport, TransportError } from './transport';
@@ -77,9 +77,9 @@ describe('a snapshot that is received', () => {
       {
         subject: subject('$JS', 'API', 'STREAM', 'SNAPSHOT', 'S'),
         body: (deliverTo) => `to ${deliverTo}`,
-        firstWordMs: 1000,
+        firstResponseMs: 1000,
         begun: () => begun,
-        piece: ({ length }) => {
+        chunk: ({ length }) => {
           sizes.push(length);
           return sizes.length <= most;
         },
@@ -164,7 +164,7 @@ describe('the data of a restore', () => {
   function send(at: ReturnType<typeof world>, size: number, deliverTo = '$JS.SNAPSHOT.RESTORE.S.x') {
     const told: (number | 'complete')[] = [];
     const controller = new AbortController();
-    const result = deliver(
+    const result = uploadRestoreData(
       at.transport,
       at.clock,
       {
@@ -263,7 +263,7 @@ describe('the data of a restore', () => {
     };
     const nothing = () => undefined;
     const to = { deliverTo: '$JS.SNAPSHOT.RESTORE.S.x', data, acknowledged: nothing, complete: nothing };
-    expect(await deliver(at.transport, at.clock, to, new AbortController().signal)).toEqual({
+    expect(await uploadRestoreData(at.transport, at.clock, to, new AbortController().signal)).toEqual({
       ok: false,
       error: { code: 'unreadable' },
     });

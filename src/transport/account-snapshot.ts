@@ -23,15 +23,15 @@ export interface SnapshotRequest {
   readonly subject: Subject;
   readonly body: (deliverTo: Subject) => string;
   /** How long the first word may take: with a check of the stream before it (ms). */
-  readonly firstWordMs: DurationMs;
+  readonly firstResponseMs: DurationMs;
   /** `false`: the answer is none, and no data are waited for. */
   readonly begun: (answer: Reply) => boolean;
   /** In order. Each is acknowledged when this returns, which is what keeps the server's pace. `false`: no more. */
-  readonly piece: (bytes: Uint8Array) => boolean;
+  readonly chunk: (bytes: Uint8Array) => boolean;
 }
 
 /** A server waits no longer than 5 s for an acknowledgement (2 s in 2.10); a disk may be slow (ms). */
-const stall: DurationMs = 30_000;
+const stallTimeout: DurationMs = 30_000;
 /** Where the pieces are acknowledged: `$JS.SNAPSHOT.ACK.<stream>.<id>.<bytes>.<number>`. */
 const ackPrefix = '$JS.SNAPSHOT.ACK.';
 
@@ -46,34 +46,34 @@ export async function receiveSnapshot(
   if (!connected.ok) return connected;
   const { link, native } = connected.value;
   const inbox = transport.inbox();
-  const pieces = new Pieces(clock, request.piece, signal);
+  const chunks = new SnapshotChunks(clock, request.chunk, signal);
   // Before the request: the first piece may come before the answer.
   const subscription = native.subscribe(inbox, {
     callback: (error, message) =>
-      error ? pieces.end({ code: 'denied', operation: 'subscribe' }) : pieces.take(message),
+      error ? chunks.end({ code: 'denied', operation: 'subscribe' }) : chunks.take(message),
   });
   const undo: readonly Unsubscribe[] = [
     // The server ends when nobody listens any more.
     () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
-    link.onDenied((denied) => denied.startsWith(ackPrefix) && pieces.end({ code: 'denied', operation: 'publish' })),
-    transport.onState((state) => state !== 'live' && state !== 'stale' && pieces.end({ code: 'interrupted' })),
+    link.onDenied((denied) => denied.startsWith(ackPrefix) && chunks.end({ code: 'denied', operation: 'publish' })),
+    transport.onState((state) => state !== 'live' && state !== 'stale' && chunks.end({ code: 'interrupted' })),
   ];
   try {
-    const options = { deadlineMs: request.firstWordMs, signal };
+    const options = { deadlineMs: request.firstResponseMs, signal };
     const answer = await transport.request(request.subject, request.body(inbox), options);
     if (!answer.ok) return answer;
     if (!request.begun(answer.value)) return ok(null);
-    pieces.expect();
-    const fault = await pieces.over;
+    chunks.expect();
+    const fault = await chunks.over;
     return fault === null ? ok('received') : err(fault);
   } finally {
-    pieces.end({ code: 'aborted' });
+    chunks.end({ code: 'aborted' });
     undo.forEach((one) => one());
   }
 }
 
 /** The pieces of one snapshot, in order. */
-class Pieces {
+class SnapshotChunks {
   readonly over: Promise<SnapshotFault | null>;
   #resolve: (fault: SnapshotFault | null) => void = () => undefined;
   #isOver = false;
@@ -92,7 +92,7 @@ class Pieces {
 
   expect(): void {
     this.#cancelStall();
-    if (!this.#isOver) this.#cancelStall = this.clock.after(stall, () => this.end({ code: 'stalled' }));
+    if (!this.#isOver) this.#cancelStall = this.clock.after(stallTimeout, () => this.end({ code: 'stalled' }));
   }
 
   take(message: Msg): void {

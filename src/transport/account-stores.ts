@@ -11,7 +11,7 @@ export type StoreFault =
   | { readonly code: 'refused'; readonly errorCode: number | null; readonly description: string };
 
 /** A bucket, and the prefix of the API under which its stream is found. */
-export interface BucketPlace {
+export interface BucketAddress {
   readonly api: string;
   readonly bucket: string;
 }
@@ -27,7 +27,7 @@ export function jetstream(native: NatsConnection, api: string): JetStreamClient 
 }
 
 /** Runs while the connection lasts, and tells every error of the library by its kind. */
-export async function guarded<T>(
+export async function runStoreOperation<T>(
   transport: Transport,
   intent: Intent,
   run: (native: NatsConnection) => Promise<T>,

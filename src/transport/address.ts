@@ -2,17 +2,17 @@ import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem } from './transport';
 
 /** Where this code runs, as far as it limits what may be dialled. */
-export interface Surroundings {
+export interface DialEnvironment {
   /** Protocol of the page or worker, such as `https:`; `null` outside a browser. */
   readonly protocol: string | null;
 }
 
-export function surroundings(): Surroundings {
+export function dialEnvironment(): DialEnvironment {
   return { protocol: typeof location === 'undefined' ? null : location.protocol };
 }
 
 /** Checks a URL before it is dialled; returns it in its normal form. Credentials never belong in one. */
-export function checkUrl(text: string, { protocol }: Surroundings): Result<string, LinkProblem> {
+export function checkUrl(text: string, { protocol }: DialEnvironment): Result<string, LinkProblem> {
   const url = parseUrl(text.trim());
   if (!url || (url.protocol !== 'ws:' && url.protocol !== 'wss:') || url.hostname === '') {
     return err({ code: 'invalidUrl', url: withoutSecrets(text), detail: 'not a ws: or wss: URL' });

@@ -1,10 +1,10 @@
 import type { Clock } from '../domain/base/clock';
 import { err, ok, type Result } from '../lib/result';
-import { checkUrl, surroundings } from './address';
-import { Keeper } from './keeper';
-import { prepareLogin } from './login';
+import { checkUrl, dialEnvironment } from './address';
+import { prepareCredentials } from './credentials';
 import { natsDial } from './nats-dial';
-import { Session } from './session';
+import { ReconnectingTransport } from './reconnecting-transport';
+import { Reconnector } from './reconnector';
 import { isToken } from './subject';
 import type { ConnectOptions, LinkProblem, Transport } from './transport';
 
@@ -22,17 +22,17 @@ export async function connectTransport(
   const inboxPrefix = (options.inboxPrefix ?? '_INBOX').split('.');
   if (!inboxPrefix.every(isToken)) return err({ code: 'unknown', url: null, detail: 'not a prefix of inboxes' });
   const nats = await import('nats.ws');
-  const login = prepareLogin(nats, options.credentials);
-  if (!login.ok) return login;
-  const keeper = new Keeper({
+  const credentials = prepareCredentials(nats, options.credentials);
+  if (!credentials.ok) return credentials;
+  const reconnector = new Reconnector({
     urls: urls.value,
-    dial: natsDial({ nats, login: login.value, clock, inboxPrefix: options.inboxPrefix }),
+    dial: natsDial({ nats, login: credentials.value, clock, inboxPrefix: options.inboxPrefix }),
     clock,
     dialTimeoutMs: options.dialTimeoutMs ?? 2000,
     pingIntervalMs: options.pingIntervalMs ?? 10_000,
   });
-  const session = new Session({
-    keeper,
+  const session = new ReconnectingTransport({
+    keeper: reconnector,
     clock,
     inboxPrefix,
     maxReplyBytes: options.maxReplyBytes ?? 64 * 1024 * 1024,
@@ -40,7 +40,7 @@ export async function connectTransport(
   const abort = () => session.close();
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
-  const opened = await keeper.open();
+  const opened = await reconnector.open();
   signal.removeEventListener('abort', abort);
   return opened.ok ? ok(session) : opened;
 }
@@ -48,7 +48,7 @@ export async function connectTransport(
 function checkUrls(texts: readonly string[]): Result<readonly string[], LinkProblem> {
   const urls: string[] = [];
   for (const text of texts) {
-    const checked = checkUrl(text, surroundings());
+    const checked = checkUrl(text, dialEnvironment());
     if (!checked.ok) return checked;
     urls.push(checked.value);
   }

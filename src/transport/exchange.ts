@@ -1,7 +1,7 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
-import type { Link, LinkMessage } from './link';
+import type { LinkMessage, ServerLink } from './link';
 import type { StateHolder } from './state';
 import type { Subject } from './subject';
 import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
@@ -9,7 +9,7 @@ import { unpack } from './unpack';
 
 /** What one exchange needs of its surroundings. */
 export interface ExchangeContext {
-  readonly link: Link;
+  readonly link: ServerLink;
   readonly inbox: Subject;
   readonly states: StateHolder;
   readonly clock: Clock;

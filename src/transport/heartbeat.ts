@@ -1,13 +1,13 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
-import type { Link } from './link';
+import type { ServerLink } from './link';
 
 /** A PING without an answer for that long (ms) makes a link stale. */
 const staleAfter: DurationMs = 2000;
 /** A stale link that stays without an answer for that long (ms) is given up. */
 const givenUpAfter: DurationMs = 3000;
 /** PONGs queue behind large replies: as long as bytes come in, a link is not silent, but no longer than that (ms). */
-const longestExcuse: DurationMs = 60_000;
+const maxPongDelay: DurationMs = 60_000;
 
 export interface HeartbeatHandler {
   answered(): void;
@@ -22,7 +22,7 @@ export class Heartbeat {
   #stopped = false;
 
   constructor(
-    private readonly link: Link,
+    private readonly link: ServerLink,
     private readonly clock: Clock,
     private readonly interval: DurationMs,
     private readonly handler: HeartbeatHandler,
@@ -60,9 +60,9 @@ export class Heartbeat {
       };
       /** Asks again after `delay` whether anything came since; `then` is for when nothing did. */
       const watch = (delay: DurationMs, then: () => void) => {
-        const heard = link.heard();
+        const receivedBefore = link.receivedCount();
         cancel = clock.after(delay, () => {
-          const busy = link.heard() !== heard && clock.now() - sentAt < longestExcuse;
+          const busy = link.receivedCount() !== receivedBefore && clock.now() - sentAt < maxPongDelay;
           if (busy) watch(delay, then);
           else then();
         });

@@ -5,7 +5,7 @@ import type { Subject } from './subject';
 import type { ConnectedServer, LinkProblem, Unsubscribe } from './transport';
 
 /** One socket with one server, logged in. It ends once and never comes back: reconnecting is not its business. */
-export interface Link {
+export interface ServerLink {
   readonly server: ConnectedServer;
   /** Bytes of the largest message that the server takes. */
   readonly maxPayload: number;
@@ -16,7 +16,7 @@ export interface Link {
   /** Resolves with the answer to a PING; rejects when the link ends first. */
   ping(): Promise<void>;
   /** Number of socket messages so far: grows while the server sends anything, even half a reply. */
-  heard(): number;
+  receivedCount(): number;
   /** Calls back when a publish was refused, with its subject. */
   onDenied(listener: (subject: string) => void): Unsubscribe;
   /** Calls back once, at the end; `null` for an end without a stated reason. At once if it has ended. */
@@ -53,4 +53,4 @@ export interface LinkMessage {
 export type Dial = (
   url: string,
   options: { readonly timeoutMs: DurationMs; readonly signal: AbortSignal },
-) => Promise<Result<Link, LinkProblem>>;
+) => Promise<Result<ServerLink, LinkProblem>>;

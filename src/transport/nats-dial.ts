@@ -2,10 +2,10 @@ import type * as Nats from 'nats.ws';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
 import type { Clock } from '../domain/base/clock';
 import { err, ok } from '../lib/result';
-import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from './link';
-import type { Login } from './login';
+import { classifyProblem, type LinkEnding } from './connection-problem';
+import type { PreparedCredentials } from './credentials';
+import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from './link';
 import { watchPolicy } from './policy-watch';
-import { nameProblem, type Ending } from './problem';
 import type { Subject } from './subject';
 import type { LinkProblem, Unsubscribe } from './transport';
 
@@ -14,7 +14,7 @@ const never = 24 * 3_600_000;
 
 export interface DialContext {
   readonly nats: typeof Nats;
-  readonly login: Login;
+  readonly login: PreparedCredentials;
   readonly clock: Clock;
   /** Where the client library lets replies come in; `_INBOX` when `null`. */
   readonly inboxPrefix: string | null;
@@ -28,7 +28,7 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
   return async (url, { timeoutMs, signal }) => {
     const policy = watchPolicy(url);
     const socket = new DialledSocket(url);
-    const patience = limitedPatience(clock, timeoutMs, signal);
+    const dialTimeout = startDialTimeout(clock, timeoutMs, signal);
     const options = {
       servers: [url],
       name: 'conclave',
@@ -46,13 +46,13 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
       (connection) => ({ connection }),
       (error: unknown) => ({ error: describe(error) }),
     );
-    const outcome = await Promise.race([connecting, patience.over, socket.closed]);
-    patience.end();
+    const outcome = await Promise.race([connecting, dialTimeout.over, socket.closed]);
+    dialTimeout.end();
     if (typeof outcome === 'object' && 'connection' in outcome) {
       policy.stop();
       return ok(
         new NatsLink(url, outcome.connection, socket, acceptGzip(nats), (ending) =>
-          nameProblem(ending, login, clock.now()),
+          classifyProblem(ending, login, clock.now()),
         ),
       );
     }
@@ -63,7 +63,7 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
     socket.end();
     void connecting.then((result) => ('connection' in result ? result.connection.close() : undefined));
     policy.stop();
-    const ending: Ending = {
+    const ending: LinkEnding = {
       url,
       error: failure && 'error' in failure ? failure.error : null,
       reason: socket.reason,
@@ -71,11 +71,11 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
       timedOut: outcome === 'timeout',
       blockedByPolicy: policy.blocked,
     };
-    return err(nameProblem(ending, login, clock.now()));
+    return err(classifyProblem(ending, login, clock.now()));
   };
 }
 
-function limitedPatience(clock: Clock, timeoutMs: number, signal: AbortSignal) {
+function startDialTimeout(clock: Clock, timeoutMs: number, signal: AbortSignal) {
   let end = () => {};
   const over = new Promise<'timeout' | 'aborted'>((resolve) => {
     const abort = () => resolve('aborted');
@@ -100,7 +100,7 @@ function pause(clock: Clock): Promise<null> {
   return new Promise((resolve) => void clock.after(20, () => resolve(null)));
 }
 
-function describe(error: unknown): NonNullable<Ending['error']> {
+function describe(error: unknown): NonNullable<LinkEnding['error']> {
   if (!(error instanceof Error)) return { code: '', text: '' };
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
   // What the library makes of an event without a message.
@@ -114,7 +114,7 @@ class DialledSocket {
   opened = false;
   messages = 0;
   /** Of the `-ERR` that came last, if nothing came after it. */
-  #lastWords = '';
+  #lastError = '';
   #socket: WebSocket | null = null;
   #resolve: () => void = () => undefined;
 
@@ -128,11 +128,11 @@ class DialledSocket {
     socket.addEventListener('open', () => (this.opened = true));
     socket.addEventListener('message', (event) => {
       this.messages += 1;
-      this.#lastWords = errorIn(event.data);
+      this.#lastError = errorIn(event.data);
     });
     socket.addEventListener('close', (event) => {
       // A server that hangs up on what it has not read cuts the line (RST): its -ERR arrives, its reason often not.
-      this.reason = event.reason === '' ? this.#lastWords : event.reason;
+      this.reason = event.reason === '' ? this.#lastError : event.reason;
       this.#resolve();
     });
     return socket;
@@ -158,7 +158,7 @@ function errorIn(data: unknown): string {
  */
 const defaultPayload = 1_048_576;
 
-class NatsLink implements Link {
+class NatsLink implements ServerLink {
   readonly server;
   readonly maxPayload: number;
   readonly #native: NatsConnection;
@@ -171,7 +171,7 @@ class NatsLink implements Link {
     native: NatsConnection,
     private readonly socket: DialledSocket,
     private readonly acceptGzip: MsgHdrs,
-    private readonly name: (ending: Ending) => LinkProblem,
+    private readonly name: (ending: LinkEnding) => LinkProblem,
   ) {
     this.#native = native;
     const { info } = this.native;
@@ -212,7 +212,7 @@ class NatsLink implements Link {
     return this.native.flush();
   }
 
-  heard(): number {
+  receivedCount(): number {
     return this.socket.messages;
   }
 
@@ -231,12 +231,12 @@ class NatsLink implements Link {
     this.#end(null);
   }
 
-  #end(error: Ending['error']): void {
+  #end(error: LinkEnding['error']): void {
     if (this.#ended) return;
     const { reason, url } = this.socket;
-    const said = error !== null || reason !== '';
+    const hasReason = error !== null || reason !== '';
     const ending = { url, error, reason, opened: true, timedOut: false, blockedByPolicy: false };
-    this.#ended = { problem: said ? this.name(ending) : null };
+    this.#ended = { problem: hasReason ? this.name(ending) : null };
     this.socket.end();
     // Rejects when the library has closed by itself already.
     this.native.close().catch(() => undefined);

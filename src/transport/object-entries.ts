@@ -1,7 +1,7 @@
 import { consumerOpts, headers, NatsError, type JetStreamClient } from 'nats.ws';
 import type { Result } from '../lib/result';
-import { entrySubject, inTime, piecesSubject } from './account-objects';
-import { guarded, jetstream, type BucketPlace, type StoreFault } from './account-stores';
+import { chunksSubject, entrySubject, unlessStalled } from './account-objects';
+import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
 import type { Transport } from './transport';
 
 /*
@@ -22,10 +22,10 @@ const streamOf = (bucket: string) => `OBJ_${bucket}`;
 /** Tells the entries of a store, the newest of each object, until all are told or `take` has enough. */
 export function listEntries(
   transport: Transport,
-  { api, bucket }: BucketPlace,
+  { api, bucket }: BucketAddress,
   take: (entry: StoredEntry) => boolean,
 ): Promise<Result<null, StoreFault>> {
-  return guarded(transport, 'read', async (native) => {
+  return runStoreOperation(transport, 'read', async (native) => {
     const client = jetstream(native, api);
     const all = entrySubject(bucket, '>');
     if ((await newest(client, bucket, all)) === null) return null;
@@ -36,7 +36,7 @@ export function listEntries(
     const messages = reading[Symbol.asyncIterator]();
     try {
       for (;;) {
-        const next = await inTime(messages.next(), new AbortController().signal);
+        const next = await unlessStalled(messages.next(), new AbortController().signal);
         if (next === null) throw new Error('the store stood still');
         if (next.done) throw new Error('the reading ended');
         const { subject, data, info } = next.value;
@@ -52,26 +52,28 @@ export function listEntries(
 /** One entry; `null`: the store has none there. */
 export function readEntry(
   transport: Transport,
-  { api, bucket }: BucketPlace,
+  { api, bucket }: BucketAddress,
   entry: string,
 ): Promise<Result<Uint8Array | null, StoreFault>> {
-  return guarded(transport, 'read', (native) => newest(jetstream(native, api), bucket, entrySubject(bucket, entry)));
+  return runStoreOperation(transport, 'read', (native) =>
+    newest(jetstream(native, api), bucket, entrySubject(bucket, entry)),
+  );
 }
 
 /** Puts an entry in the place of another one, and removes the pieces on one subject. */
 export function replaceEntry(
   transport: Transport,
-  { api, bucket }: BucketPlace,
+  { api, bucket }: BucketAddress,
   { entry, body }: StoredEntry,
-  pieces: string,
+  chunksId: string,
 ): Promise<Result<null, StoreFault>> {
-  return guarded(transport, 'change', async (native) => {
+  return runStoreOperation(transport, 'change', async (native) => {
     const client = jetstream(native, api);
     const rollup = headers();
     rollup.set('Nats-Rollup', 'sub');
     await client.publish(entrySubject(bucket, entry), body, { headers: rollup });
     const manager = await client.jetstreamManager(false);
-    await manager.streams.purge(streamOf(bucket), { filter: piecesSubject(bucket, pieces) });
+    await manager.streams.purge(streamOf(bucket), { filter: chunksSubject(bucket, chunksId) });
     return null;
   });
 }

@@ -2,7 +2,7 @@ import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { ConnectionState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
 import type { Result } from '../lib/result';
-import type { Link } from './link';
+import type { ServerLink } from './link';
 import type { Subject } from './subject';
 
 /** One connection to the cluster, over whichever of its URLs answers. Survives the loss of sockets and of servers. */
@@ -12,7 +12,7 @@ export interface Transport {
   /** The server of the present socket, from its INFO; `null` while there is none. */
   readonly server: ConnectedServer | null;
   /** The present socket, for `account-client` alone; `null` while there is none. */
-  readonly link: Link | null;
+  readonly link: ServerLink | null;
   /** Why the link is `refused` or `reconnecting`; `null` while it is fine. */
   readonly problem: LinkProblem | null;
   /** Time until the next attempt to dial; `null` while none is planned. */

@@ -93,9 +93,9 @@ class Backup {
             ...(consumers ? {} : { no_consumers: true }),
             ...(check ? { jsck: true } : {}),
           }),
-        firstWordMs: check ? checkedResponseDeadline : firstResponseDeadline,
+        firstResponseMs: check ? checkedResponseDeadline : firstResponseDeadline,
         begun: ({ payload }) => this.#begin(payload),
-        piece: (bytes) => this.#take(bytes),
+        chunk: (bytes) => this.#take(bytes),
       },
       signal,
     );

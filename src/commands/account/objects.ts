@@ -11,7 +11,7 @@ import { entryOf, isPlainToken } from '../../domain/account/queries/object-entry
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { err, ok, type Result } from '../../lib/result';
 import { getObject } from '../../transport/account-objects';
-import type { BucketPlace } from '../../transport/account-stores';
+import type { BucketAddress } from '../../transport/account-stores';
 import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';
 import type { Transport } from '../../transport/transport';
 import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
@@ -69,7 +69,7 @@ export async function objectDelete(
 /** `null`: there is none of that name, nor what is left of one. */
 export async function entryAt(
   transport: Transport,
-  place: BucketPlace,
+  place: BucketAddress,
   entry: string,
 ): Promise<Result<ObjectInfo | null, AccountQueryFailure>> {
   const body = await readEntry(transport, place, entry);

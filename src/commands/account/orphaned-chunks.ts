@@ -13,7 +13,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
-import { piecesSubject } from '../../transport/account-objects';
+import { chunksSubject } from '../../transport/account-objects';
 import { listEntries } from '../../transport/object-entries';
 import { objectInfo } from '../../wire/ops/object-info';
 import { storeSubjectsReply } from '../../wire/ops/stream-inside';
@@ -78,7 +78,7 @@ async function find(
   const { transport, place } = bucket.value;
   const at = streamPlace(stream);
   // Before the entries: one that is written meanwhile names pieces that are there already.
-  const body = JSON.stringify({ subjects_filter: piecesSubject(place.bucket, '*') });
+  const body = JSON.stringify({ subjects_filter: chunksSubject(place.bucket, '*') });
   const there = await requestApi(deps, at, ['STREAM', 'INFO', at.name], body, storeSubjectsReply, listDeadline);
   if (!there.ok) return there;
   const { subjects, total, created, isCopy } = there.value;
@@ -90,14 +90,14 @@ async function find(
     read.entries += 1;
     read.bytes += entry.byteLength;
     const info = entry.byteLength === 0 ? null : objectInfo.read(entry);
-    if (info?.ok === true && !info.value.deleted) named.add(piecesSubject(place.bucket, info.value.nuid));
+    if (info?.ok === true && !info.value.deleted) named.add(chunksSubject(place.bucket, info.value.nuid));
     read.isWhole &&= info?.ok !== false && read.entries <= maxObjects && read.bytes <= maxEntryBytes;
     return read.isWhole;
   });
   if (!listed.ok) return err(clientFailure(listed.error));
   const now = await serverTime(deps);
   if (!read.isWhole || now === null) return ok(null);
-  const prefix = piecesSubject(place.bucket, '');
+  const prefix = chunksSubject(place.bucket, '');
   // Any client may have published there: purged by a subject with a wildcard, the pieces of every object would go.
   const orphaned = subjects.filter(
     ([subject]) => !named.has(subject) && subject.startsWith(prefix) && isPlainToken(subject.slice(prefix.length)),

@@ -2,7 +2,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
 import { err, ok, type Result } from '../../lib/result';
-import type { BucketPlace, StoreFault } from '../../transport/account-stores';
+import type { BucketAddress, StoreFault } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
 import { failureOf } from './api-request';
@@ -16,7 +16,7 @@ export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Tr
 
 interface OwnBucket {
   readonly transport: Transport;
-  readonly place: BucketPlace;
+  readonly place: BucketAddress;
 }
 
 /** A bucket over the connection of its account. */

@@ -8,7 +8,7 @@ import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
-import { deliver, type DeliveryFault } from '../../transport/account-delivery';
+import { uploadRestoreData, type RestoreUploadFault } from '../../transport/account-restore';
 import type { Transport } from '../../transport/transport';
 import { restoreReply } from '../../wire/ops/backup';
 import { streamReply } from '../../wire/ops/change';
@@ -110,7 +110,7 @@ export class RestoreRun {
     this.#isAccepted = true;
     if (!reply.ok) return { kind: 'notVerified', reason: 'timeout' };
     this.#update({ stage: 'sending', bytes: 0, size: data.size });
-    const end = await deliver(
+    const end = await uploadRestoreData(
       this.order.transport,
       this.deps.clock,
       {
@@ -129,7 +129,7 @@ export class RestoreRun {
     return refusalIn(end.value);
   }
 
-  #undelivered(fault: DeliveryFault): Outcome | null {
+  #undelivered(fault: RestoreUploadFault): Outcome | null {
     switch (fault.code) {
       case 'refused':
         return refusalIn(fault.answer) ?? { kind: 'failed', code: null, description: textOf(fault.answer) };

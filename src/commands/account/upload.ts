@@ -3,7 +3,7 @@ import { entryOf } from '../../domain/account/queries/object-entry';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { ok, type Result } from '../../lib/result';
 import { putObject } from '../../transport/account-objects';
-import type { BucketPlace } from '../../transport/account-stores';
+import type { BucketAddress } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
 import type { JobStarter } from './jobs';
@@ -29,7 +29,7 @@ export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Re
 async function upload(
   deps: PipelineDeps,
   transport: Transport,
-  place: BucketPlace,
+  place: BucketAddress,
   { stream, name, description, content }: BucketArgs & UploadArgs,
   transfer: Transfer,
   signal: AbortSignal,

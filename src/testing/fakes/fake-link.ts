@@ -1,7 +1,7 @@
 import type { Clock } from '../../domain/base/clock';
 import { localMs, type DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
-import type { Dial, Link, LinkHandler, LinkMessage, Outgoing } from '../../transport/link';
+import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from '../../transport/link';
 import type { LinkProblem } from '../../transport/transport';
 
 /** A clock for tests: stands still until it is told to go on. */
@@ -51,7 +51,7 @@ export async function settle(): Promise<void> {
 }
 
 /** A link that a test plays the server of. */
-export class FakeLink implements Link {
+export class FakeLink implements ServerLink {
   readonly server;
   readonly maxPayload = 1000;
   readonly native = null;
@@ -88,7 +88,7 @@ export class FakeLink implements Link {
     this.#pings.splice(0).forEach(({ resolve }) => resolve());
   }
 
-  heard(): number {
+  receivedCount(): number {
     return this.frames;
   }
 
@@ -141,7 +141,7 @@ export class FakeDial {
   readonly dialled: string[] = [];
   readonly outcomes: (FakeLink | LinkProblem['code'])[] = [];
 
-  readonly dial: Dial = (url): Promise<Result<Link, LinkProblem>> => {
+  readonly dial: Dial = (url): Promise<Result<ServerLink, LinkProblem>> => {
     this.dialled.push(url);
     const outcome = this.outcomes.shift();
     if (outcome === undefined) throw new Error('dialled once too often');

@@ -4,8 +4,8 @@ import type { ConnectionState } from '../domain/replies/observation';
 import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 import { exchange } from './exchange';
-import type { Keeper } from './keeper';
-import type { Link } from './link';
+import type { ServerLink } from './link';
+import type { Reconnector } from './reconnector';
 import { subject as build, type Subject } from './subject';
 import type {
   ChangeOptions,
@@ -22,8 +22,8 @@ import type {
   Unsubscribe,
 } from './transport';
 
-export interface SessionOptions {
-  readonly keeper: Keeper;
+export interface ReconnectingTransportOptions {
+  readonly keeper: Reconnector;
   readonly clock: Clock;
   /** Tokens of the inboxes' prefix. */
   readonly inboxPrefix: readonly string[];
@@ -31,14 +31,14 @@ export interface SessionOptions {
 }
 
 /** {@link Transport} over whatever link the keeper has. */
-export class Session implements Transport {
-  readonly #keeper: Keeper;
-  readonly #options: SessionOptions;
+export class ReconnectingTransport implements Transport {
+  readonly #keeper: Reconnector;
+  readonly #options: ReconnectingTransportOptions;
   readonly #subscriptions = new Set<Subscription>();
   #requests = 0;
   #bytesIn = 0;
 
-  constructor(options: SessionOptions) {
+  constructor(options: ReconnectingTransportOptions) {
     this.#options = options;
     this.#keeper = options.keeper;
     this.#keeper.onLink((link) => this.#subscriptions.forEach((subscription) => this.#attach(subscription, link)));
@@ -48,7 +48,7 @@ export class Session implements Transport {
     return this.#keeper.states.state;
   }
 
-  get link(): Link | null {
+  get link(): ServerLink | null {
     return this.#keeper.link;
   }
 
@@ -135,7 +135,7 @@ export class Session implements Transport {
     return { requests: this.#requests, bytesIn: this.#bytesIn };
   }
 
-  #attach(subscription: Subscription, link: Link): void {
+  #attach(subscription: Subscription, link: ServerLink): void {
     const { handler, subject } = subscription;
     subscription.detach = link.subscribe(subject, {
       message: ({ subject: sentTo, payload, headers }) => {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { FakeDial, FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { Keeper } from './keeper';
+import { Reconnector } from './reconnector';
 
 let clock: FakeLinkClock;
 let dial: FakeDial;
@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 
 function keeper(urls: readonly string[]) {
-  return new Keeper({ urls, dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 10_000 });
+  return new Reconnector({ urls, dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 10_000 });
 }
 
 /** A keeper that is live on the first of its URLs. */

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { err, ok, type Result } from '../lib/result';
-import { patiently } from './patient';
+import { retryOnTimeout } from './retry-on-timeout';
 import type { TransportError } from './transport';
 
 function asked(...answers: readonly Result<string, TransportError>[]) {
   const deadlines: number[] = [];
-  const answer = patiently((deadlineMs) => {
+  const answer = retryOnTimeout((deadlineMs) => {
     deadlines.push(deadlineMs);
     return Promise.resolve(answers[deadlines.length - 1] ?? err({ code: 'closed' } as const));
   });

@@ -1,9 +1,9 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
+import { isAuthProblem } from './connection-problem';
 import { Heartbeat } from './heartbeat';
-import type { Dial, Link } from './link';
-import { isAboutLogin } from './problem';
+import type { Dial, ServerLink } from './link';
 import { StateHolder } from './state';
 import type { LinkProblem } from './transport';
 
@@ -12,9 +12,9 @@ const nextUrlAfter: DurationMs = 100;
 const firstPause: DurationMs = 500;
 const longestPause: DurationMs = 10_000;
 /** Failed logins in a row after which the login is refused for good: one may be a server that is being reloaded. */
-const enoughRefusals = 2;
+const maxAuthFailures = 2;
 
-export interface KeeperOptions {
+export interface ReconnectorOptions {
   readonly urls: readonly string[];
   readonly dial: Dial;
   readonly clock: Clock;
@@ -23,9 +23,9 @@ export interface KeeperOptions {
 }
 
 /** Keeps one link up for ever: dials the URLs in turn, finds out when a link is dead, and stops only when the login is refused. */
-export class Keeper {
+export class Reconnector {
   readonly states = new StateHolder();
-  #link: Link | null = null;
+  #link: ServerLink | null = null;
   #heartbeat: Heartbeat | null = null;
   #problem: LinkProblem | null = null;
   #refusals = 0;
@@ -33,11 +33,11 @@ export class Keeper {
   #attemptAt: number | null = null;
   #cancelWait: () => void = () => undefined;
   readonly #abort = new AbortController();
-  readonly #linkListeners = new Set<(link: Link) => void>();
+  readonly #linkListeners = new Set<(link: ServerLink) => void>();
 
-  constructor(private readonly options: KeeperOptions) {}
+  constructor(private readonly options: ReconnectorOptions) {}
 
-  get link(): Link | null {
+  get link(): ServerLink | null {
     return this.#link;
   }
 
@@ -50,7 +50,7 @@ export class Keeper {
   }
 
   /** Calls back with every new link, before anybody may use it. */
-  onLink(listener: (link: Link) => void): void {
+  onLink(listener: (link: ServerLink) => void): void {
     this.#linkListeners.add(listener);
   }
 
@@ -61,8 +61,8 @@ export class Keeper {
       const problem = await this.#attempt();
       if (problem === null) return ok(null);
       if (this.#abort.signal.aborted) return err({ code: 'unknown', url: null, detail: 'aborted' });
-      if (index === 0 || isAboutLogin(problem) || worst.code === 'unreachable') worst = problem;
-      if (this.#refusals >= enoughRefusals) break;
+      if (index === 0 || isAuthProblem(problem) || worst.code === 'unreachable') worst = problem;
+      if (this.#refusals >= maxAuthFailures) break;
     }
     this.close();
     return err(worst);
@@ -107,10 +107,10 @@ export class Keeper {
 
   #failed(problem: LinkProblem): void {
     this.#problem = problem;
-    this.#refusals = isAboutLogin(problem) ? this.#refusals + 1 : 0;
+    this.#refusals = isAuthProblem(problem) ? this.#refusals + 1 : 0;
   }
 
-  #use(link: Link): void {
+  #use(link: ServerLink): void {
     this.#link = link;
     this.#problem = null;
     this.#refusals = 0;
@@ -124,7 +124,7 @@ export class Keeper {
     link.onEnd((problem) => this.#ended(link, problem));
   }
 
-  #ended(link: Link, problem: LinkProblem | null): void {
+  #ended(link: ServerLink, problem: LinkProblem | null): void {
     if (this.#link !== link) return;
     this.#link = null;
     this.#heartbeat?.stop();
@@ -143,9 +143,9 @@ export class Keeper {
       if (this.#isClosed()) return;
       const problem = await this.#attempt();
       if (problem === null || this.#isClosed()) return;
-      if (this.#refusals < enoughRefusals) continue;
+      if (this.#refusals < maxAuthFailures) continue;
       // An expired login is told once, and after that it is only a wrong one.
-      this.#problem = cause && isAboutLogin(cause) ? cause : problem;
+      this.#problem = cause && isAuthProblem(cause) ? cause : problem;
       this.states.set('refused');
       return;
     }

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { FakeDial, FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
-import { Keeper } from './keeper';
-import { Session } from './session';
+import { ReconnectingTransport } from './reconnecting-transport';
+import { Reconnector } from './reconnector';
 import { subject } from './subject';
 import type { Reply } from './transport';
 
@@ -10,15 +10,15 @@ const question = subject('question');
 let clock: FakeLinkClock;
 let dial: FakeDial;
 let link: FakeLink;
-let keeper: Keeper;
-let session: Session;
+let keeper: Reconnector;
+let session: ReconnectingTransport;
 beforeEach(async () => {
   clock = new FakeLinkClock();
   dial = new FakeDial();
   link = new FakeLink('a');
   dial.outcomes.push(link);
-  keeper = new Keeper({ urls: ['a'], dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 1_000_000 });
-  session = new Session({ keeper, clock, inboxPrefix: ['_INBOX_wall', 'x'], maxReplyBytes: 100 });
+  keeper = new Reconnector({ urls: ['a'], dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 1_000_000 });
+  session = new ReconnectingTransport({ keeper, clock, inboxPrefix: ['_INBOX_wall', 'x'], maxReplyBytes: 100 });
   await keeper.open();
 });
 

@@ -10,7 +10,7 @@ const second: DurationMs = 3000;
  * A question whose answer counts for a whole session, such as who we are: asked once more, and waited for longer, where no reply
  * came in time.
  */
-export async function patiently<Answer>(
+export async function retryOnTimeout<Answer>(
   ask: (deadlineMs: DurationMs) => Promise<Result<Answer, TransportError>>,
 ): Promise<Result<Answer, TransportError>> {
   const answer = await ask(first);

@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem } from './transport';
 
 /** A login that was found well-formed. */
-export interface Login {
+export interface PreparedCredentials {
   readonly authenticator: Nats.Authenticator | null;
   /** When its JWT ends, by its own words. */
   readonly expires: LocalMs | null;
@@ -15,7 +15,7 @@ export interface Login {
 }
 
 /** Prepares a login and tries it on a made-up challenge, since the client library takes a malformed one for silence. */
-export function prepareLogin(nats: typeof Nats, data: Credentials): Result<Login, LinkProblem> {
+export function prepareCredentials(nats: typeof Nats, data: Credentials): Result<PreparedCredentials, LinkProblem> {
   try {
     const authenticator = authenticatorOf(nats, data);
     authenticator?.('challenge');

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { localMs } from '../domain/base/time';
-import type { Login } from './login';
+import { classifyProblem, isAuthProblem, sanitize, type LinkEnding } from './connection-problem';
+import type { PreparedCredentials } from './credentials';
 import { watchPolicy } from './policy-watch';
-import { clean, isAboutLogin, nameProblem, type Ending } from './problem';
 
-const login: Login = { authenticator: null, expires: null, secrets: ['hunter2', 'hunter'] };
+const login: PreparedCredentials = { authenticator: null, expires: null, secrets: ['hunter2', 'hunter'] };
 const now = localMs(1_000_000);
-const silent: Ending = {
+const silent: LinkEnding = {
   url: 'ws://n1:8080/',
   error: null,
   reason: '',
@@ -14,7 +14,7 @@ const silent: Ending = {
   timedOut: false,
   blockedByPolicy: false,
 };
-const name = (ending: Partial<Ending>, of = login) => nameProblem({ ...silent, ...ending }, of, now);
+const name = (ending: Partial<LinkEnding>, of = login) => classifyProblem({ ...silent, ...ending }, of, now);
 
 describe('the name of a problem', () => {
   it.each([
@@ -48,7 +48,7 @@ describe('the name of a problem', () => {
 
   it('tells the logins that are not cured by trying again', () => {
     const about = (code: 'wrongPassword' | 'expiredCredentials' | 'badCredentials' | 'unreachable' | 'noReply') =>
-      isAboutLogin({ code, url: null, detail: null });
+      isAuthProblem({ code, url: null, detail: null });
     expect([about('wrongPassword'), about('expiredCredentials'), about('badCredentials')]).toEqual([true, true, true]);
     expect([about('unreachable'), about('noReply')]).toEqual([false, false]);
   });
@@ -56,20 +56,20 @@ describe('the name of a problem', () => {
 
 describe('a cleaned text', () => {
   it('holds no secret, the longer one first, so that no rest of it stays', () => {
-    expect(clean('no hunter2 for hunter', login.secrets)).toBe('no *** for ***');
+    expect(sanitize('no hunter2 for hunter', login.secrets)).toBe('no *** for ***');
   });
 
   it('holds no login of a URL', () => {
-    expect(clean('cannot open ws://admin:geheim@n1/', [])).toBe('cannot open ws://***@n1/');
+    expect(sanitize('cannot open ws://admin:geheim@n1/', [])).toBe('cannot open ws://***@n1/');
   });
 
   it('is one short line without characters that reorder or hide text', () => {
-    expect(clean('a\r\nb\u202ec', [])).toBe('a b c');
-    expect(clean('x'.repeat(1000), [])).toHaveLength(200);
+    expect(sanitize('a\r\nb\u202ec', [])).toBe('a b c');
+    expect(sanitize('x'.repeat(1000), [])).toHaveLength(200);
   });
 
   it('is not torn apart by an empty secret', () => {
-    expect(clean('abc', [''])).toBe('abc');
+    expect(sanitize('abc', [''])).toBe('abc');
   });
 });
 
