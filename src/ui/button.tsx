@@ -1,28 +1,28 @@
 import { clsx } from 'clsx';
 import type { AnchorHTMLAttributes, ButtonHTMLAttributes, ReactNode } from 'react';
 
-type Look = 'normal' | 'primary' | 'danger' | 'quiet';
+type ButtonVariant = 'normal' | 'primary' | 'danger' | 'quiet';
 
-const looks: Readonly<Record<Look, string>> = {
+const variantClasses: Readonly<Record<ButtonVariant, string>> = {
   normal: 'border-line-strong bg-panel text-text hover:bg-raised',
   primary: 'border-accent bg-accent text-on-accent hover:opacity-90',
   danger: 'border-crit bg-crit text-on-crit hover:opacity-90',
   quiet: 'border-transparent text-text-2 hover:bg-raised hover:text-text',
 };
 
-function look(kind: Look, size: 'normal' | 'small', className: string | undefined): string {
+function look(kind: ButtonVariant, size: 'normal' | 'small', className: string | undefined): string {
   return clsx(
     'inline-flex shrink-0 items-center justify-center gap-1.5 rounded-control border whitespace-nowrap select-none',
     'disabled:border-line disabled:bg-transparent disabled:text-text-3 disabled:hover:bg-transparent',
     'aria-disabled:border-line aria-disabled:bg-transparent aria-disabled:text-text-3 aria-disabled:hover:opacity-100',
     size === 'normal' ? 'h-7 px-2.5 pointer-coarse:h-9' : 'type-small h-6 px-2 pointer-coarse:h-8',
-    looks[kind],
+    variantClasses[kind],
     className,
   );
 }
 
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  readonly look?: Look;
+  readonly look?: ButtonVariant;
   readonly size?: 'normal' | 'small';
   /**
    * Why it cannot be pressed now. The button stays reachable by keyboard and says so, instead of being skipped
@@ -47,7 +47,7 @@ export function Button({ look: kind = 'normal', size = 'normal', refused, classN
 
 export interface ButtonLinkProps extends AnchorHTMLAttributes<HTMLAnchorElement> {
   readonly href: string;
-  readonly look?: Look;
+  readonly look?: ButtonVariant;
   readonly size?: 'normal' | 'small';
 }
 

@@ -10,7 +10,7 @@ export interface DroppedFile {
  */
 export async function droppedFiles(
   { items, files }: Pick<DataTransfer, 'items' | 'files'>,
-  most: number,
+  maxFiles: number,
 ): Promise<readonly DroppedFile[] | null> {
   const entries = [...items].map((item) => item.webkitGetAsEntry());
   if (!entries.some((entry) => entry !== null && isFolder(entry))) return namedFiles(files);
@@ -19,7 +19,7 @@ export async function droppedFiles(
   for (let entry = open.pop(); entry !== undefined; entry = open.pop()) {
     if (isFolder(entry)) open.push(...(await entriesOf(entry)));
     else if (isFile(entry)) found.push({ name: entry.fullPath.replace(/^\//, ''), content: await contentOf(entry) });
-    if (found.length + open.length > most) return null;
+    if (found.length + open.length > maxFiles) return null;
   }
   return found;
 }

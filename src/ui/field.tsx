@@ -56,7 +56,7 @@ function Field({
   );
 }
 
-type Own<T> = Omit<T, 'id' | 'className' | 'aria-invalid' | 'aria-describedby'> &
+type FieldInputProps<T> = Omit<T, 'id' | 'className' | 'aria-invalid' | 'aria-describedby'> &
   FieldParts & { readonly mono?: boolean };
 
 /** One line of text with its label, hint and error. */
@@ -67,7 +67,7 @@ export function TextField({
   labelHidden,
   mono,
   ...rest
-}: Own<InputHTMLAttributes<HTMLInputElement>>) {
+}: FieldInputProps<InputHTMLAttributes<HTMLInputElement>>) {
   return (
     <Field {...parts(label, hint, error, labelHidden)}>
       {(wiring) => (
@@ -91,7 +91,7 @@ export function TextArea({
   labelHidden,
   mono,
   ...rest
-}: Own<TextareaHTMLAttributes<HTMLTextAreaElement>>) {
+}: FieldInputProps<TextareaHTMLAttributes<HTMLTextAreaElement>>) {
   return (
     <Field {...parts(label, hint, error, labelHidden)}>
       {(wiring) => (

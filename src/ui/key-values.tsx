@@ -25,7 +25,7 @@ export function KeyValues({ items, className }: { readonly items: readonly KeyVa
 }
 
 /** Headline numbers side by side in one frame. */
-export function Readings({ items }: { readonly items: readonly KeyValue[] }) {
+export function StatRow({ items }: { readonly items: readonly KeyValue[] }) {
   return (
     <dl className="grid grid-cols-2 overflow-hidden rounded-panel border border-line bg-panel @2xl:grid-flow-col @2xl:auto-cols-fr @2xl:grid-cols-none">
       {items.map((item) => (

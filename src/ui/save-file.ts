@@ -1,5 +1,5 @@
 /** ms: as long as a browser may take to begin with the file. */
-const patience = 30_000;
+const revokeDelayMs = 30_000;
 
 /** Hands a file to the browser to keep. Its name comes from a cluster: only what every disk takes stays in it. */
 export function saveFile(content: Blob, name: string): void {
@@ -8,5 +8,5 @@ export function saveFile(content: Blob, name: string): void {
   link.href = address;
   link.download = name.replace(/[^\w.-]+/g, '-');
   link.click();
-  setTimeout(() => URL.revokeObjectURL(address), patience);
+  setTimeout(() => URL.revokeObjectURL(address), revokeDelayMs);
 }

@@ -12,7 +12,7 @@ import { Panel } from '../../ui/panel';
 import { saveFile } from '../../ui/save-file';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { useCalm } from '../../ui/use-calm';
+import { useThrottled } from '../../ui/use-throttled';
 import { BodyView } from '../../widgets/body/body-view';
 import { PreviewText } from '../../widgets/body/preview-text';
 import { formatBytes, formatCount } from '../../widgets/format';
@@ -39,7 +39,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const { t } = useTranslation();
   const [open, setOpen] = useState<Open>(null);
   // The watch's revision stands in the question, so that a change asks anew: each time a consumer is made for it.
-  const seen = useCalm(revision === null ? '' : String(revision), refetchThrottleMs);
+  const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
   const answer = useAccountQuery('keyHistory', { stream, key: name, seen }, { enabled: canWrite });
   const entries = answer?.ok === true ? answer.value : null;
   const newest = entries?.[0];

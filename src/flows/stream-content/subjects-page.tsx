@@ -17,7 +17,7 @@ import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { useCalm } from '../../ui/use-calm';
+import { useThrottled } from '../../ui/use-throttled';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
@@ -45,7 +45,7 @@ export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
   const [values, set] = usePageSearch(search);
   const incarnation = useIncarnation(stream);
   const [{ notBefore, wanted }, setReach] = useState({ notBefore: 0, wanted: 1 });
-  const find = useCalm(values.find, typingPause);
+  const find = useThrottled(values.find, typingPause);
   const { under, sort } = values;
   const query: SubjectsQuery = { stream, filter: '>', under, search: find, sort, notBefore, wanted };
   return (

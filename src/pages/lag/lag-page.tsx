@@ -15,7 +15,7 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { useCalm } from '../../ui/use-calm';
+import { useThrottled } from '../../ui/use-throttled';
 import { formatCount } from '../../widgets/format';
 import { BoardTable } from '../../widgets/lag/board-table';
 import { boardWords, copyName, historyNote } from '../../widgets/lag/board-words';
@@ -39,7 +39,7 @@ const throttleMs = 1_000;
 export function LagPage() {
   const { t } = useTranslation();
   const latestBoard = useLagBoard();
-  const board = useCalm(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
+  const board = useThrottled(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
   const headline = board && boardWords(t, board);
   const [{ filter }, set] = usePageSearch(search);
   return (

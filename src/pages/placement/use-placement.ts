@@ -13,7 +13,7 @@ import type { RateOf } from '../../domain/cluster/placement/heat';
 import { rateAt, readRates, type RateSamples } from '../../domain/cluster/placement/rates';
 import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/placement/row';
 import { useCluster, useServers, useStreams } from '../../state/use-rows';
-import { useCalm } from '../../ui/use-calm';
+import { useThrottled } from '../../ui/use-throttled';
 
 /** All streams as rows of the matrix, its columns, and what is looked up for many cells. */
 export interface Placement {
@@ -36,7 +36,9 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
   const { rows: streams, loaded } = useStreams();
   const now = useCluster()?.now ?? localMs(0);
   const asked = useMemo(() => ({ servers, streams, loaded }), [servers, streams, loaded]);
-  const deferred = useDeferredValue(useCalm(asked, loaded && streams.length > largeClusterStreams ? throttleMs : 0));
+  const deferred = useDeferredValue(
+    useThrottled(asked, loaded && streams.length > largeClusterStreams ? throttleMs : 0),
+  );
   const [maker] = useState(() => new PlacementRowCache());
   const rows = useMemo(() => maker.rows(deferred.streams, unreadServers(deferred.servers)), [maker, deferred]);
   const holders = useMemo(() => holdersOf(rows), [rows]);

@@ -6,7 +6,7 @@ import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServer, useStreams } from '../../state/use-rows';
 import { EmptyState } from '../../ui/empty-state';
-import { KeyValues, Readings } from '../../ui/key-values';
+import { KeyValues, StatRow } from '../../ui/key-values';
 import { formatMoment } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
@@ -89,7 +89,7 @@ function Server({ server }: { readonly server: ServerModel }) {
       }
     >
       <HealthReasons server={server} />
-      <Readings
+      <StatRow
         items={[
           { label: t('servers:leads'), value: formatCount(server.leads) },
           { label: t('servers:copies'), value: formatCount(server.replicaCount) },

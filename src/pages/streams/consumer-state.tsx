@@ -1,7 +1,7 @@
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerFacts } from '../../domain/config/consumer/info';
 import type { ConsumerPosition } from '../../domain/replies/jsz';
-import { KeyValues, Readings, type KeyValue } from '../../ui/key-values';
+import { KeyValues, StatRow, type KeyValue } from '../../ui/key-values';
 import { formatExact, formatMoment } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
@@ -46,7 +46,7 @@ export function ConsumerStats({
     value: formatCount(value),
   });
   return (
-    <Readings
+    <StatRow
       items={[
         number(t('consumer:readings.pending'), pending),
         number(t('consumer:readings.ackPending'), consumer.ackPending),

@@ -7,7 +7,7 @@ import { useClusterKey } from '../../state/use-page-search';
 import { useStream } from '../../state/use-rows';
 import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
-import { Readings } from '../../ui/key-values';
+import { StatRow } from '../../ui/key-values';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
@@ -63,7 +63,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
     <Page title={<Title stream={stream} />} lead={<Lead stream={stream} />} actions={<Actions stream={stream} />}>
       {StreamMessages !== undefined && <StreamTabs current="overview" hrefs={streamHrefs(cluster, stream)} />}
       {UnfinishedRestores !== undefined && <UnfinishedRestores stream={stream.key} />}
-      <Readings
+      <StatRow
         items={[
           { label: t('streams:messages'), value: formatCount(state?.messages ?? null) },
           { label: t('streams:bytes'), value: <Quantity reading={readBytes(state?.bytes ?? null)} /> },

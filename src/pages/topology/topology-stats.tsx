@@ -2,7 +2,7 @@ import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster
 import { worstMark } from '../../domain/cluster/model/marks';
 import { isUp, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
 import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { Readings } from '../../ui/key-values';
+import { StatRow } from '../../ui/key-values';
 import { formatList, joinSentences } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
@@ -25,7 +25,7 @@ export function TopologyStats({ topology }: { readonly topology: TopologyModel }
   return (
     <>
       <Headline topology={topology} tally={all} />
-      <Readings
+      <StatRow
         items={[
           { label: t('topology:routes'), value: <span data-testid="routes-up">{share(routes)}</span> },
           { label: t('topology:gateways'), value: share(of('gateway')) },

@@ -24,8 +24,8 @@ export function arrange<Row>(columns: readonly Column<Row>[], width: number): La
     const line2 = columns.filter((column) => rank(column) === 2);
     return { line1, line2, template: template(line1), rowHeight: line2.length > 0 ? 56 : 40, headHeight: 32 };
   }
-  const most = width === 0 || width >= wider ? 4 : width >= wide ? 3 : 2;
-  const line1 = columns.filter((column) => rank(column) <= most);
+  const maxPriority = width === 0 || width >= wider ? 4 : width >= wide ? 3 : 2;
+  const line1 = columns.filter((column) => rank(column) <= maxPriority);
   return { line1, line2: [], template: template(line1), rowHeight: 32, headHeight: 32 };
 }
 

@@ -8,7 +8,7 @@ import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { useCalm } from '../../ui/use-calm';
+import { useThrottled } from '../../ui/use-throttled';
 import { useWidth } from '../../ui/use-width';
 import { chartRows, topOf } from './chart-rows';
 import { chartHeight } from './chart-size';
@@ -47,7 +47,7 @@ const pause = 1_000;
 export function HistoryPanel(props: HistoryPanelProps) {
   const { t } = useTranslation();
   const { title, meta, series, now, span, onSpan, view, onView, note } = props;
-  const calm = useCalm(
+  const calm = useThrottled(
     useMemo(() => ({ series, now }), [series, now]),
     pause,
   );

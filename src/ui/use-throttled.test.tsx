@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useCalm } from './use-calm';
+import { useThrottled } from './use-throttled';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -13,7 +13,7 @@ function start(pause: number) {
   const shown: string[] = [];
   const { rerender } = renderHook(
     ({ value, pause: now }) => {
-      shown.push(useCalm(value, now));
+      shown.push(useThrottled(value, now));
     },
     { initialProps: { value: 'a', pause } },
   );
