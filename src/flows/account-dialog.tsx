@@ -7,8 +7,13 @@ import { Dialog } from '../ui/dialog';
 import { Select, TextArea, TextField } from '../ui/field';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
-import { credentialsOf, emptyLogin, loginKinds, withoutLogin } from '../widgets/credentials/login';
-import { LoginInputs } from '../widgets/credentials/login-fields';
+import {
+  credentialKinds,
+  credentialsOf,
+  emptyCredentialFields,
+  extractUrlCredentials,
+} from '../widgets/credentials/credential-fields';
+import { CredentialInputs } from '../widgets/credentials/credential-inputs';
 import { literal, shorten } from '../widgets/literal';
 
 export interface AccountDialogProps {
@@ -22,7 +27,7 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
   const { t } = useTranslation();
   const form = useId();
   const { connect } = useAccountCalls();
-  const [signInFields, setSignInFields] = useState(emptyLogin);
+  const [signInFields, setSignInFields] = useState(emptyCredentialFields);
   const [urls, setUrls] = useState('');
   const [inboxPrefix, setInboxPrefix] = useState('');
   const [busy, setBusy] = useState(false);
@@ -70,13 +75,16 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
         <Select
           label={t('connect:kind')}
           value={signInFields.kind}
-          options={loginKinds.map((kind) => ({ value: kind, label: t(`connect:kinds.${kind}`) }))}
+          options={credentialKinds.map((kind) => ({ value: kind, label: t(`connect:kinds.${kind}`) }))}
           onValue={(kind) => setSignInFields({ ...signInFields, kind })}
         />
         {signInFields.kind === 'anonymous' ? (
           <p className="text-text-2">{t('access:anonymousHint')}</p>
         ) : (
-          <LoginInputs fields={signInFields} onChange={(change) => setSignInFields({ ...signInFields, ...change })} />
+          <CredentialInputs
+            fields={signInFields}
+            onChange={(change) => setSignInFields({ ...signInFields, ...change })}
+          />
         )}
         <details>
           <summary className="text-text-2">{t('connect:advanced')}</summary>
@@ -89,7 +97,7 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
               inputMode="url"
               value={urls}
               onChange={(event) => {
-                const { addresses, login: found } = withoutLogin(event.target.value);
+                const { addresses, login: found } = extractUrlCredentials(event.target.value);
                 setUrls(addresses);
                 setSignInFields({ ...signInFields, ...found });
               }}

@@ -1,7 +1,7 @@
 import type { Command } from '../domain/actions/commands/command';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
-import { wordOf } from '../widgets/command-words';
+import { commandMessageKey } from '../widgets/command-text';
 import { useOpenCommand } from './command-host';
 import type { TargetOption } from './target-choice';
 
@@ -24,7 +24,7 @@ export function CommandButton({ command, name, targets = [], size = 'normal', la
   return (
     command !== null && (
       <Button size={size} onClick={() => open({ command, name, targets, onSent })}>
-        {label ?? t(`actions:button.${wordOf(command)}`)}
+        {label ?? t(`actions:button.${commandMessageKey(command)}`)}
       </Button>
     )
   );

@@ -2,7 +2,7 @@ import type { Command } from '../domain/actions/commands/command';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { useTranslation } from '../ui/translate';
-import { wordOf } from '../widgets/command-words';
+import { commandMessageKey } from '../widgets/command-text';
 import { literal } from '../widgets/literal';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';
@@ -27,7 +27,7 @@ export function CommandDialog({ initial, name, targets, onClose }: CommandDialog
   return (
     <Dialog
       place="drawer"
-      title={t(`actions:title.${wordOf(command)}`, { name: literal(name) })}
+      title={t(`actions:title.${commandMessageKey(command)}`, { name: literal(name) })}
       closeLabel={t('actions:close')}
       onClose={close}
       actions={

@@ -7,7 +7,7 @@ import { Button } from '../ui/button';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
-import { wordOf } from '../widgets/command-words';
+import { commandMessageKey } from '../widgets/command-text';
 import { literal, shorten } from '../widgets/literal';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
 import { PlanView } from './plan-view';
@@ -41,8 +41,8 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
       onClick={() => onConfirm(plan)}
     >
       {target === null
-        ? t(`actions:button.${wordOf(plan.command)}`)
-        : t(`actions:confirm.${wordOf(plan.command)}`, { target: shorten(literal(target), 24) })}
+        ? t(`actions:button.${commandMessageKey(plan.command)}`)
+        : t(`actions:confirm.${commandMessageKey(plan.command)}`, { target: shorten(literal(target), 24) })}
     </Button>
   );
 }

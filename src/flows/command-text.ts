@@ -7,7 +7,7 @@ import type { Result } from '../lib/result';
 import { formatList } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
-import { outcomeWords, targetText } from '../widgets/command-words';
+import { describeOutcome, targetText } from '../widgets/command-text';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { describeAssetEffect, losesMessages } from './asset-effect-text';
@@ -214,7 +214,7 @@ export function describeCommandResult(
   answer: Result<Outcome, OpError>,
 ): { readonly tone: Tone; readonly text: string; readonly state: string } {
   if (!answer.ok) return { tone: 'unknown', text: t('actions:workerLost'), state: answer.error.code };
-  return { ...outcomeWords(t, answer.value), state: answer.value.kind };
+  return { ...describeOutcome(t, answer.value), state: answer.value.kind };
 }
 
 /** What the members said to a rescue, and what has to follow where one of them took it. */

@@ -3,7 +3,7 @@ import type { SequenceStep, SequenceStepState, StopReason } from '../domain/acti
 import type { HealthMark } from '../domain/cluster/model/cluster-model';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
-import { readRate, textOf } from '../widgets/format';
+import { formatRateParts, joinValueAndUnit } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
@@ -49,7 +49,7 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
           )}
         </span>
         {move?.consumer === null && (
-          <span className="type-small shrink-0 text-text-3">{textOf(readRate(move.rate))}</span>
+          <span className="type-small shrink-0 text-text-3">{joinValueAndUnit(formatRateParts(move.rate))}</span>
         )}
       </div>
       <div className="flex items-baseline justify-between gap-2">

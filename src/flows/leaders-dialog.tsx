@@ -19,7 +19,7 @@ import { joinFacts } from '../ui/locale';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation } from '../ui/translate';
-import { formatCount, readRate, textOf } from '../widgets/format';
+import { formatCount, formatRateParts, joinValueAndUnit } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { LeaderStepRow } from './leader-step-row';
@@ -145,7 +145,7 @@ function Loads({ plan }: { readonly plan: LeaderPlan }) {
     joinFacts([
       formatCount(load?.streams ?? null),
       formatCount(load?.consumers ?? null),
-      textOf(readRate(load?.rate ?? null)),
+      joinValueAndUnit(formatRateParts(load?.rate ?? null)),
     ]);
   return (
     <table className="w-full">

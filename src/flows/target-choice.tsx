@@ -8,7 +8,7 @@ import {
 import type { ServerName } from '../domain/base/ids';
 import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
-import { targetText } from '../widgets/command-words';
+import { targetText } from '../widgets/command-text';
 import { literal } from '../widgets/literal';
 import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice';
 import { nameList } from './name-list';

@@ -14,7 +14,7 @@ import type { ConfigFields } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
 import type { Observation } from '../domain/replies/observation';
-import { objectText, outcomeWords, wordOf } from '../widgets/command-words';
+import { commandMessageKey, commandTargetPath, describeOutcome } from '../widgets/command-text';
 import { releasedAuditLog, releasedFile, releasedInventory, releasedLines, releasedText } from './first-release';
 import { fold, Replay } from './replay';
 import { replay } from './replay-recording';
@@ -29,10 +29,10 @@ describe('the journal of the first release', () => {
     // A text that is missing is told by its key, such as `refused.noLeader`.
     const isKey = /\b(done|verified|notVerified|refused)\.\w|\{\{/;
     for (const { command, end } of releasedAuditLog) {
-      expect(t(`actions:done.${wordOf(command)}`)).not.toMatch(isKey);
-      if (!command.kind.startsWith('meta')) expect(objectText(command, (account) => account)).toMatch(/\w/);
+      expect(t(`actions:done.${commandMessageKey(command)}`)).not.toMatch(isKey);
+      if (!command.kind.startsWith('meta')) expect(commandTargetPath(command, (account) => account)).toMatch(/\w/);
       if (end === null) continue;
-      const { text } = outcomeWords(t, end.outcome);
+      const { text } = describeOutcome(t, end.outcome);
       expect(text, JSON.stringify(end.outcome)).toMatch(/^[A-Z].* /);
       expect(text).not.toMatch(isKey);
     }

@@ -6,14 +6,14 @@ import { Name } from './name';
 
 interface ActivityListProps {
   readonly rows: readonly ActivityRow[];
-  readonly most: number;
+  readonly maxRows: number;
   readonly hrefOf: (place: NonNullable<ActivityRow['place']>) => string;
 }
 
 /** The time line, newest first. */
-export function ActivityList({ rows, most, hrefOf }: ActivityListProps) {
+export function ActivityList({ rows, maxRows, hrefOf }: ActivityListProps) {
   const { t } = useTranslation();
-  const latest = rows.toSorted((a, b) => b.at - a.at).slice(0, most);
+  const latest = rows.toSorted((a, b) => b.at - a.at).slice(0, maxRows);
   if (latest.length === 0) return <EmptyState title={t('overview:activity.none')} />;
   return (
     <ul>

@@ -3,15 +3,15 @@ import { formatClock, formatExact, formatMoment } from '../ui/locale';
 import {
   formatAge,
   formatBytes,
+  formatBytesParts,
   formatCount,
+  formatCountParts,
   formatDuration,
-  formatHeard,
+  formatLastSeen,
+  formatRateParts,
   formatShare,
-  readBytes,
-  readCount,
-  readRate,
-  readTally,
-  textOf,
+  formatTallyParts,
+  joinValueAndUnit,
 } from './format';
 
 describe('format', () => {
@@ -21,7 +21,7 @@ describe('format', () => {
   });
 
   it('writes what nobody knows as a dash, never as zero', () => {
-    expect([formatCount(null), formatBytes(null), formatShare(null), textOf(readRate(null))]).toEqual([
+    expect([formatCount(null), formatBytes(null), formatShare(null), joinValueAndUnit(formatRateParts(null))]).toEqual([
       '—',
       '—',
       '—',
@@ -30,21 +30,21 @@ describe('format', () => {
   });
 
   it('shortens with three figures and keeps the exact value', () => {
-    expect(readCount(1234)).toEqual({ value: '1.23', unit: 'k', exact: '1,234' });
-    expect(readBytes(2083059138)).toEqual({ value: '1.94', unit: 'GiB', exact: '2,083,059,138 B' });
-    expect(textOf(readCount(980))).toBe('980');
+    expect(formatCountParts(1234)).toEqual({ value: '1.23', unit: 'k', exact: '1,234' });
+    expect(formatBytesParts(2083059138)).toEqual({ value: '1.94', unit: 'GiB', exact: '2,083,059,138 B' });
+    expect(joinValueAndUnit(formatCountParts(980))).toBe('980');
   });
 
   it('moves to the next unit before a value would be written as 1,000 or 1,024', () => {
-    expect(textOf(readCount(999_999))).toBe('1.00 M');
+    expect(joinValueAndUnit(formatCountParts(999_999))).toBe('1.00 M');
     expect(formatBytes(1024 * 1024 - 1)).toBe('1.00 MiB');
     expect(formatBytes(1023)).toBe('1,023 B');
   });
 
   it('keeps a small rate visible', () => {
-    expect(textOf(readRate(0.4))).toBe('0.4 /s');
-    expect(textOf(readRate(0))).toBe('0 /s');
-    expect(textOf(readRate(1200))).toBe('1.20 k/s');
+    expect(joinValueAndUnit(formatRateParts(0.4))).toBe('0.4 /s');
+    expect(joinValueAndUnit(formatRateParts(0))).toBe('0 /s');
+    expect(joinValueAndUnit(formatRateParts(1200))).toBe('1.20 k/s');
   });
 
   it('never writes a part as nothing or as everything', () => {
@@ -75,7 +75,7 @@ describe('format', () => {
   });
 
   it('writes in tenths of a second when a server was heard', () => {
-    expect([0, 49, 50, 340, 999, 4_000, 14_000].map(formatHeard)).toEqual([
+    expect([0, 49, 50, 340, 999, 4_000, 14_000].map(formatLastSeen)).toEqual([
       '<0.1 s',
       '<0.1 s',
       '0.1 s',
@@ -87,9 +87,9 @@ describe('format', () => {
   });
 
   it('writes every digit of a tally until it outgrows its column, and keeps them for hover', () => {
-    expect(readTally(null).value).toBe('—');
-    expect(readTally(9_999_999)).toEqual({ value: '9,999,999', unit: '', exact: '9,999,999' });
-    expect(readTally(1_234_567_890)).toEqual({ value: '1.23', unit: 'G', exact: '1,234,567,890' });
+    expect(formatTallyParts(null).value).toBe('—');
+    expect(formatTallyParts(9_999_999)).toEqual({ value: '9,999,999', unit: '', exact: '9,999,999' });
+    expect(formatTallyParts(1_234_567_890)).toEqual({ value: '1.23', unit: 'G', exact: '1,234,567,890' });
   });
 
   it('lets an age count in whole seconds', () => {

@@ -3,7 +3,7 @@ import type { DurationMs } from '../domain/base/time';
 import { formatDecimal, formatNumber, withUnit, type DurationUnit } from '../ui/locale';
 
 /** A rounded value with its unit apart, so that the unit can be drawn weaker; `exact` for hover and copy. */
-export interface Reading {
+export interface FormattedValue {
   readonly value: string;
   readonly unit: string;
   readonly exact: string;
@@ -23,25 +23,25 @@ export function formatCount(value: Count | null): string {
 }
 
 /** Short: `980`, `1.2 k`, `3.4 M`. */
-export function readCount(value: Count | null): Reading {
+export function formatCountParts(value: Count | null): FormattedValue {
   if (value === null) return { value: unknownText, unit: '', exact: unknownText };
   return scaled(approximate(value), 1000, ['', 'k', 'M', 'G', 'T', 'P', 'E'], formatCount(value));
 }
 
 /** Every digit as long as a column of a table can hold them, else short: `328,917`, `1.23 G`. */
-export function readTally(value: Count | null): Reading {
+export function formatTallyParts(value: Count | null): FormattedValue {
   const exact = formatCount(value);
-  return exact.length <= 9 ? { value: exact, unit: '', exact } : readCount(value);
+  return exact.length <= 9 ? { value: exact, unit: '', exact } : formatCountParts(value);
 }
 
 /** Bytes in powers of 1024: `1.94 GiB`. */
-export function readBytes(bytes: Count | null): Reading {
+export function formatBytesParts(bytes: Count | null): FormattedValue {
   if (bytes === null) return { value: unknownText, unit: '', exact: unknownText };
   const exact = `${formatCount(bytes)} B`;
   return scaled(approximate(bytes), 1024, ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'], exact);
 }
 
-function scaled(value: number, step: number, units: readonly string[], exact: string): Reading {
+function scaled(value: number, step: number, units: readonly string[], exact: string): FormattedValue {
   let size = Math.abs(value);
   let unit = 0;
   // A value that would be written as 1,000 or 1,024 of its unit belongs to the next.
@@ -54,7 +54,7 @@ function scaled(value: number, step: number, units: readonly string[], exact: st
 }
 
 /** Messages a second; a rate of less than ten keeps one decimal. `per` is empty where a header says the unit. */
-export function readRate(perSecond: number | null, per: '/s' | '' = '/s'): Reading {
+export function formatRateParts(perSecond: number | null, per: '/s' | '' = '/s'): FormattedValue {
   if (perSecond === null) return { value: unknownText, unit: '', exact: unknownText };
   const exact = `${formatDecimal(perSecond, 2)}/s`;
   if (perSecond < 10) return { value: perSecond === 0 ? '0' : formatDecimal(perSecond, 1), unit: per, exact };
@@ -63,13 +63,13 @@ export function readRate(perSecond: number | null, per: '/s' | '' = '/s'): Readi
 }
 
 /** A value and its unit as one text. */
-export function textOf(reading: Reading): string {
+export function joinValueAndUnit(reading: FormattedValue): string {
   return reading.unit === '' ? reading.value : `${reading.value} ${reading.unit}`;
 }
 
 /** Bytes as one text. */
 export function formatBytes(bytes: Count | null): string {
-  return textOf(readBytes(bytes));
+  return joinValueAndUnit(formatBytesParts(bytes));
 }
 
 /** A share from 0 to 1 as `31%`; above 0 it is never written as 0, below 1 never as 100. */
@@ -99,7 +99,7 @@ function pair(large: number, largeUnit: DurationUnit, small: number, smallUnit: 
 }
 
 /** Time since a leader last saw a peer: tenths of a second below ten seconds, because milliseconds would flicker. */
-export function formatHeard(ms: DurationMs): string {
+export function formatLastSeen(ms: DurationMs): string {
   if (ms < 50) return withUnit(`<${formatDecimal(0.1, 1)}`, 's');
   return ms < 1000 ? withUnit(formatDecimal(ms / 1000, 1), 's') : formatDuration(ms);
 }

@@ -2,11 +2,11 @@ import { clsx } from 'clsx';
 import { literal, shorten } from './literal';
 
 /** Longer names are shown shortened. */
-const most = 80;
+const maxLength = 80;
 /** Longer ones may be cut off by a column, and are shown whole on hover. */
 const fits = 12;
 /** A title of more is no help, and costs the browser. */
-const titleMost = 4096;
+const maxTitleLength = 4096;
 
 interface NameProps {
   readonly text: string;
@@ -20,8 +20,11 @@ export function Name({ text, full = text, className }: NameProps) {
   const shown = literal(text);
   const isWhole = full === text && shown.length <= fits;
   return (
-    <bdi className={clsx('normal-case', className)} title={isWhole ? undefined : shorten(literal(full), titleMost)}>
-      {shorten(shown, most)}
+    <bdi
+      className={clsx('normal-case', className)}
+      title={isWhole ? undefined : shorten(literal(full), maxTitleLength)}
+    >
+      {shorten(shown, maxLength)}
     </bdi>
   );
 }

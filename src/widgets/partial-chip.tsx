@@ -33,7 +33,7 @@ export function PartialChip({ cluster, of }: PartialChipProps) {
   const unread = [...new Set(round.undecodable.map(({ server }) => server ?? '?'))];
   if (round.silent.length + unread.length === 0) return null;
   const have = round.answered.filter((name) => !unread.includes(name)).length;
-  const told = [
+  const tooltipLines = [
     ...(round.silent.length === 0
       ? []
       : [t('model:partial.silent', { time: formatClock(round.endedAt), names: listed(round.silent) })]),
@@ -41,7 +41,7 @@ export function PartialChip({ cluster, of }: PartialChipProps) {
     t('model:partial.rest'),
   ];
   return (
-    <Tooltip text={told.join('\n')}>
+    <Tooltip text={tooltipLines.join('\n')}>
       <span data-testid="partial" data-state="unknown" data-as-of={round.endedAt} className="inline-flex">
         <Chip tone="unknown" className="normal-case">
           {t('model:partial.chip', { have, of: round.expected })}
@@ -69,10 +69,10 @@ function latest(rounds: readonly RoundModel[], of: readonly RequestKind[]): Roun
 }
 
 /** Names written out before the rest is counted. */
-const most = 8;
+const maxNamesShown = 8;
 
 function listed(names: readonly string[]): string {
-  const rest = names.length - most;
-  const shown = names.slice(0, most).map((name) => shorten(literal(name), 40));
+  const rest = names.length - maxNamesShown;
+  const shown = names.slice(0, maxNamesShown).map((name) => shorten(literal(name), 40));
   return formatList(rest > 0 ? [...shown, `+${formatNumber(rest)}`] : shown, 'comma');
 }

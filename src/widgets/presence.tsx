@@ -20,7 +20,7 @@ export function presenceSince(presence: Presence): { readonly id: MessageKey; re
 }
 
 /** Whether a server answers, in words; for one that is silent or leaves with the time since. */
-export function PresenceWord({ presence }: { readonly presence: Presence }) {
+export function PresenceLabel({ presence }: { readonly presence: Presence }) {
   const { t } = useTranslation();
   const since = presenceSince(presence);
   if (since === null) return t(`model:presence.${presenceKey(presence)}`);
@@ -28,7 +28,7 @@ export function PresenceWord({ presence }: { readonly presence: Presence }) {
 }
 
 /** Silence and lame duck mode are worth a warning; not knowing, because our own connection is down, is not. */
-export function presenceInk(presence: Presence): string {
+export function presenceTextClass(presence: Presence): string {
   switch (presence.kind) {
     case 'answering':
       return presence.leaving ? 'text-warn-ink' : 'text-text-2';

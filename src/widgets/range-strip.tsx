@@ -7,12 +7,12 @@ interface RangeStripProps {
   readonly step: number;
   readonly steps: number;
   readonly label: string;
-  readonly words: (step: number) => string;
+  readonly formatStep: (step: number) => string;
   readonly onGo: (step: number) => void;
 }
 
 /** The sequences of a stream as a bar with a handle; what is deleted is hatched out of it, the more the taller. */
-export function RangeStrip({ bins, step, steps, label, words, onGo }: RangeStripProps) {
+export function RangeStrip({ bins, step, steps, label, formatStep, onGo }: RangeStripProps) {
   const [dragged, drag] = useState<number | null>(null);
   const at = dragged ?? step;
   const go = () => {
@@ -41,8 +41,8 @@ export function RangeStrip({ bins, step, steps, label, words, onGo }: RangeStrip
         max={steps}
         value={at}
         aria-label={label}
-        aria-valuetext={words(at)}
-        title={words(at)}
+        aria-valuetext={formatStep(at)}
+        title={formatStep(at)}
         onChange={(event) => drag(Number(event.target.value))}
         onPointerUp={go}
         onKeyUp={go}

@@ -3,9 +3,9 @@ import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { JszTotals } from '../domain/replies/jsz';
 import type { Column } from '../ui/data-table/column';
 import type { Translate } from '../ui/translate';
-import { readBytes, readTally, type Reading } from './format';
+import { formatBytesParts, formatTallyParts, type FormattedValue } from './format';
+import { provenanceLabel } from './provenance';
 import { Quantity } from './quantity';
-import { toldWords } from './told';
 
 /** What each server holds and is asked, with the columns of `nats server report jetstream`: local copies, by its own word. */
 export function reportColumns(t: Translate): readonly Column<ServerModel>[] {
@@ -14,7 +14,7 @@ export function reportColumns(t: Translate): readonly Column<ServerModel>[] {
     header: string,
     read: (totals: JszTotals) => Count,
     priority: 1 | 2 | 3 | 4 = 2,
-    reading: (value: Count | null) => Reading = readTally,
+    reading: (value: Count | null) => FormattedValue = formatTallyParts,
   ): Column<ServerModel> => {
     const valueOf = ({ totals }: ServerModel) => (totals === null ? null : read(totals));
     return {
@@ -26,11 +26,11 @@ export function reportColumns(t: Translate): readonly Column<ServerModel>[] {
       priority,
       compare: (a, b) => compare(valueOf(a) ?? -1, valueOf(b) ?? -1),
       cell: (server) => {
-        const kept = server.presence.kind !== 'answering';
-        const told = toldWords(t, { by: server.name, at: server.totalsAt, kept });
+        const isStale = server.presence.kind !== 'answering';
+        const provenance = provenanceLabel(t, { by: server.name, at: server.totalsAt, isStale });
         return (
-          <span className={kept ? 'text-text-3' : undefined}>
-            <Quantity reading={reading(valueOf(server))} told={told} />
+          <span className={isStale ? 'text-text-3' : undefined}>
+            <Quantity reading={reading(valueOf(server))} provenance={provenance} />
           </span>
         );
       },
@@ -40,9 +40,9 @@ export function reportColumns(t: Translate): readonly Column<ServerModel>[] {
     total('streams', t('servers:report.streams'), ({ streams }) => streams),
     total('consumers', t('servers:report.consumers'), ({ consumers }) => consumers, 3),
     total('messages', t('servers:report.messages'), ({ messages }) => messages),
-    total('bytes', t('servers:report.bytes'), ({ bytes }) => bytes, 2, readBytes),
-    total('memory', t('servers:inMemory'), ({ memory }) => memory, 3, readBytes),
-    total('file', t('servers:file'), ({ storage }) => storage, 3, readBytes),
+    total('bytes', t('servers:report.bytes'), ({ bytes }) => bytes, 2, formatBytesParts),
+    total('memory', t('servers:inMemory'), ({ memory }) => memory, 3, formatBytesParts),
+    total('file', t('servers:file'), ({ storage }) => storage, 3, formatBytesParts),
     total('api', t('servers:report.requests'), ({ apiTotal }) => apiTotal, 3),
     total('errors', t('servers:report.errors'), ({ apiErrors }) => apiErrors, 3),
   ];

@@ -12,15 +12,15 @@ import { formatClock, joinFacts } from '../ui/locale';
 import { Mark } from '../ui/mark';
 import { useTranslation, type Translate } from '../ui/translate';
 import { Crown } from './crown';
-import { formatBytes, formatCount, readRate, unknownText, type Reading } from './format';
-import { serverMarks } from './marks';
-import { countedOf } from './message-rate';
+import { serverAttributes } from './data-attributes';
+import { formatBytes, formatCount, formatRateParts, unknownText, type FormattedValue } from './format';
+import { comparableRateKind } from './message-rate';
 import { Name } from './name';
-import { presenceInk, PresenceWord } from './presence';
+import { PresenceLabel, presenceTextClass } from './presence';
+import { provenanceLabel } from './provenance';
 import { Quantity } from './quantity';
 import { reportColumns } from './server-report';
 import { Status } from './status';
-import { toldWords } from './told';
 
 export interface ServerTableProps {
   readonly servers: readonly ServerModel[];
@@ -36,7 +36,7 @@ export interface ServerTableProps {
 export function ServerTable({ servers, hrefOf, sort, onSort, view = 'health', empty }: ServerTableProps) {
   const { t } = useTranslation();
   const common = commonVersion(servers);
-  const counted = countedOf(servers);
+  const counted = comparableRateKind(servers);
   const joined = new Set(servers.map(({ cluster }) => cluster)).size > 1;
   const columns = useMemo(() => {
     const named = [nameColumn(t), ...(joined ? [clusterColumn(t)] : [])];
@@ -51,7 +51,7 @@ export function ServerTable({ servers, hrefOf, sort, onSort, view = 'health', em
       rowKey={(server) => server.name}
       rowHref={hrefOf}
       rowTone={(server) => (server.presence.kind === 'answering' ? 'normal' : 'silent')}
-      rowData={(server) => ({ 'data-testid': 'server-row', ...serverMarks(server) })}
+      rowData={(server) => ({ 'data-testid': 'server-row', ...serverAttributes(server) })}
       {...(onSort === undefined ? {} : { onSort, sort: sort ?? null })}
       empty={empty}
     />
@@ -91,8 +91,8 @@ function nameColumn(t: Translate): Column<ServerModel> {
         </span>
         {server.metaRole === 'leader' && <Crown />}
         {!isInService(server.presence) && (
-          <span className={clsx('shrink-0', presenceInk(server.presence))}>
-            <PresenceWord presence={server.presence} />
+          <span className={clsx('shrink-0', presenceTextClass(server.presence))}>
+            <PresenceLabel presence={server.presence} />
           </span>
         )}
       </span>
@@ -174,7 +174,7 @@ function healthColumns(
       align: 'end',
       priority: 3,
       compare: (a, b) => (rateOf(a) ?? -1) - (rateOf(b) ?? -1),
-      cell: (server) => <Load server={server} reading={readRate(rateOf(server), '')} />,
+      cell: (server) => <Load server={server} reading={formatRateParts(rateOf(server), '')} />,
     },
   ];
 }
@@ -198,9 +198,14 @@ function Version({ version, common }: { readonly version: string | null; readonl
 function Shares({ server, count }: { readonly server: ServerModel; readonly count: number | null }) {
   const { t } = useTranslation();
   const value = sharesOf(server, count);
-  const kept = server.presence.kind !== 'answering';
+  const isStale = server.presence.kind !== 'answering';
   const at = value === unknownText ? null : server.totalsAt;
-  return <Quantity reading={{ value, unit: '', exact: value }} told={toldWords(t, { by: server.name, at, kept })} />;
+  return (
+    <Quantity
+      reading={{ value, unit: '', exact: value }}
+      provenance={provenanceLabel(t, { by: server.name, at, isStale })}
+    />
+  );
 }
 
 function sharesOf({ presence }: Pick<ServerModel, 'presence'>, count: number | null): string {
@@ -209,13 +214,13 @@ function sharesOf({ presence }: Pick<ServerModel, 'presence'>, count: number | n
 }
 
 /** A load is of the moment: of a server that does not answer it is not shown. */
-function Load({ server, reading }: { readonly server: ServerModel; readonly reading: Reading }) {
+function Load({ server, reading }: { readonly server: ServerModel; readonly reading: FormattedValue }) {
   const { t } = useTranslation();
   if (server.presence.kind !== 'answering') return unknownText;
-  return <Quantity reading={reading} told={toldWords(t, { by: server.name, at: server.loadAt })} />;
+  return <Quantity reading={reading} provenance={provenanceLabel(t, { by: server.name, at: server.loadAt })} />;
 }
 
-function cpuOf({ load }: ServerModel): Reading {
+function cpuOf({ load }: ServerModel): FormattedValue {
   const value = load === null ? unknownText : `${formatCount(Math.round(load.cpu))}%`;
   return { value, unit: '', exact: value };
 }
@@ -228,7 +233,7 @@ function Storage({ server }: { readonly server: ServerModel }) {
   if (server.presence.kind !== 'answering') return <>{t('servers:storageAt', { used, time: formatClock(totalsAt) })}</>;
   const label = usageWords(t, totals.storage, totals.reservedStorage, totals.maxStorage);
   return (
-    <span className="flex items-center gap-3" title={toldWords(t, { by: server.name, at: totalsAt })}>
+    <span className="flex items-center gap-3" title={provenanceLabel(t, { by: server.name, at: totalsAt })}>
       <span className="w-20 shrink-0 text-text-2">{used}</span>
       <Bar
         label={label}

@@ -7,13 +7,13 @@ import type { Column, Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
 import { useTranslation, type Translate } from '../ui/translate';
 import { Age } from './age';
-import { Copies } from './copies';
-import { formatCount, readBytes, readTally, unknownText, type Reading } from './format';
-import { leaderOf, streamMarks } from './marks';
+import { leaderOf, streamAttributes } from './data-attributes';
+import { formatBytesParts, formatCount, formatTallyParts, unknownText, type FormattedValue } from './format';
 import { Name } from './name';
+import { provenanceLabel } from './provenance';
 import { Quantity } from './quantity';
+import { ReplicaSummary } from './replica-summary';
 import { Status } from './status';
-import { toldWords } from './told';
 
 export interface StreamTableProps {
   readonly streams: readonly StreamModel[];
@@ -46,7 +46,7 @@ export function StreamTable({
       rowKey={(stream) => stream.key}
       rowHref={hrefOf}
       rowTone={toneOf}
-      rowData={(stream) => ({ 'data-testid': 'stream-row', ...streamMarks(stream) })}
+      rowData={(stream) => ({ 'data-testid': 'stream-row', ...streamAttributes(stream) })}
       sort={sort}
       {...(onSort === undefined ? {} : { onSort })}
       filter={filter}
@@ -93,18 +93,18 @@ function Health({ stream }: { readonly stream: StreamModel }) {
 }
 
 /** A number of a stream with where it is from on hover; weak where nobody says it now. */
-function Told({ stream, reading }: { readonly stream: StreamModel; readonly reading: Reading }) {
+function ReportedValue({ stream, reading }: { readonly stream: StreamModel; readonly reading: FormattedValue }) {
   const { t } = useTranslation();
-  const kept = stream.source !== 'reported' || stream.mark === 'unknown';
-  const told = toldWords(t, { by: leaderOf(stream), at: stream.asOf, kept });
+  const isStale = stream.source !== 'reported' || stream.mark === 'unknown';
+  const provenance = provenanceLabel(t, { by: leaderOf(stream), at: stream.asOf, isStale });
   return (
-    <span className={kept ? 'text-text-3' : undefined}>
-      <Quantity reading={reading} told={told} />
+    <span className={isStale ? 'text-text-3' : undefined}>
+      <Quantity reading={reading} provenance={provenance} />
     </span>
   );
 }
 
-function consumersOf({ consumers }: StreamModel): Reading {
+function consumersOf({ consumers }: StreamModel): FormattedValue {
   const exact = formatCount(consumers?.count ?? null);
   if (consumers === null || consumers.complete) return { value: exact, unit: '', exact };
   const atLeast = `≥ ${exact}`;
@@ -129,7 +129,7 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
     priority: 3,
     first: 'descending',
     compare: byCount(read),
-    cell: (stream) => <Told stream={stream} reading={readTally(read(stream))} />,
+    cell: (stream) => <ReportedValue stream={stream} reading={formatTallyParts(read(stream))} />,
     ...rest,
   });
   return [
@@ -165,13 +165,13 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
       cell: ({ replicas: copies, offline }) => {
         if (offline !== null) return <Name text={offline} className="truncate text-text-2" />;
-        return copies.length === 0 ? unknownText : <Copies copies={copies} />;
+        return copies.length === 0 ? unknownText : <ReplicaSummary copies={copies} />;
       },
     },
     number('messages', t('streams:messages'), (stream) => stream.state?.messages ?? null, { priority: 2 }),
     number('bytes', t('streams:bytes'), (stream) => stream.state?.bytes ?? null, {
       width: '5.5rem',
-      cell: (stream) => <Told stream={stream} reading={readBytes(stream.state?.bytes ?? null)} />,
+      cell: (stream) => <ReportedValue stream={stream} reading={formatBytesParts(stream.state?.bytes ?? null)} />,
     }),
     number('first', t('streams:first'), (stream) => stream.state?.firstSeq ?? null, { priority: 4 }),
     number('last', t('streams:last'), (stream) => stream.state?.lastSeq ?? null),
@@ -179,7 +179,7 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
     number('lost', t('streams:lost'), (stream) => stream.state?.lost ?? null, { width: '4rem', priority: 4 }),
     number('consumers', t('streams:consumers'), (stream) => stream.consumers?.count ?? null, {
       width: '5.75rem',
-      cell: (stream) => <Told stream={stream} reading={consumersOf(stream)} />,
+      cell: (stream) => <ReportedValue stream={stream} reading={consumersOf(stream)} />,
     }),
     {
       id: 'storage',

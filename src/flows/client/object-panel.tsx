@@ -7,7 +7,7 @@ import { Button } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes, formatCount, readBytes } from '../../widgets/format';
+import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { ConfirmDialog } from './confirm-dialog';
@@ -35,7 +35,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
             ...(description === ''
               ? []
               : [{ label: t('buckets:objects.description'), value: <Name text={description} /> }]),
-            { label: t('buckets:objects.size'), value: formatBytes(size), title: readBytes(size).exact },
+            { label: t('buckets:objects.size'), value: formatBytes(size), title: formatBytesParts(size).exact },
             { label: t('buckets:objects.chunks'), value: formatCount(chunks) },
             {
               label: t('buckets:objects.digest'),

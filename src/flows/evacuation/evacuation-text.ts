@@ -9,7 +9,7 @@ import type { EvacuationAnswer } from '../../state/use-evacuation';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
-import { outcomeWords } from '../../widgets/command-words';
+import { describeOutcome } from '../../widgets/command-text';
 import { formatDuration, formatShare } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 
@@ -32,7 +32,7 @@ export function describeEvacuationPhase(
     case 'gone':
       return { tone: 'ok', text: t('evacuate:phase.gone') };
     case 'failed':
-      return { tone: 'crit', text: joinFacts([t('evacuate:phase.failed'), outcomeWords(t, phase.outcome).text]) };
+      return { tone: 'crit', text: joinFacts([t('evacuate:phase.failed'), describeOutcome(t, phase.outcome).text]) };
   }
 }
 
@@ -63,7 +63,7 @@ export function describeEvacuationAlarm(
     case 'moveFailed':
       return t(`evacuate:alarm.${alarm.kind}`, { name: streamText(alarm.stream, nameOf) });
     case 'requestFailed':
-      return joinSentences([t('evacuate:alarm.requestFailed'), outcomeWords(t, alarm.outcome).text]);
+      return joinSentences([t('evacuate:alarm.requestFailed'), describeOutcome(t, alarm.outcome).text]);
     case 'linkNotLive':
     case 'memberUnknown':
     case 'noMetaLeader':

@@ -17,7 +17,7 @@ import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { BodyView } from '../../widgets/body/body-view';
 import { HexView } from '../../widgets/body/hex-view';
-import { formatBytes, formatCount, readBytes } from '../../widgets/format';
+import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { CommandButton } from '../command-button';
@@ -134,7 +134,7 @@ function MessageDetails({ message, stream }: { readonly message: StoredMessage; 
             ),
             title: literal(timeText),
           },
-          { label: t('messages:size'), value: formatBytes(body.length), title: readBytes(body.length).exact },
+          { label: t('messages:size'), value: formatBytes(body.length), title: formatBytesParts(body.length).exact },
         ]}
       />
       <Headers headers={headers} />

@@ -39,7 +39,7 @@ export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
         step={Math.min(Math.max(stepOf(at ?? state.lastSeq), 0), steps)}
         steps={steps}
         label={t('messages:range.goTo')}
-        words={(step) => formatCount(seqAt(step))}
+        formatStep={(step) => formatCount(seqAt(step))}
         onGo={(step) => onJump(seqAt(step))}
       />
       <p className="type-small flex flex-wrap gap-x-3 text-text-2" data-testid="range">

@@ -54,7 +54,7 @@ export function ActivityPage() {
         />
       )}
       <Panel title={t('audit:events')} padding="none">
-        <ActivityList rows={events.rows} most={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
+        <ActivityList rows={events.rows} maxRows={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
       </Panel>
     </Page>
   );

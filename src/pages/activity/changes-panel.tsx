@@ -7,7 +7,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { formatMoment, formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { objectText, outcomeWords, wordOf } from '../../widgets/command-words';
+import { commandMessageKey, commandTargetPath, describeOutcome } from '../../widgets/command-text';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
@@ -79,7 +79,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       id: 'what',
       header: t('audit:what'),
       width: 'minmax(10rem, 2fr)',
-      cell: ({ command }) => t(`actions:done.${wordOf(command)}`),
+      cell: ({ command }) => t(`actions:done.${commandMessageKey(command)}`),
     },
     {
       id: 'object',
@@ -87,7 +87,11 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       width: 'minmax(8rem, 2fr)',
       priority: 2,
       cell: ({ command }) => (
-        <Name text={objectText(command, nameOf)} full={objectText(command, (id) => id)} className="type-strong" />
+        <Name
+          text={commandTargetPath(command, nameOf)}
+          full={commandTargetPath(command, (id) => id)}
+          className="type-strong"
+        />
       ),
     },
     {
@@ -135,6 +139,6 @@ function publishedColumn(t: Translate): Column<AuditEntry> {
 
 function Ended({ t, end }: { readonly t: Translate; readonly end: AuditEntry['end'] }) {
   if (end === null) return <Status mark="unknown" word={t('audit:open')} />;
-  const { tone, text } = outcomeWords(t, end.outcome);
+  const { tone, text } = describeOutcome(t, end.outcome);
   return <Status mark={tone} word={text} />;
 }

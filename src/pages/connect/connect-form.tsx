@@ -7,8 +7,13 @@ import { Button } from '../../ui/button';
 import { Select, TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { credentialsOf, emptyLogin, loginKinds, withoutLogin } from '../../widgets/credentials/login';
-import { LoginInputs } from '../../widgets/credentials/login-fields';
+import {
+  credentialKinds,
+  credentialsOf,
+  emptyCredentialFields,
+  extractUrlCredentials,
+} from '../../widgets/credentials/credential-fields';
+import { CredentialInputs } from '../../widgets/credentials/credential-inputs';
 import { checkUrls } from './check-urls';
 import { KnownUrls, type KnownServer } from './known-urls';
 import { ProblemNotice } from './problem-notice';
@@ -27,7 +32,7 @@ export function ConnectForm({ servers, accountPrefix, audit, readOnly }: Connect
   const status = useStatus();
   const [urlText, setUrlText] = useState(() => (servers[0]?.urls ?? rememberedUrls().slice(0, 1)).join('\n'));
   const [touched, setTouched] = useState(false);
-  const [login, setLogin] = useState(emptyLogin);
+  const [login, setLogin] = useState(emptyCredentialFields);
   const [inboxPrefix, setInboxPrefix] = useState('');
   const secure = location.protocol === 'https:';
   const check = checkUrls(urlText, secure);
@@ -89,7 +94,7 @@ export function ConnectForm({ servers, accountPrefix, audit, readOnly }: Connect
         placeholder={t('connect:urlExample')}
         value={urlText}
         onChange={(event) => {
-          const { addresses, login: found } = withoutLogin(event.target.value);
+          const { addresses, login: found } = extractUrlCredentials(event.target.value);
           setUrlText(addresses);
           setLogin({ ...login, ...found });
         }}
@@ -100,12 +105,12 @@ export function ConnectForm({ servers, accountPrefix, audit, readOnly }: Connect
       <Select
         label={t('connect:kind')}
         value={login.kind}
-        options={loginKinds.map((kind) => ({ value: kind, label: t(`connect:kinds.${kind}`) }))}
+        options={credentialKinds.map((kind) => ({ value: kind, label: t(`connect:kinds.${kind}`) }))}
         onValue={(kind) => {
           setLogin({ ...login, kind });
         }}
       />
-      <LoginInputs
+      <CredentialInputs
         fields={login}
         onChange={(change) => {
           setLogin({ ...login, ...change });

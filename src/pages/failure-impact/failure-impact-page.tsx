@@ -13,11 +13,11 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { ConsequenceLines } from '../../widgets/failure-impact/consequence-lines';
-import { ResilienceLine } from '../../widgets/failure-impact/resilience-line';
+import { FailureImpactLines } from '../../widgets/failure-impact/failure-impact-lines';
+import { FaultToleranceLine } from '../../widgets/failure-impact/fault-tolerance-line';
 import { ServerPicker } from '../../widgets/failure-impact/server-picker';
 import { StoppingSetList } from '../../widgets/failure-impact/stopping-set-list';
-import { useConsequence } from '../../widgets/failure-impact/use-consequence';
+import { useFailureImpact } from '../../widgets/failure-impact/use-failure-impact';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
 import { ConsumerImpactList } from './consumer-impact-list';
@@ -40,7 +40,7 @@ export function FailureImpactPage() {
   const { servers, metas, streams } = useFailureImpactRows();
   const [{ servers: text, show }, set] = usePageSearch(search);
   const chosen = useMemo(() => selectionOf(text), [text]);
-  const { consequence, asked } = useConsequence(servers, metas, streams.rows, chosen);
+  const { consequence, asked } = useFailureImpact(servers, metas, streams.rows, chosen);
   const found = useStoppingSets(servers, metas, streams.rows, maxSets);
   const choose = (names: readonly ServerName[]) => set({ servers: selectionText(names) });
 
@@ -48,7 +48,7 @@ export function FailureImpactPage() {
     <Page title={t('what-if:title')} lead={t('what-if:lead')}>
       {cluster !== null && (
         <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
-          <ResilienceLine summary={cluster.summary} known={cluster.link === 'live'} />
+          <FaultToleranceLine summary={cluster.summary} known={cluster.link === 'live'} />
           <PartialChip cluster={cluster} of={['placement']} />
         </div>
       )}
@@ -123,7 +123,7 @@ function Outcome({
       {notKnown.length > 0 && (
         <p className="border-b border-line px-3 py-1.5 text-text-2">{t('what-if:unknownServer', valuesOf(notKnown))}</p>
       )}
-      <ConsequenceLines consequence={consequence} streamsKnown={streamsKnown} />
+      <FailureImpactLines consequence={consequence} streamsKnown={streamsKnown} />
     </div>
   );
 }

@@ -18,9 +18,9 @@ import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
 import { formatCount } from '../../widgets/format';
 import { BoardTable } from '../../widgets/lag/board-table';
-import { boardWords, copyName, historyNote } from '../../widgets/lag/board-words';
+import { describeLagBoard, historyNote, replicaLabel } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
-import { spans } from '../../widgets/lag/spans';
+import { spans } from '../../widgets/lag/history-ranges';
 import { PartialChip } from '../../widgets/partial-chip';
 
 const search = v.object({
@@ -40,7 +40,7 @@ export function LagPage() {
   const { t } = useTranslation();
   const latestBoard = useLagBoard();
   const board = useThrottled(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
-  const headline = board && boardWords(t, board);
+  const headline = board && describeLagBoard(t, board);
   const [{ filter }, set] = usePageSearch(search);
   return (
     <Page
@@ -144,7 +144,7 @@ function History({ board }: { readonly board: LagBoard }) {
       title={t('lag:history.title')}
       meta={t('lag:history.worst')}
       series={history.rows}
-      labelOf={(series) => copyName(t, series)}
+      labelOf={(series) => replicaLabel(t, series)}
       servers={servers.rows.map(({ name }) => name)}
       since={board.startedAt}
       now={now}

@@ -12,10 +12,10 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { ConsequenceBar } from '../../widgets/failure-impact/consequence-bar';
-import { MetaDrawing } from '../../widgets/meta/drawing';
+import { FailureImpactBar } from '../../widgets/failure-impact/failure-impact-bar';
 import { MetaLeader } from '../../widgets/meta/leader';
-import { MetaLeaderships } from '../../widgets/meta/leaderships';
+import { MetaLeaderHistory } from '../../widgets/meta/leader-history';
+import { MetaDiagram } from '../../widgets/meta/meta-diagram';
 import { NoMeta } from '../../widgets/meta/no-meta';
 import { MetaTimeline } from '../../widgets/meta/timeline';
 import { Name } from '../../widgets/name';
@@ -85,7 +85,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
         padding="none"
       >
         <div className="p-3">
-          <MetaDrawing
+          <MetaDiagram
             meta={meta}
             metas={metas}
             servers={servers.rows}
@@ -105,7 +105,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
           <div className="flex flex-col gap-2">
             <MetaTimeline spans={spans} />
             <div className="max-h-[16rem] overflow-y-auto" tabIndex={0} role="group" aria-label={t('meta:elections')}>
-              <MetaLeaderships spans={spans} most={maxTermsShown} />
+              <MetaLeaderHistory spans={spans} maxRows={maxTermsShown} />
             </div>
           </div>
         </Panel>
@@ -124,6 +124,6 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
 function Chosen({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
   return (
-    <ConsequenceBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
+    <FailureImpactBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
   );
 }

@@ -8,9 +8,9 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Crown } from '../../widgets/crown';
-import { Contact, Log } from '../../widgets/lamps';
-import { peerMarks } from '../../widgets/marks';
+import { peerAttributes } from '../../widgets/data-attributes';
 import { Name } from '../../widgets/name';
+import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
 
 export interface PeersTableProps {
   readonly meta: MetaGroup;
@@ -35,7 +35,7 @@ export function PeersTable({ meta, servers, tagOf }: PeersTableProps) {
       rowKey={peerKey}
       rowHref={(peer) => (peer.server === null ? paths.meta(cluster) : paths.server(cluster, peer.server))}
       rowTone={(peer) => (peer.presence.kind === 'answering' ? 'normal' : 'silent')}
-      rowData={(peer) => ({ 'data-testid': 'peer-row', ...peerMarks(peer, meta.asOf) })}
+      rowData={(peer) => ({ 'data-testid': 'peer-row', ...peerAttributes(peer, meta.asOf) })}
     />
   );
 }
@@ -81,14 +81,14 @@ function peerColumns(
       header: t('meta:contact'),
       width: 'minmax(10rem, 1fr)',
       priority: 2,
-      cell: (peer) => <Contact lamp={peer.contact} presence={peer.presence} />,
+      cell: (peer) => <ContactIndicator lamp={peer.contact} presence={peer.presence} />,
     },
     {
       id: 'log',
       header: t('meta:log'),
       width: 'minmax(12rem, 1fr)',
       priority: 2,
-      cell: (peer) => <Log lamp={peer.log} />,
+      cell: (peer) => <RaftLogIndicator lamp={peer.log} />,
     },
   ];
 }

@@ -20,7 +20,7 @@ export function ActivityPanel() {
       className="flex-1"
     >
       <div className="@lg:max-h-[15rem] @lg:overflow-y-auto">
-        <ActivityList rows={rows} most={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
+        <ActivityList rows={rows} maxRows={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
       </div>
     </Panel>
   );

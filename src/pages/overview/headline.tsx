@@ -5,7 +5,7 @@ import type { ClusterRow } from '../../engine/protocol';
 import { useStaleness } from '../../state/use-engine-state';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { sentence } from '../../widgets/sentence';
+import { overviewHeadline } from '../../widgets/overview-headline';
 
 const edge: Readonly<Record<HealthMark, string>> = {
   ok: 'border-ok',
@@ -22,7 +22,7 @@ export function Headline({ cluster }: { readonly cluster: ClusterRow }) {
   const staleness = useStaleness();
   const stale = staleness ?? (cluster.link === 'live' ? null : 'link');
   const { summary } = cluster;
-  const { head, rest } = sentence(t, { ...cluster, stale, now });
+  const { head, rest } = overviewHeadline(t, { ...cluster, stale, now });
   const mark = stale === null ? summary.mark : 'unknown';
   return (
     <span

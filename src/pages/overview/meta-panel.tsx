@@ -8,8 +8,8 @@ import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatDuration } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
-import { MetaDrawing } from '../../widgets/meta/drawing';
 import { MetaLeader } from '../../widgets/meta/leader';
+import { MetaDiagram } from '../../widgets/meta/meta-diagram';
 import { MetaTimeline } from '../../widgets/meta/timeline';
 import { Name } from '../../widgets/name';
 
@@ -36,7 +36,7 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
       padding="none"
     >
       <div className="flex flex-1 flex-col justify-center p-3">
-        <MetaDrawing
+        <MetaDiagram
           compact
           meta={meta}
           metas={metas}

@@ -8,7 +8,7 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { ResilienceLine } from '../../widgets/failure-impact/resilience-line';
+import { FaultToleranceLine } from '../../widgets/failure-impact/fault-tolerance-line';
 import { NoMeta } from '../../widgets/meta/no-meta';
 import { PartialChip } from '../../widgets/partial-chip';
 import { ServerTable } from '../../widgets/server-table';
@@ -39,7 +39,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   return (
     <Page title={<Headline cluster={cluster} />}>
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
-      <ResilienceLine summary={cluster.summary} known={cluster.link === 'live'} href={paths.whatIf(key)} />
+      <FaultToleranceLine summary={cluster.summary} known={cluster.link === 'live'} href={paths.whatIf(key)} />
       <div className="grid gap-4 @4xl:grid-cols-[minmax(0,3fr)_minmax(0,5fr)]">
         {cluster.metas.map((meta) => (
           <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />

@@ -11,7 +11,7 @@ import { Panel } from '../../ui/panel';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { findingWords } from '../../widgets/finding-words';
+import { describeFinding } from '../../widgets/finding-text';
 
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy' };
 const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'busy' : tones[severity]);
@@ -63,7 +63,7 @@ export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
 function Row({ finding }: { readonly finding: Finding }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { title, evidence, advice } = findingWords(t, finding);
+  const { title, evidence, advice } = describeFinding(t, finding);
   const quiet = finding.phase === 'quiet';
   return (
     <li

@@ -8,16 +8,16 @@ import { useClusterKey } from '../../state/use-page-search';
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { WhatIfLink } from '../../widgets/failure-impact/what-if-link';
+import { FailureImpactLink } from '../../widgets/failure-impact/failure-impact-link';
+import type { HoverStore, MatrixCellRef } from '../../widgets/placement/cell-ref';
 import { ExplanationPanel } from '../../widgets/placement/explanation-panel';
 import type { Expanded } from '../../widgets/placement/matrix-lines';
-import type { Pointing, Spot } from '../../widgets/placement/spot';
 import type { Placement } from './use-placement';
 
 interface CellPanelProps {
   readonly placement: Placement;
-  readonly pointing: Pointing;
-  readonly selected: Spot | null;
+  readonly pointing: HoverStore;
+  readonly selected: MatrixCellRef | null;
   readonly expanded: Expanded | null;
   readonly onExpand: (stream: StreamKey) => void;
 }
@@ -66,7 +66,7 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
             ? t('placement:showConsumersAny')
             : t('placement:showConsumers', { count })}
       </Button>
-      <WhatIfLink href={paths.whatIf(cluster, [spot.server])} />
+      <FailureImpactLink href={paths.whatIf(cluster, [spot.server])} />
       {CopyActions !== undefined && (
         <CopyActions stream={row.stream} server={spot.server} consumer={consumer?.model ?? null} />
       )}

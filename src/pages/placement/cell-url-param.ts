@@ -8,17 +8,17 @@ import {
   streamPlace,
   type StreamKey,
 } from '../../domain/base/ids';
-import type { Spot } from '../../widgets/placement/spot';
+import type { MatrixCellRef } from '../../widgets/placement/cell-ref';
 
 /** A cell as an address holds it: `n1/APP/ORDERS`, then a consumer and the domain where there are any. */
-export function encodeCellRef(spot: Spot | null): string {
+export function encodeCellRef(spot: MatrixCellRef | null): string {
   if (spot === null) return '';
   const { domain, account, name } = streamPlace(spot.stream);
   return joined([spot.server, account, name, spot.consumer ?? '', domain]);
 }
 
 /** What {@link encodeCellRef} wrote, or somebody by hand; `null`: no cell. */
-export function parseCellRef(text: string): Spot | null {
+export function parseCellRef(text: string): MatrixCellRef | null {
   const [server = '', account = '', name = '', consumer = '', domain = ''] = parted(text);
   if (server === '' || account === '' || name === '') return null;
   return {

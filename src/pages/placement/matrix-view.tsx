@@ -13,10 +13,10 @@ import { Panel } from '../../ui/panel';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { ZonePicks } from '../../widgets/failure-impact/zone-picks';
+import { HoverStore } from '../../widgets/placement/cell-ref';
 import { Legend } from '../../widgets/placement/legend';
 import { Matrix, type MatrixHandle } from '../../widgets/placement/matrix';
 import { ShareBars } from '../../widgets/placement/share-bars';
-import { Pointing } from '../../widgets/placement/spot';
 import { CellPanel } from './cell-panel';
 import { encodeCellRef, parseCellRef, streamOf, streamText } from './cell-url-param';
 import { NoRows } from './no-rows';
@@ -45,7 +45,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
 
   const [spot, select] = useDebouncedParam(values.at, parseCellRef, encodeCellRef, (at) => set({ at }));
   const [zoom, zoomTo] = useDebouncedParam(values.zoom, zoomOf, String, (text) => set({ zoom: zoomOf(text) }));
-  const [pointing] = useState(() => new Pointing());
+  const [pointing] = useState(() => new HoverStore());
   const opened = streamOf(values.consumers);
   const consumers = useConsumers(opened);
   const expanded = useMemo(
@@ -61,7 +61,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
   const matrix = useRef<MatrixHandle>(null);
   const [undrawn, setUndrawn] = useState(false);
   const savePng = async () => {
-    const picture = (await matrix.current?.picture()) ?? null;
+    const picture = (await matrix.current?.toPng()) ?? null;
     setUndrawn(picture === null);
     if (picture !== null) saveFile(picture, `placement-${cluster}.png`);
   };
@@ -102,7 +102,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
                 columns={columns}
                 expanded={expanded}
                 heat={heat}
-                most={maxHeatValue}
+                maxHeat={maxHeatValue}
                 rateOf={rateOf}
                 zoom={zoom}
                 selected={spot}

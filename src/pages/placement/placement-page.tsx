@@ -13,7 +13,7 @@ import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { ConsequenceBar } from '../../widgets/failure-impact/consequence-bar';
+import { FailureImpactBar } from '../../widgets/failure-impact/failure-impact-bar';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
 import { BalanceView } from './balance-view';
@@ -65,7 +65,12 @@ function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; rea
   const key = useClusterKey();
   return (
     <div className="overflow-hidden rounded-panel border border-line">
-      <ConsequenceBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
+      <FailureImpactBar
+        {...useFailureImpactRows()}
+        chosen={chosen}
+        href={paths.whatIf(key, chosen)}
+        onClear={onClear}
+      />
     </div>
   );
 }

@@ -15,13 +15,13 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
-import { WhatIfLink } from '../../widgets/failure-impact/what-if-link';
-import { formatCount, readBytes, readRate, unknownText } from '../../widgets/format';
+import { serverAttributes } from '../../widgets/data-attributes';
+import { FailureImpactLink } from '../../widgets/failure-impact/failure-impact-link';
+import { formatBytesParts, formatCount, formatRateParts, unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
-import { serverMarks } from '../../widgets/marks';
-import { countedOf } from '../../widgets/message-rate';
+import { comparableRateKind } from '../../widgets/message-rate';
 import { Name } from '../../widgets/name';
-import { PresenceWord } from '../../widgets/presence';
+import { PresenceLabel } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
 import { StreamTable } from '../../widgets/stream-table';
 import { HealthReasons, ServerHealthStatus } from './server-health';
@@ -59,12 +59,12 @@ function Server({ server }: { readonly server: ServerModel }) {
   const metas = useCluster()?.metas ?? [];
   const isAlone =
     server.domain !== '' && server.totals !== null && !metas.some(({ domain }) => domain === server.domain);
-  const counted = countedOf([server]);
+  const counted = comparableRateKind([server]);
   const old = isResponding ? undefined : 'hatched text-text-2';
   return (
     <Page
       title={
-        <span className="inline-flex items-center gap-2" data-testid="server-title" {...serverMarks(server)}>
+        <span className="inline-flex items-center gap-2" data-testid="server-title" {...serverAttributes(server)}>
           <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} size={14} />
           <Name text={server.name} />
           {server.metaRole === 'leader' && <Crown />}
@@ -72,7 +72,7 @@ function Server({ server }: { readonly server: ServerModel }) {
       }
       lead={
         <>
-          <PresenceWord presence={server.presence} />
+          <PresenceLabel presence={server.presence} />
           {server.lastSeen !== null && (
             <>
               {' · '}
@@ -83,7 +83,7 @@ function Server({ server }: { readonly server: ServerModel }) {
       }
       actions={
         <div className="flex flex-wrap items-center gap-2">
-          <WhatIfLink href={paths.whatIf(cluster, [server.name])} />
+          <FailureImpactLink href={paths.whatIf(cluster, [server.name])} />
           {ServerActions !== undefined && <ServerActions server={server} />}
         </div>
       }
@@ -99,7 +99,9 @@ function Server({ server }: { readonly server: ServerModel }) {
           },
           {
             label: t(`servers:rate.${counted}`),
-            value: <Quantity reading={readRate(isResponding ? (server.messageRate?.[counted] ?? null) : null, '')} />,
+            value: (
+              <Quantity reading={formatRateParts(isResponding ? (server.messageRate?.[counted] ?? null) : null, '')} />
+            ),
           },
           {
             label: t('servers:connections'),
@@ -169,7 +171,7 @@ function loadFacts(t: Translate, server: ServerModel) {
       value: <Name text={server.tags.length === 0 ? unknownText : server.tags.join(' ')} className="type-mono" />,
     },
     { label: t('servers:started'), value: server.started === null ? unknownText : formatMoment(server.started) },
-    { label: t('servers:memory'), value: <Quantity reading={readBytes(load?.memory ?? null)} /> },
+    { label: t('servers:memory'), value: <Quantity reading={formatBytesParts(load?.memory ?? null)} /> },
     { label: t('servers:slow'), value: formatCount(load?.slowConsumers ?? null) },
     { label: t('servers:id'), value: <Name text={server.id ?? unknownText} className="type-mono break-all" /> },
   ];

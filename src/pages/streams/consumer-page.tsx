@@ -18,8 +18,8 @@ import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
+import { consumerAttributes, leaderOf } from '../../widgets/data-attributes';
 import { literal } from '../../widgets/literal';
-import { consumerMarks, leaderOf } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
 import { ConsumerConfigPanel } from './consumer-config-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
@@ -110,7 +110,7 @@ function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
   return (
     <Page
       title={
-        <span data-testid="consumer-title" {...consumerMarks(consumer)} className="inline-flex items-center gap-2">
+        <span data-testid="consumer-title" {...consumerAttributes(consumer)} className="inline-flex items-center gap-2">
           <Mark tone={tone} size={14} label={t(`model:mark.${tone}`)} />
           <Name text={consumer.name} />
         </span>

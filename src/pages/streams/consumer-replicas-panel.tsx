@@ -6,10 +6,10 @@ import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { Contact, Log } from '../../widgets/lamps';
-import { copyMarks } from '../../widgets/marks';
+import { replicaAttributes } from '../../widgets/data-attributes';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
+import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
 import { ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
 /** Every copy of the consumer: it holds positions, so that there is no third lamp. */
@@ -33,7 +33,7 @@ export function ConsumerReplicasPanel({ consumer }: { readonly consumer: Consume
         rowKey={(replica) => replica.server ?? replica.peer ?? ''}
         rowHref={(replica) => replicaHref(cluster, replica)}
         rowTone={(replica) => (replica.presence.kind === 'answering' ? 'normal' : 'silent')}
-        rowData={(replica) => ({ 'data-testid': 'copy-row', ...copyMarks(replica) })}
+        rowData={(replica) => ({ 'data-testid': 'copy-row', ...replicaAttributes(replica) })}
       />
     </Panel>
   );
@@ -51,14 +51,14 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(7rem, 2fr)',
-      cell: (replica) => <Contact lamp={replica.contact} presence={replica.presence} />,
+      cell: (replica) => <ContactIndicator lamp={replica.contact} presence={replica.presence} />,
     },
     {
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(7rem, 2fr)',
       priority: 2,
-      cell: (replica) => <Log lamp={replica.log} />,
+      cell: (replica) => <RaftLogIndicator lamp={replica.log} />,
     },
     {
       id: 'asOf',

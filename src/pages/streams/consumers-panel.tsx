@@ -14,10 +14,10 @@ import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { Copies } from '../../widgets/copies';
+import { consumerAttributes } from '../../widgets/data-attributes';
 import { formatCount, unknownText } from '../../widgets/format';
-import { consumerMarks } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
+import { ReplicaSummary } from '../../widgets/replica-summary';
 
 /** Consumers of one stream with the columns of the command line's report. */
 export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
@@ -48,7 +48,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
           columns={columns}
           rowKey={(consumer) => consumer.key}
           rowHref={({ name }) => paths.consumer(cluster, stream, name)}
-          rowData={(consumer) => ({ 'data-testid': 'consumer-row', ...consumerMarks(consumer) })}
+          rowData={(consumer) => ({ 'data-testid': 'consumer-row', ...consumerAttributes(consumer) })}
           empty={
             unread > 0 ? (
               <EmptyState title={t('model:reading.consumers', { read: 0, of: unread })} />
@@ -119,7 +119,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       header: t('streams:replicas'),
       width: 'minmax(9rem, 2fr)',
       priority: 3,
-      cell: (consumer) => <Copies copies={consumer.replicas} />,
+      cell: (consumer) => <ReplicaSummary copies={consumer.replicas} />,
     },
   ];
 }

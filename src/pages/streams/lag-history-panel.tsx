@@ -6,9 +6,9 @@ import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { historyNote } from '../../widgets/lag/board-words';
+import { historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
-import { spans } from '../../widgets/lag/spans';
+import { spans } from '../../widgets/lag/history-ranges';
 import { literal } from '../../widgets/literal';
 
 const search = v.object({

@@ -10,8 +10,8 @@ import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { FeedsDrawing } from '../../widgets/feeds-drawing';
-import { formatCount, formatHeard } from '../../widgets/format';
+import { formatCount, formatLastSeen } from '../../widgets/format';
+import { MirrorsAndSourcesDiagram } from '../../widgets/mirrors-sources-diagram';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 
@@ -40,7 +40,7 @@ export function MirrorsAndSourcesPanel({ stream }: { readonly stream: StreamMode
   const href = (key: StreamKey) => paths.stream(cluster, streamPlace(key));
   return (
     <Panel title={t('streams:feeds.title')} meta={formatCount(rows.length)} padding="none">
-      <FeedsDrawing name={stream.name} feeds={feeds} markOf={({ state }) => marks[state]} />
+      <MirrorsAndSourcesDiagram name={stream.name} feeds={feeds} markOf={({ state }) => marks[state]} />
       <DataTable
         label={t('streams:feeds.title')}
         rows={rows}
@@ -99,7 +99,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       width: '7rem',
       align: 'end',
       priority: 3,
-      cell: (row) => (row.active === null ? t('streams:feeds.never') : formatHeard(row.active)),
+      cell: (row) => (row.active === null ? t('streams:feeds.never') : formatLastSeen(row.active)),
     },
     {
       id: 'error',

@@ -12,7 +12,7 @@ import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { LaneTable } from '../../widgets/raft-log/lane-table';
-import { summaryWords } from '../../widgets/raft-log/lane-words';
+import { summariseRaftLog } from '../../widgets/raft-log/lane-text';
 import { Lanes } from '../../widgets/raft-log/lanes';
 
 /** Lanes unless told. */
@@ -75,7 +75,7 @@ function GroupName({ log: { group, term } }: { readonly log: RaftLog }) {
 /** The drawing in a sentence, and where it comes from when that is not the log itself. */
 function Summary({ log }: { readonly log: RaftLog }) {
   const { t } = useTranslation();
-  const { mark, text } = summaryWords(t, log);
+  const { mark, text } = summariseRaftLog(t, log);
   const { source } = log;
   return (
     <div

@@ -7,7 +7,7 @@ import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { presenceInk } from '../../widgets/presence';
+import { presenceTextClass } from '../../widgets/presence';
 
 /** Since when the present leader leads, by its own clock; `null` where it does not say or nobody leads. */
 export function leaderSince({ group: { leadership } }: StreamModel): ServerMs | null {
@@ -43,7 +43,7 @@ export function ReplicaName({
 /** How old the copy's own word is. */
 export function ReplicaAge({ copy: replica }: { readonly copy: ReplicaModel }) {
   return (
-    <span className={presenceInk(replica.presence)}>
+    <span className={presenceTextClass(replica.presence)}>
       {replica.asOf === null ? unknownText : <Age at={replica.asOf} />}
     </span>
   );

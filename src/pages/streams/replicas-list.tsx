@@ -2,8 +2,8 @@ import { clsx } from 'clsx';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useClusterKey } from '../../state/use-page-search';
 import { useTranslation } from '../../ui/translate';
-import { Contact, Log, Store } from '../../widgets/lamps';
-import { copyMarks } from '../../widgets/marks';
+import { replicaAttributes } from '../../widgets/data-attributes';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../widgets/replica-status';
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
 /** The copies on a phone: a lamp to a line, so that none of them is cut. */
@@ -16,7 +16,7 @@ export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
         <li
           key={replica.server ?? replica.peer}
           data-testid="copy-row"
-          {...copyMarks(replica)}
+          {...replicaAttributes(replica)}
           className={clsx(
             'grid grid-cols-[5rem_minmax(0,1fr)] gap-x-3 border-b border-line px-3 py-2 last:border-b-0',
             replica.presence.kind !== 'answering' && 'hatched',
@@ -29,11 +29,11 @@ export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
             <ReplicaAge copy={replica} />
           </div>
           <Label text={t('streams:contact')} />
-          <Contact lamp={replica.contact} presence={replica.presence} />
+          <ContactIndicator lamp={replica.contact} presence={replica.presence} />
           <Label text={t('streams:log')} />
-          <Log lamp={replica.log} />
+          <RaftLogIndicator lamp={replica.log} />
           <Label text={t('streams:store')} />
-          <Store copy={replica} />
+          <StreamDataIndicator copy={replica} />
         </li>
       ))}
     </ul>

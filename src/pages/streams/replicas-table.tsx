@@ -7,8 +7,8 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
-import { Contact, Log, Store } from '../../widgets/lamps';
-import { copyMarks } from '../../widgets/marks';
+import { replicaAttributes } from '../../widgets/data-attributes';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../widgets/replica-status';
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 import { ReplicasList } from './replicas-list';
 
@@ -35,7 +35,7 @@ function Wide({ stream }: { readonly stream: StreamModel }) {
       rowKey={(replica) => replica.server ?? replica.peer ?? ''}
       rowHref={(replica) => replicaHref(cluster, replica)}
       rowTone={(replica) => (replica.presence.kind === 'answering' ? 'normal' : 'silent')}
-      rowData={(replica) => ({ 'data-testid': 'copy-row', ...copyMarks(replica) })}
+      rowData={(replica) => ({ 'data-testid': 'copy-row', ...replicaAttributes(replica) })}
     />
   );
 }
@@ -52,19 +52,19 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(9rem, 2fr)',
-      cell: (replica) => <Contact lamp={replica.contact} presence={replica.presence} />,
+      cell: (replica) => <ContactIndicator lamp={replica.contact} presence={replica.presence} />,
     },
     {
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(8rem, 2fr)',
-      cell: (replica) => <Log lamp={replica.log} />,
+      cell: (replica) => <RaftLogIndicator lamp={replica.log} />,
     },
     {
       id: 'store',
       header: t('streams:store'),
       width: 'minmax(11rem, 3fr)',
-      cell: (replica) => <Store copy={replica} />,
+      cell: (replica) => <StreamDataIndicator copy={replica} />,
     },
     {
       id: 'asOf',

@@ -14,9 +14,9 @@ import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { formatCount, readBytes, unknownText } from '../../widgets/format';
+import { leaderOf, streamAttributes } from '../../widgets/data-attributes';
+import { formatBytesParts, formatCount, unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
-import { leaderOf, streamMarks } from '../../widgets/marks';
 import { Name } from '../../widgets/name';
 import { Quantity } from '../../widgets/quantity';
 import { QuorumText } from '../../widgets/quorum';
@@ -66,7 +66,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
       <StatRow
         items={[
           { label: t('streams:messages'), value: formatCount(state?.messages ?? null) },
-          { label: t('streams:bytes'), value: <Quantity reading={readBytes(state?.bytes ?? null)} /> },
+          { label: t('streams:bytes'), value: <Quantity reading={formatBytesParts(state?.bytes ?? null)} /> },
           { label: t('streams:first'), value: formatCount(state?.firstSeq ?? null) },
           { label: t('streams:last'), value: formatCount(state?.lastSeq ?? null) },
           { label: t('streams:deletedMessages'), value: formatCount(state?.deleted ?? null) },
@@ -135,7 +135,7 @@ function Actions({ stream }: { readonly stream: StreamModel }) {
 function Title({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   return (
-    <span data-testid="stream-title" {...streamMarks(stream)} className="inline-flex items-center gap-2">
+    <span data-testid="stream-title" {...streamAttributes(stream)} className="inline-flex items-center gap-2">
       <Mark tone={stream.mark} size={14} label={t(`model:health.${conditionOf(stream)}`)} />
       <Name text={stream.name} />
     </span>

@@ -13,7 +13,7 @@ import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { LinkTable } from '../../widgets/topology/link-table';
-import { linkText } from '../../widgets/topology/link-words';
+import { encodeLinkParam } from '../../widgets/topology/link-text';
 import type { TopologySearch } from './topology-page';
 
 interface LinkListProps {
@@ -68,7 +68,7 @@ export function LinkList({ topology, selected, link, values, set }: LinkListProp
       <LinkTable
         links={rows}
         selected={link?.key ?? null}
-        hrefOf={(one) => paths.topology(cluster, { ...values, link: linkText(one) })}
+        hrefOf={(one) => paths.topology(cluster, { ...values, link: encodeLinkParam(one) })}
         sort={sortOf(sort)}
         onSort={(next) => set({ sort: sortText(next) })}
         filter={filter}

@@ -15,7 +15,7 @@ import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { LinkDetails } from '../../widgets/topology/link-details';
-import { useLinkWords } from '../../widgets/topology/link-words';
+import { useLinkTexts } from '../../widgets/topology/link-text';
 
 interface SidePanelProps {
   readonly topology: TopologyModel;
@@ -31,7 +31,7 @@ const maxIssuesShown = 10;
 /** What was chosen in the drawing; without a choice, what is not as it should be. */
 export function SidePanel({ topology, selected, link, onSelect, onLink }: SidePanelProps) {
   const { t } = useTranslation();
-  const { name } = useLinkWords();
+  const { name } = useLinkTexts();
   return (
     <div className="flex min-w-0 flex-col gap-4">
       {selected.length > 0 && <Chosen selected={selected} onSelect={onSelect} />}
@@ -125,7 +125,7 @@ function LinkIssues({ topology, onSelect, onLink }: LinkIssuesProps) {
 
 function LinkIssueText({ odd: issue }: { readonly odd: TopologyIssue }) {
   const { t } = useTranslation();
-  const { name, state } = useLinkWords();
+  const { name, state } = useLinkTexts();
   const [what, how] =
     issue.kind === 'link'
       ? [name(issue.link), state(issue.link)]

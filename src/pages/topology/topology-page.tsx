@@ -12,10 +12,10 @@ import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { ConsequenceBar } from '../../widgets/failure-impact/consequence-bar';
+import { FailureImpactBar } from '../../widgets/failure-impact/failure-impact-bar';
 import { ZonePicks } from '../../widgets/failure-impact/zone-picks';
 import { TopologyGraph } from '../../widgets/topology/graph';
-import { linkText } from '../../widgets/topology/link-words';
+import { encodeLinkParam } from '../../widgets/topology/link-text';
 import { TopologyMatrix } from '../../widgets/topology/matrix';
 import { LinkList } from './link-list';
 import { SidePanel } from './side-panel';
@@ -61,9 +61,10 @@ function Topology({ topology, told: hasReports }: { readonly topology: TopologyM
   const servers = useServers().rows;
   const chosen = useMemo(() => selectionOf(values.servers), [values.servers]);
   const selected = useMemo(() => new Set(chosen), [chosen]);
-  const link = topology.links.find((one) => linkText(one) === values.link) ?? null;
+  const link = topology.links.find((one) => encodeLinkParam(one) === values.link) ?? null;
   const choose = (servers: readonly ServerName[]) => set({ servers: selectionText(servers) });
-  const show = (one: TopologyLink | null) => set({ link: one === null || one.key === link?.key ? '' : linkText(one) });
+  const show = (one: TopologyLink | null) =>
+    set({ link: one === null || one.key === link?.key ? '' : encodeLinkParam(one) });
   return (
     <>
       {!hasReports && live && <Notice tone="unknown" title={t('topology:noReports')} />}
@@ -105,6 +106,6 @@ function Topology({ topology, told: hasReports }: { readonly topology: TopologyM
 function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
   return (
-    <ConsequenceBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
+    <FailureImpactBar {...useFailureImpactRows()} chosen={chosen} href={paths.whatIf(key, chosen)} onClear={onClear} />
   );
 }

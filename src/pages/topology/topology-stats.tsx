@@ -9,7 +9,7 @@ import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
-import { formatRtt } from '../../widgets/topology/link-words';
+import { formatRtt } from '../../widgets/topology/link-text';
 
 /** Is everything joined that should be? One sentence, and the numbers of it. */
 export function TopologyStats({ topology }: { readonly topology: TopologyModel }) {

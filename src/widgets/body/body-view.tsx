@@ -4,8 +4,8 @@ import type { BodyLine } from '../../domain/account/bodies/lines';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { decodeBodyLines } from './decode-body';
 import { HexView } from './hex-view';
-import { linesOf } from './read-form';
 import { TextView } from './text-view';
 import { TreeView } from './tree-view';
 
@@ -22,7 +22,7 @@ export function BodyView({ body, contentType }: BodyViewProps) {
   const { t } = useTranslation();
   const [chosen, choose] = useState<BodyFormat | null>(null);
   const likely = useMemo(() => likelyFormats(body, contentType), [body, contentType]);
-  const read = useRead(body, chosen === null ? likely : [chosen]);
+  const read = useDecodedBody(body, chosen === null ? likely : [chosen]);
   return (
     <div className="flex min-h-0 flex-col gap-2">
       <Segmented
@@ -36,7 +36,7 @@ export function BodyView({ body, contentType }: BodyViewProps) {
   );
 }
 
-function Shown({ body, read }: { readonly body: Uint8Array; readonly read: Read }) {
+function Shown({ body, read }: { readonly body: Uint8Array; readonly read: DecodedBodyView }) {
   const { t } = useTranslation();
   if (read.form === 'hex') return <HexView bytes={body} />;
   if (read.form === 'text') return <TextView bytes={body} />;
@@ -46,18 +46,20 @@ function Shown({ body, read }: { readonly body: Uint8Array; readonly read: Read 
   return <TreeView lines={read.lines} />;
 }
 
-interface Read {
+interface DecodedBodyView {
   readonly form: BodyFormat;
   /** Of a form with a structure; `null`: the bytes do not have it, or it is too large. */
   readonly lines: readonly BodyLine[] | null;
 }
 
 /** The first of the forms that the bytes have; the last of them when they have none. `null`: not read yet. */
-function useRead(body: Uint8Array, wanted: readonly BodyFormat[]): Read | null {
+function useDecodedBody(body: Uint8Array, wanted: readonly BodyFormat[]): DecodedBodyView | null {
   const key = wanted.join(' ');
-  const [read, setRead] = useState<{ readonly body: Uint8Array; readonly key: string; readonly value: Read } | null>(
-    null,
-  );
+  const [read, setRead] = useState<{
+    readonly body: Uint8Array;
+    readonly key: string;
+    readonly value: DecodedBodyView;
+  } | null>(null);
   useEffect(() => {
     let current = true;
     void firstThatReads(body, wanted).then((value) => {
@@ -72,10 +74,10 @@ function useRead(body: Uint8Array, wanted: readonly BodyFormat[]): Read | null {
   return read?.body === body && read.key === key ? read.value : null;
 }
 
-async function firstThatReads(body: Uint8Array, wanted: readonly BodyFormat[]): Promise<Read> {
+async function firstThatReads(body: Uint8Array, wanted: readonly BodyFormat[]): Promise<DecodedBodyView> {
   for (const form of wanted) {
     if (form === 'hex' || form === 'text') return { form, lines: null };
-    const lines = await linesOf(form, body);
+    const lines = await decodeBodyLines(form, body);
     if (lines !== null) return { form, lines };
   }
   return { form: wanted.at(-1) ?? 'hex', lines: null };

@@ -8,7 +8,7 @@ import { literal } from '../literal';
 
 const noFolds: ReadonlySet<number> = new Set();
 /** Characters of one value in its line. */
-const mostShown = 2000;
+const maxValueLength = 2000;
 
 /** A structured value, line by line; what is inside of something can be folded away. */
 export function TreeView({ lines }: { readonly lines: readonly BodyLine[] }) {
@@ -116,5 +116,5 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
 
 /** A very long value belongs into the view of the text. */
 function shown(text: string): string {
-  return literal(text.length > mostShown ? `${text.slice(0, mostShown)}…` : text);
+  return literal(text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text);
 }

@@ -36,7 +36,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
       );
   };
   const read = value.trim() === '' ? null : readCredentials(value);
-  const owner = read?.ok === true ? ownerWords(t, read.value) : null;
+  const owner = read?.ok === true ? describeOwner(t, read.value) : null;
   const fault = refused ?? (read?.ok === false ? read.error : null);
   return (
     <div
@@ -60,7 +60,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
           refuse('tooLong');
         }}
         onChange={({ target }) => take(target.value)}
-        error={fault === null ? undefined : faultWords(t, fault)}
+        error={fault === null ? undefined : describeCredsFault(t, fault)}
         hint={
           <Message
             id="connect:credsHint"
@@ -96,7 +96,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
 }
 
 /** `null`: its JWT does not tell. */
-function ownerWords(t: Translate, login: ParsedCredentials): string | null {
+function describeOwner(t: Translate, login: ParsedCredentials): string | null {
   switch (login.kind) {
     case 'password':
       return t('connect:credsOf.user', { user: shorten(literal(login.user), 60) });
@@ -115,7 +115,7 @@ function ownerWords(t: Translate, login: ParsedCredentials): string | null {
   }
 }
 
-function faultWords(t: Translate, fault: CredentialsFault): string {
+function describeCredsFault(t: Translate, fault: CredentialsFault): string {
   return t(`connect:credsFault.${fault.kind}`, {
     limit: formatBytes(maxCredentialsLength),
     place: fault.kind === 'elsewhere' ? shorten(literal(fault.place), 200) : '',

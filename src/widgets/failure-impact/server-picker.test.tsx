@@ -8,7 +8,7 @@ import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-imp
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
 import { rowsOf } from '../../testing/what-if';
 import { loadEnglishMessages } from '../../testing/words';
-import { ConsequenceLines } from './consequence-lines';
+import { FailureImpactLines } from './failure-impact-lines';
 import { ServerPicker } from './server-picker';
 
 beforeAll(loadEnglishMessages);
@@ -57,7 +57,7 @@ describe('the lines of what follows', () => {
   function lines(fixture: FixtureName, names: readonly string[], streamsKnown = true) {
     const { servers, metas, streams } = rowsOf(modelFixture(fixture));
     const consequence = failureImpactOf({ servers, metas, streams }, names.map(serverName));
-    render(<ConsequenceLines consequence={consequence} streamsKnown={streamsKnown} />);
+    render(<FailureImpactLines consequence={consequence} streamsKnown={streamsKnown} />);
     const found = screen.getAllByTestId('what-if-line');
     return { consequence, of: (id: string) => found.find(({ dataset }) => dataset['line']?.startsWith(id)) };
   }

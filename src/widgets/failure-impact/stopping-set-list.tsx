@@ -54,12 +54,12 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
 }
 
 /** Stream names written out. */
-const shown = 8;
+const maxStreamsShown = 8;
 const short = (name: string) => shorten(literal(name), 40);
 
 function streamNames({ streams }: CriticalSet): string {
-  const names = streams.slice(0, shown).map(({ name }) => short(name));
-  return formatList(streams.length > shown ? [...names, '…'] : names, 'comma');
+  const names = streams.slice(0, maxStreamsShown).map(({ name }) => short(name));
+  return formatList(streams.length > maxStreamsShown ? [...names, '…'] : names, 'comma');
 }
 
 function Stops({ set: { streams, single, metas } }: { readonly set: CriticalSet }) {

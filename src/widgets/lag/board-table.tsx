@@ -9,11 +9,11 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { Crown } from '../crown';
 import { formatCount, unknownText } from '../format';
-import { Log, Store } from '../lamps';
 import { Name } from '../name';
-import { presenceInk } from '../presence';
+import { presenceTextClass } from '../presence';
+import { RaftLogIndicator, StreamDataIndicator } from '../replica-status';
 import { Status } from '../status';
-import { boardMarks } from './board-words';
+import { lagRowAttributes } from './board-text';
 
 export interface BoardTableProps {
   readonly rows: readonly LagRow[];
@@ -36,7 +36,7 @@ export function BoardTable({ rows, hrefOf, sort, onSort, filter, empty }: BoardT
       rowKey={(row) => `${row.stream} ${row.server}`}
       rowHref={hrefOf}
       rowTone={(row) => (row.presence.kind === 'answering' ? 'normal' : 'silent')}
-      rowData={boardMarks}
+      rowData={lagRowAttributes}
       sort={sort}
       onSort={onSort}
       filter={filter}
@@ -90,7 +90,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
         store.kind === 'leader' ? (
           <Status mark="ok" word={t('lag:leader')} />
         ) : (
-          <Store copy={{ store, presence, state: null }} />
+          <StreamDataIndicator copy={{ store, presence, state: null }} />
         ),
     },
     {
@@ -98,7 +98,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       header: t('lag:board.entries'),
       width: 'minmax(10rem, 2fr)',
       priority: 3,
-      cell: ({ log }) => <Log lamp={log} />,
+      cell: ({ log }) => <RaftLogIndicator lamp={log} />,
     },
     {
       id: 'since',
@@ -127,7 +127,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       align: 'end',
       priority: 3,
       cell: ({ asOf, presence }) => (
-        <span className={presenceInk(presence)}>{asOf === null ? unknownText : <Age at={asOf} />}</span>
+        <span className={presenceTextClass(presence)}>{asOf === null ? unknownText : <Age at={asOf} />}</span>
       ),
     },
   ];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { serverName } from '../../domain/base/ids';
 import { fc, test } from '../../testing/property';
-import { chartRows, spread, topOf } from './chart-rows';
-import { looksOf } from './series-look';
-import { spans, ticksOf, windowOf } from './spans';
+import { axisMax, chartRows, spread } from './chart-rows';
+import { spans, ticksOf, windowOf } from './history-ranges';
+import { seriesStyles } from './series-style';
 
 const sample = (from: number, to: number, ...values: (number | null)[]) => ({ from, to, values });
 
@@ -27,7 +27,7 @@ describe('the points of a chart', () => {
 });
 
 it('the top of a chart is round, at or above the highest value, and begins at ten', () => {
-  expect([0, 10, 11, 783, 1_000, 9_703].map(topOf)).toEqual([10, 10, 20, 1_000, 1_000, 10_000]);
+  expect([0, 10, 11, 783, 1_000, 9_703].map(axisMax)).toEqual([10, 10, 20, 1_000, 1_000, 10_000]);
 });
 
 describe('labels', () => {
@@ -53,16 +53,16 @@ describe('the look of a line', () => {
   const servers = ['n1', 'n2', 'n10'].map(serverName);
 
   it('has the colour of its server, whatever else is drawn', () => {
-    const [n2] = looksOf([serverName('n2')], servers);
-    expect(looksOf([serverName('n10'), serverName('n2')], servers)[1]?.colour).toBe(n2?.colour);
-    expect(new Set(looksOf(servers, servers).map(({ colour }) => colour)).size).toBe(3);
+    const [n2] = seriesStyles([serverName('n2')], servers);
+    expect(seriesStyles([serverName('n10'), serverName('n2')], servers)[1]?.colour).toBe(n2?.colour);
+    expect(new Set(seriesStyles(servers, servers).map(({ colour }) => colour)).size).toBe(3);
   });
 
   it('differs by dash on the same server, and wherever there are more than three', () => {
     const n1 = serverName('n1');
-    expect(looksOf([n1, n1], servers).map(({ dash }) => dash)).toEqual([undefined, '7 3']);
-    expect(new Set(looksOf([n1, n1, n1, n1, n1], servers).map(({ dash }) => dash)).size).toBe(5);
-    const four = looksOf(['a', 'b', 'c', 'd'].map(serverName), servers);
+    expect(seriesStyles([n1, n1], servers).map(({ dash }) => dash)).toEqual([undefined, '7 3']);
+    expect(new Set(seriesStyles([n1, n1, n1, n1, n1], servers).map(({ dash }) => dash)).size).toBe(5);
+    const four = seriesStyles(['a', 'b', 'c', 'd'].map(serverName), servers);
     expect(new Set(four.map(({ dash }) => dash)).size).toBe(4);
   });
 });

@@ -27,8 +27,8 @@ export function chartRows(samples: readonly Sample[], until: number): readonly C
 }
 
 /** A round number at or above the highest value: 10, 20, 50, 100 and so on. */
-export function topOf(most: number): number {
-  const wanted = Math.max(most, 10);
+export function axisMax(maxValue: number): number {
+  const wanted = Math.max(maxValue, 10);
   const unit = 10 ** Math.floor(Math.log10(wanted));
   return ([1, 2, 5, 10].find((step) => step * unit >= wanted) ?? 10) * unit;
 }
@@ -43,10 +43,10 @@ export function spread(wanted: readonly number[], apart: number, lowest: number)
     least = (places[index] ?? 0) + apart;
   }
   // What was pushed out below pushes the others back up.
-  let most = lowest;
+  let maxValue = lowest;
   for (const index of order.toReversed()) {
-    places[index] = Math.min(places[index] ?? 0, most);
-    most = (places[index] ?? 0) - apart;
+    places[index] = Math.min(places[index] ?? 0, maxValue);
+    maxValue = (places[index] ?? 0) - apart;
   }
   return places;
 }

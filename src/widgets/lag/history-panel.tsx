@@ -10,13 +10,13 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
 import { useWidth } from '../../ui/use-width';
-import { chartRows, topOf } from './chart-rows';
+import { axisMax, chartRows } from './chart-rows';
 import { chartHeight } from './chart-size';
 import { GapStrips } from './gap-strips';
+import { ticksOf, windowOf, type HistoryRange } from './history-ranges';
 import { HistoryTable } from './history-table';
-import { SeriesKey } from './series-key';
-import { looksOf } from './series-look';
-import { ticksOf, windowOf, type Span } from './spans';
+import { SeriesLegend } from './series-legend';
+import { seriesStyles } from './series-style';
 
 /** The chart library is fetched when a chart is shown, and not before. */
 const LagChart = lazy(async () => ({ default: (await import('./lag-chart')).LagChart }));
@@ -32,8 +32,8 @@ export interface HistoryPanelProps {
   readonly since: number | null;
   /** Moment of the picture; nothing is drawn after it (ms since 1970). */
   readonly now: number;
-  readonly span: Span;
-  readonly onSpan: (span: Span) => void;
+  readonly span: HistoryRange;
+  readonly onSpan: (span: HistoryRange) => void;
   readonly view: '' | 'table';
   readonly onView: (view: '' | 'table') => void;
   /** Stands beneath the drawing: since when, and what is not kept. */
@@ -41,15 +41,15 @@ export interface HistoryPanelProps {
 }
 
 /** Between two drawings (ms): parts of one poll are not worth a chart each. */
-const pause = 1_000;
+const throttleMs = 1_000;
 
 /** Messages behind over time, drawn or as a table. Gaps are where nothing was known. */
 export function HistoryPanel(props: HistoryPanelProps) {
   const { t } = useTranslation();
   const { title, meta, series, now, span, onSpan, view, onView, note } = props;
-  const calm = useThrottled(
+  const throttled = useThrottled(
     useMemo(() => ({ series, now }), [series, now]),
-    pause,
+    throttleMs,
   );
   return (
     <Panel title={title} meta={meta} padding="none">
@@ -74,17 +74,17 @@ export function HistoryPanel(props: HistoryPanelProps) {
         <EmptyState title={t('lag:history.none')} />
       ) : view === 'table' ? (
         <div role="region" aria-label={title} tabIndex={0} className="max-h-96 overflow-auto">
-          <Twin {...props} {...calm} />
+          <HistoryAsTable {...props} {...throttled} />
         </div>
       ) : (
-        <Drawing {...props} {...calm} />
+        <Drawing {...props} {...throttled} />
       )}
       <p className="type-small border-t border-line px-3 py-2 text-text-3">{note}</p>
     </Panel>
   );
 }
 
-function Twin({ title, series, labelOf, now, span }: HistoryPanelProps) {
+function HistoryAsTable({ title, series, labelOf, now, span }: HistoryPanelProps) {
   const { window, steps } = useMemo(() => {
     const window = windowOf(span, now, 'listed');
     return { window, steps: series.map((one) => stepsOf(one, window)) };
@@ -101,7 +101,7 @@ function Drawing(props: HistoryPanelProps) {
     const window = windowOf(span, now, 'drawn');
     const samples = sampleSeries(series, window).filter(({ from }) => from < now);
     const readings = series.map((_, index) => peakAndLatest(samples, index));
-    const looks = looksOf(
+    const looks = seriesStyles(
       series.map(({ server }) => server),
       servers,
     );
@@ -115,7 +115,7 @@ function Drawing(props: HistoryPanelProps) {
       rows: chartRows(samples, now),
       lines: drawn.map(({ line }) => line),
       strips: drawn.filter(({ gaps }) => gaps.length > 0),
-      top: topOf(Math.max(...readings.map(({ most }) => most ?? 0))),
+      top: axisMax(Math.max(...readings.map(({ most: highest }) => highest ?? 0))),
       window,
     };
   }, [series, labelOf, servers, since, now, span]);
@@ -129,9 +129,9 @@ function Drawing(props: HistoryPanelProps) {
         </Suspense>
         <GapStrips strips={strips} window={window} label={t('lag:history.unknownShort')} />
       </div>
-      <SeriesKey lines={lines} top={top} />
+      <SeriesLegend lines={lines} top={top} />
       <div className="sr-only">
-        <Twin {...props} />
+        <HistoryAsTable {...props} />
       </div>
     </div>
   );

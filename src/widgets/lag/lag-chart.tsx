@@ -2,14 +2,14 @@ import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts'
 import type { SampleWindow } from '../../domain/cluster/lag/sample';
 import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatCount, readCount, textOf } from '../format';
+import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
 import type { ChartRow } from './chart-rows';
 import { chartHeight, plot } from './chart-size';
-import type { SeriesLook } from './series-look';
+import type { SeriesStyle } from './series-style';
 
 export interface LagChartProps {
   readonly rows: readonly ChartRow[];
-  readonly lines: readonly { readonly key: string; readonly label: string; readonly look: SeriesLook }[];
+  readonly lines: readonly { readonly key: string; readonly label: string; readonly look: SeriesStyle }[];
   readonly window: SampleWindow;
   readonly ticks: readonly number[];
   readonly top: number;
@@ -45,7 +45,7 @@ export function LagChart({ rows, lines, window, ticks, top, width }: LagChartPro
         domain={[0, top]}
         ticks={[0, top / 2, top]}
         width={plot.left}
-        tickFormatter={(value: number) => textOf(readCount(value))}
+        tickFormatter={(value: number) => joinValueAndUnit(formatCountParts(value))}
         tick={tick}
         axisLine={false}
         tickLine={false}
@@ -54,7 +54,7 @@ export function LagChart({ rows, lines, window, ticks, top, width }: LagChartPro
         isAnimationActive={false}
         filterNull={false}
         cursor={{ stroke: 'var(--text-3)' }}
-        content={({ active, label }) => <Reading rows={rows} lines={lines} at={active ? Number(label) : null} />}
+        content={({ active, label }) => <ChartTooltip rows={rows} lines={lines} at={active ? Number(label) : null} />}
       />
       {lines.map(({ key, look }, index) => (
         <Line
@@ -75,7 +75,7 @@ export function LagChart({ rows, lines, window, ticks, top, width }: LagChartPro
 }
 
 /** What the lines say at the moment under the pointer, or under the cursor that the arrow keys move. */
-function Reading({ rows, lines, at }: Pick<LagChartProps, 'rows' | 'lines'> & { readonly at: number | null }) {
+function ChartTooltip({ rows, lines, at }: Pick<LagChartProps, 'rows' | 'lines'> & { readonly at: number | null }) {
   const { t } = useTranslation();
   const row = at === null ? undefined : rows.find((one) => one.at === at);
   if (!row) return null;

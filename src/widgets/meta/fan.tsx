@@ -4,47 +4,47 @@ import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/m
 import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
-import { usePeerWords } from '../use-peer-words';
-import { outsideName, PeerCircle, peerInk, PeerNode } from './peer';
-import { PlaceName } from './place';
-import type { MetaUse } from './use';
+import { usePeerStatusText } from '../use-peer-status-text';
+import type { MetaDiagramContext } from './diagram-context';
+import { outsideName, PeerCircle, PeerNode, peerTextClass } from './peer';
+import { ZoneLabel } from './zone-label';
 
 /** Width of the words below a circle, px: at least, and with room to spare. */
 const narrow = 94;
 const roomy = 150;
 /** More would be a crowd at any width. */
-const most = 10;
+const maxFanPeers = 10;
 
 /** Members that can stand side by side in so many px. */
-export function mostInFan(width: number): number {
-  return Math.min(Math.floor(width / narrow), most);
+export function fanCapacity(width: number): number {
+  return Math.min(Math.floor(width / narrow), maxFanPeers);
 }
 
 interface MetaFanProps {
   readonly clusters: readonly MetaCluster[];
   readonly leader: MetaPeer | null;
-  readonly use: MetaUse;
+  readonly use: MetaDiagramContext;
 }
 
 /** A zone of the fan, and its columns: from the first up to the one that is no longer its own; 1 is the first of all. */
-interface Stand {
+interface ZoneSlot {
   readonly zone: MetaZone;
   readonly from: number;
   readonly to: number;
 }
 
-function standsOf(zones: readonly MetaZone[]): readonly Stand[] {
-  return zones.reduce<readonly Stand[]>((stands, zone) => {
+function zoneSlots(zones: readonly MetaZone[]): readonly ZoneSlot[] {
+  return zones.reduce<readonly ZoneSlot[]>((stands, zone) => {
     const from = stands.at(-1)?.to ?? 1;
-    return [...stands, { zone, from, to: from + seats(zone).length }];
+    return [...stands, { zone, from, to: from + columnPeers(zone).length }];
   }, []);
 }
 
 /** The followers side by side in their zones, a line from the leader to each that tells its contact. */
 export function MetaFan({ clusters, leader, use }: MetaFanProps) {
-  const columns: readonly (MetaPeer | null)[] = clusters.flatMap(({ zones }) => zones.flatMap(seats));
+  const columns: readonly (MetaPeer | null)[] = clusters.flatMap(({ zones }) => zones.flatMap(columnPeers));
   const style = { gridTemplateColumns: `repeat(${String(columns.length)}, minmax(0, 1fr))` };
-  const stands = standsOf(clusters.flatMap(({ zones }) => zones));
+  const stands = zoneSlots(clusters.flatMap(({ zones }) => zones));
   return (
     <div className="mx-auto w-full" style={{ maxWidth: columns.length * roomy }}>
       {leader !== null && <Spokes columns={columns} />}
@@ -54,11 +54,11 @@ export function MetaFan({ clusters, leader, use }: MetaFanProps) {
           return (
             <Fragment key={name}>
               {own.map((stand) => (
-                <ZoneStand key={stand.zone.tag} stand={stand} placed={name !== null} use={use} />
+                <FanZone key={stand.zone.tag} stand={stand} placed={name !== null} use={use} />
               ))}
               {clusters.length > 1 && name !== null && (
                 <Bracket row={3} from={own[0]?.from ?? 1} to={own.at(-1)?.to ?? 1}>
-                  <PlaceName name={name} kind="cluster" servers={servers} use={use} />
+                  <ZoneLabel name={name} kind="cluster" servers={servers} use={use} />
                 </Bracket>
               )}
             </Fragment>
@@ -70,17 +70,17 @@ export function MetaFan({ clusters, leader, use }: MetaFanProps) {
 }
 
 /** A zone in which only the leader stands keeps its place. */
-function seats({ peers }: MetaZone): readonly (MetaPeer | null)[] {
+function columnPeers({ peers }: MetaZone): readonly (MetaPeer | null)[] {
   return peers.length === 0 ? [null] : peers;
 }
 
-interface ZoneStandProps {
-  readonly stand: Stand;
+interface FanZoneProps {
+  readonly stand: ZoneSlot;
   readonly placed: boolean;
-  readonly use: MetaUse;
+  readonly use: MetaDiagramContext;
 }
 
-function ZoneStand({ stand: { zone, from, to }, placed, use }: ZoneStandProps) {
+function FanZone({ stand: { zone, from, to }, placed, use }: FanZoneProps) {
   const { t } = useTranslation();
   const { tag, peers, servers, hasLeader } = zone;
   return (
@@ -97,7 +97,7 @@ function ZoneStand({ stand: { zone, from, to }, placed, use }: ZoneStandProps) {
       )}
       {(tag !== '' || !placed) && (
         <Bracket row={2} from={from} to={to}>
-          <PlaceName name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
+          <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
         </Bracket>
       )}
     </>
@@ -157,16 +157,16 @@ function lineOf(peer: MetaPeer): string {
   return peer.log.kind === 'behind' ? 'stroke-busy stroke-[1.5]' : 'stroke-line-strong';
 }
 
-function FanPeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaUse }) {
+function FanPeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDiagramContext }) {
   const { t } = useTranslation();
-  const { contact, log } = usePeerWords(peer);
+  const { contact, log } = usePeerStatusText(peer);
   const name = outsideName(peer, (id) => t('meta:nameless', { peer: id }));
   return (
     <PeerNode peer={peer} use={use} className="flex w-full min-w-0 flex-col items-center gap-1 px-0.5 pb-1">
       <PeerCircle peer={peer} />
       {name !== null && <Name text={name} className="type-strong text-center wrap-anywhere" />}
       <span className="type-small flex max-w-full flex-col items-center text-center">
-        <span className={clsx('wrap-anywhere', peerInk(peer))}>{contact}</span>
+        <span className={clsx('wrap-anywhere', peerTextClass(peer))}>{contact}</span>
         {log !== null && <span className={peer.log.kind === 'behind' ? 'text-busy-ink' : 'text-text-3'}>{log}</span>}
         {peer.ghost && <span className="text-warn-ink">{t('meta:ghost')}</span>}
       </span>

@@ -6,14 +6,14 @@ import { formatList, withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
+import { peerAttributes } from '../data-attributes';
 import { literal } from '../literal';
-import { peerMarks } from '../marks';
-import { usePeerWords } from '../use-peer-words';
-import type { MetaUse } from './use';
+import { usePeerStatusText } from '../use-peer-status-text';
+import type { MetaDiagramContext } from './diagram-context';
 
 interface PeerNodeProps {
   readonly peer: MetaPeer;
-  readonly use: MetaUse;
+  readonly use: MetaDiagramContext;
   readonly className?: string;
   readonly children: ReactNode;
 }
@@ -24,14 +24,14 @@ export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
   const { asOf, pick, hrefOf, roving } = use;
   const { server } = peer;
   const key = peerKey(peer);
-  const words = usePeerWords(peer);
+  const texts = usePeerStatusText(peer);
   const label = withLabel(
     literal(server ?? t('meta:nameless', { peer: peer.peer ?? '?' })),
-    formatList([t(`model:role.${peer.role}`), ...words.all, ...(peer.ghost ? [t('meta:ghost')] : [])], 'comma'),
+    formatList([t(`model:role.${peer.role}`), ...texts.all, ...(peer.ghost ? [t('meta:ghost')] : [])], 'comma'),
   );
   const chosen = server !== null && pick?.chosen.has(server) === true;
   const common = {
-    ...peerMarks(peer, asOf),
+    ...peerAttributes(peer, asOf),
     'data-testid': 'meta-peer',
     title: label,
     className: clsx('relative rounded-panel text-left', server !== null && 'hover:bg-raised', className),
@@ -120,7 +120,7 @@ export function PeerCircle({ peer, large = false }: PeerCircleProps) {
 }
 
 /** Colour of what is said of a member: silence and ghosts are worth a warning. */
-export function peerInk({ presence, ghost, mark }: MetaPeer): string {
+export function peerTextClass({ presence, ghost, mark }: MetaPeer): string {
   if (presence.kind === 'silent' || ghost) return 'text-warn-ink';
   return mark === 'ok' ? 'text-text-2' : toneText[mark];
 }

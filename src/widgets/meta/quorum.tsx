@@ -3,7 +3,7 @@ import type { Quorum } from '../../domain/cluster/raft/quorum';
 import { QuorumText } from '../quorum';
 
 /** More votes are not told apart in so small a drawing. */
-const most = 120;
+const maxPeersDrawn = 120;
 
 /** The votes of a group: those that are there, and a line at those it needs. */
 export function MetaQuorum({ quorum }: { readonly quorum: Quorum }) {
@@ -11,7 +11,7 @@ export function MetaQuorum({ quorum }: { readonly quorum: Quorum }) {
   return (
     <span className="flex flex-col gap-1">
       <QuorumText quorum={quorum} />
-      {of > 0 && of <= most && (
+      {of > 0 && of <= maxPeersDrawn && (
         <span aria-hidden="true" className="relative flex h-2 max-w-60 gap-px">
           {Array.from({ length: of }, (_, index) => (
             <span

@@ -8,7 +8,7 @@ import { formatDuration } from '../format';
 import { literal, shorten } from '../literal';
 
 /** Names are written out in spans of so much of the line (%). */
-const labelled = 9;
+const minLabelledPercent = 9;
 
 /** Who led, drawn to scale; the list of leaderships says the same in words. */
 export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans'] }) {
@@ -28,11 +28,13 @@ export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans']
               key={`${span.kind} ${String(span.from)}`}
               className={clsx(
                 'type-small absolute inset-y-0 flex items-center border-r border-panel',
-                lookOf(span, index),
+                spanClass(span, index),
               )}
               style={{ left: `${String(share(span.from - from))}%`, width: `${String(width)}%` }}
             >
-              {width >= labelled && <span className="truncate px-1.5">{wordOf(span, t('meta:line.vacant'))}</span>}
+              {width >= minLabelledPercent && (
+                <span className="truncate px-1.5">{spanLabel(span, t('meta:line.vacant'))}</span>
+              )}
             </span>
           );
         })}
@@ -46,7 +48,7 @@ export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans']
 }
 
 /** Two steps by turns; a time without a leader is as wide as a line at least. */
-function lookOf({ kind }: LeaderSpan, index: number): string {
+function spanClass({ kind }: LeaderSpan, index: number): string {
   switch (kind) {
     case 'reign':
       return index % 2 === 0 ? 'bg-ramp-1 text-text' : 'bg-ramp-2 text-text';
@@ -57,7 +59,7 @@ function lookOf({ kind }: LeaderSpan, index: number): string {
   }
 }
 
-function wordOf(span: LeaderSpan, vacant: string): string {
+function spanLabel(span: LeaderSpan, vacant: string): string {
   if (span.kind !== 'reign') return span.kind === 'gap' ? vacant : '?';
   return shorten(literal(span.leader.server ?? span.leader.peer ?? '?'), 24);
 }

@@ -9,9 +9,9 @@ import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { unknownText } from '../format';
-import { Contact, Log, Store } from '../lamps';
 import { Name } from '../name';
-import { explanationWords } from './explanation-words';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../replica-status';
+import { describePlacementCell } from './explanation-text';
 
 export interface ExplanationPanelProps {
   readonly explanation: PlacementExplanation;
@@ -33,7 +33,7 @@ export function ExplanationPanel(props: ExplanationPanelProps) {
   const state = cell?.state ?? 'empty';
   const sentences =
     consumer === null
-      ? explanationWords(t, explanation, context)
+      ? describePlacementCell(t, explanation, context)
       : [t(cell === null ? 'placement:why.consumerNot' : 'placement:why.consumer')];
   return (
     <Panel
@@ -59,7 +59,7 @@ export function ExplanationPanel(props: ExplanationPanelProps) {
       >
         <div className="p-3">
           <KeyValues
-            items={[{ label: t('placement:replica'), value: t(`placement:state.${state}`) }, ...lamps(t, cell)]}
+            items={[{ label: t('placement:replica'), value: t(`placement:state.${state}`) }, ...statusItems(t, cell)]}
           />
         </div>
         <div className="flex flex-col gap-1.5 border-t border-line p-3 text-text-2">
@@ -84,13 +84,13 @@ function TitleLink({ href, name }: { readonly href: string; readonly name: strin
   );
 }
 
-function lamps(t: Translate, cell: PlacementCell | null): readonly KeyValue[] {
-  const copy = cell?.copy ?? null;
-  if (copy === null) return [];
+function statusItems(t: Translate, cell: PlacementCell | null): readonly KeyValue[] {
+  const replica = cell?.copy ?? null;
+  if (replica === null) return [];
   return [
-    { label: t('placement:contact'), value: <Contact lamp={copy.contact} presence={copy.presence} /> },
-    { label: t('placement:log'), value: <Log lamp={copy.log} /> },
-    ...(copy.state === null ? [] : [{ label: t('placement:store'), value: <Store copy={copy} /> }]),
-    { label: t('placement:asOf'), value: copy.asOf === null ? unknownText : <Age at={copy.asOf} ago /> },
+    { label: t('placement:contact'), value: <ContactIndicator lamp={replica.contact} presence={replica.presence} /> },
+    { label: t('placement:log'), value: <RaftLogIndicator lamp={replica.log} /> },
+    ...(replica.state === null ? [] : [{ label: t('placement:store'), value: <StreamDataIndicator copy={replica} /> }]),
+    { label: t('placement:asOf'), value: replica.asOf === null ? unknownText : <Age at={replica.asOf} ago /> },
   ];
 }

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import type { CellState } from '../../domain/cluster/placement/cell';
 import type { Heat } from '../../domain/cluster/placement/heat';
 import { useTranslation } from '../../ui/translate';
-import { heatText } from './use-matrix-words';
+import { heatText } from './use-matrix-labels';
 
 const swatches: readonly (readonly [CellState, string])[] = [
   ['leader', 'bg-ramp-4'],
@@ -18,7 +18,7 @@ const swatches: readonly (readonly [CellState, string])[] = [
 const ramp = ['bg-raised', 'bg-ramp-1', 'bg-ramp-2', 'bg-ramp-3', 'bg-ramp-4', 'bg-ramp-5'];
 
 /** What the colours and outlines say. With heat only what is filled changes its meaning. */
-export const Legend = memo(function Legend({ heat, most }: { readonly heat: Heat; readonly most: number }) {
+export const Legend = memo(function Legend({ heat, most: maxHeat }: { readonly heat: Heat; readonly most: number }) {
   const { t } = useTranslation();
   const shown = heat === 'role' ? swatches : swatches.slice(4);
   return (
@@ -31,7 +31,7 @@ export const Legend = memo(function Legend({ heat, most }: { readonly heat: Heat
               <span key={colour} className={clsx('h-3 w-5', colour)} />
             ))}
           </span>
-          <span>{most === 0 ? t('placement:noHeat') : heatText(heat, most)}</span>
+          <span>{maxHeat === 0 ? t('placement:noHeat') : heatText(heat, maxHeat)}</span>
           <span>{t(`placement:heats.${heat}`)}</span>
         </span>
       )}

@@ -2,35 +2,41 @@ import type { ServerName } from '../../domain/base/ids';
 import { cellStates, type CellState, type PlacementCell } from '../../domain/cluster/placement/cell';
 import { heatLevel, heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
-import type { Line } from './matrix-lines';
+import type { MatrixLine } from './matrix-lines';
 
 const stateCode: ReadonlyMap<CellState, number> = new Map(cellStates.map((state, index) => [state, index]));
 /** Of a server that is no column: beyond every edge. */
-const nowhere = 0xffff;
+const noColumn = 0xffff;
 
 /**
  * All cells of all lines in a form that thousands of them can be drawn from in a frame: cells of line `n` are those from
  * `starts[n]` to `starts[n + 1]`. They are filled in when they are first drawn, since most are never looked at.
  */
-export class Codes {
+export class CellCodes {
   readonly starts: Uint32Array;
   readonly columns: Uint16Array;
   /** State in the lower four bits, heat (0: none asked or not known, else level + 1) in the next three. */
   readonly codes: Uint8Array;
   /** Caught up so far, of 255; 0 where that is not known. */
   readonly shares: Uint8Array;
-  readonly #lines: readonly Line[];
+  readonly #lines: readonly MatrixLine[];
   readonly #index: ReadonlyMap<ServerName, number>;
   /** `null`: no heat is asked for. */
   readonly #levelOf: ((row: PlacementRow, cell: PlacementCell) => number) | null;
   readonly #filled: Uint8Array;
 
-  constructor(lines: readonly Line[], servers: readonly ServerName[], heat: Heat, most: number, rateOf: RateOf) {
+  constructor(
+    lines: readonly MatrixLine[],
+    servers: readonly ServerName[],
+    heat: Heat,
+    maxHeat: number,
+    rateOf: RateOf,
+  ) {
     this.#lines = lines;
     this.#index = new Map(servers.map((name, at) => [name, at]));
     const levelOf = (row: PlacementRow, cell: PlacementCell) => {
       const value = heatOf(row, cell, heat, rateOf);
-      return value === null ? 0 : heatLevel(value, most) + 1;
+      return value === null ? 0 : heatLevel(value, maxHeat) + 1;
     };
     this.#levelOf = heat === 'role' ? null : levelOf;
     this.#filled = new Uint8Array(lines.length);
@@ -54,7 +60,7 @@ export class Codes {
       let at = this.starts[number] ?? 0;
       for (const cell of line.cells) {
         const level = this.#levelOf === null || line.kind === 'consumer' ? 0 : this.#levelOf(line.row, cell);
-        this.columns[at] = this.#index.get(cell.server) ?? nowhere;
+        this.columns[at] = this.#index.get(cell.server) ?? noColumn;
         this.codes[at] = (stateCode.get(cell.state) ?? 0) | (level << 4);
         this.shares[at] = cell.state === 'catchingUp' ? shareOf(cell) : 0;
         at += 1;

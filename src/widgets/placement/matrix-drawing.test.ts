@@ -3,12 +3,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { arrange } from '../../domain/cluster/placement/arrange';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
-import { Codes } from './matrix-codes';
+import { CellCodes } from './matrix-codes';
 import { MatrixDrawing } from './matrix-drawing';
 import { geometry } from './matrix-geometry';
 import { layOutLines, linesOf, type Zoom } from './matrix-lines';
 import { inks, type Palette } from './matrix-palette';
-import type { Scene, View } from './matrix-pixels';
+import type { MatrixViewport, Scene } from './matrix-pixels';
 
 const palette = Object.fromEntries(
   inks.map((name, index) => [name, { pixel: index + 1, css: name, on: name }]),
@@ -16,7 +16,7 @@ const palette = Object.fromEntries(
 const { rows, columns } = placed(modelFixture('healthy'));
 const lines = linesOf(arrange(rows, { group: '', sort: 'name', descending: false, search: '' }), false, null);
 const servers = columns.map(({ name }) => name);
-const codes = new Codes(lines, servers, 'role', 0, () => null);
+const codes = new CellCodes(lines, servers, 'role', 0, () => null);
 const sceneAt = (zoom: Zoom): Scene => ({
   layout: layOutLines(lines, [], zoom, 100),
   codes,
@@ -24,7 +24,7 @@ const sceneAt = (zoom: Zoom): Scene => ({
   palette,
 });
 const words = { cell: () => '', group: () => '', survival: () => '', value: null };
-const view: View = {
+const view: MatrixViewport = {
   scrollTop: 0,
   scrollLeft: 0,
   height: 100,

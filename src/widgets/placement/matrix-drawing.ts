@@ -1,6 +1,6 @@
 import { layOutLines, zooms, type LineLayout } from './matrix-lines';
-import { paintPixels, type Scene, type View } from './matrix-pixels';
-import { drawText, type MatrixWords } from './matrix-text';
+import { paintPixels, type MatrixViewport, type Scene } from './matrix-pixels';
+import { drawText, type MatrixLabels } from './matrix-text';
 
 /**
  * Keeps one canvas as its view is. Any number of changes in a frame cost one drawing. The buffer of pixels is made anew
@@ -13,21 +13,21 @@ export class MatrixDrawing {
   #data = new Uint32Array(0);
   #frame = 0;
   #scene: Scene | null = null;
-  #words: MatrixWords | null = null;
-  #view: View | null = null;
+  #words: MatrixLabels | null = null;
+  #view: MatrixViewport | null = null;
 
   constructor(canvas: HTMLCanvasElement) {
     this.#canvas = canvas;
     this.#context = canvas.getContext('2d', { alpha: false });
   }
 
-  show(scene: Scene, words: MatrixWords): void {
+  show(scene: Scene, words: MatrixLabels): void {
     this.#scene = scene;
     this.#words = words;
     this.#ask();
   }
 
-  look(view: View): void {
+  look(view: MatrixViewport): void {
     // What a step of the zoom moved is told again as a scroll.
     if (this.#view !== null && sameView(this.#view, view)) return;
     this.#view = view;
@@ -51,7 +51,7 @@ export class MatrixDrawing {
     if (this.#frame === 0) this.#frame = requestAnimationFrame(() => this.draw());
   }
 
-  #buffer(context: CanvasRenderingContext2D, { geometry }: Scene, view: View): Buffer {
+  #buffer(context: CanvasRenderingContext2D, { geometry }: Scene, view: MatrixViewport): Buffer {
     const width = Math.max(1, Math.round(geometry.width * view.scale));
     const height = Math.max(1, Math.round(view.height * view.scale));
     if (this.#image?.width !== width || this.#image.height !== height) {
@@ -66,7 +66,7 @@ export class MatrixDrawing {
 
 const viewKeys = ['scrollTop', 'scrollLeft', 'height', 'scale', 'line', 'column', 'hoverLine', 'chosen'] as const;
 
-function sameView(a: View, b: View): boolean {
+function sameView(a: MatrixViewport, b: MatrixViewport): boolean {
   return viewKeys.every((key) => a[key] === b[key]);
 }
 
@@ -80,8 +80,8 @@ function drawMatrix(
   context: CanvasRenderingContext2D,
   { image, data }: Buffer,
   scene: Scene,
-  words: MatrixWords,
-  view: View,
+  words: MatrixLabels,
+  view: MatrixViewport,
 ): void {
   paintPixels({ data, width: image.width, height: image.height }, scene, view);
   context.setTransform(1, 0, 0, 1, 0, 0);
@@ -91,21 +91,21 @@ function drawMatrix(
 }
 
 /** Drawings of a browser are at most so high. Pixels of the drawing. */
-const highest = 16_000;
+const maxCanvasHeight = 16_000;
 
 /**
  * The whole matrix as one picture, however long it is on the screen: rows that would not fit are drawn smaller. `heads`
  * are the names of the columns. `null` where the browser cannot draw.
  */
-export async function matrixPicture(
+export async function renderMatrixPng(
   scene: Scene,
-  words: MatrixWords,
+  words: MatrixLabels,
   heads: readonly string[],
   scale: number,
 ): Promise<Blob | null> {
   const { geometry, palette } = scene;
   const { upright, headHeight: head } = geometry;
-  const room = Math.floor(highest / scale) - head;
+  const room = Math.floor(maxCanvasHeight / scale) - head;
   const layout = wholeLayout(scene.layout, room);
   const cellsWidth = geometry.columnWidth * geometry.columns;
   const width = geometry.left + cellsWidth + geometry.right;

@@ -3,8 +3,8 @@ import { memo } from 'react';
 import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/cluster/placement/totals';
 import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatCount, readBytes, textOf } from '../format';
-import { wordColumn, type Geometry } from './matrix-geometry';
+import { formatBytesParts, formatCount, joinValueAndUnit } from '../format';
+import { minTextColumnWidth, type Geometry } from './matrix-geometry';
 
 export interface MatrixFootProps {
   readonly geometry: Geometry;
@@ -43,22 +43,22 @@ export const MatrixFoot = memo(function MatrixFoot({ geometry, totals, shown }: 
   );
 });
 
-interface CellsProps {
+interface FootCellsProps {
   readonly totals: readonly ColumnTotals[];
   readonly measure: Measure;
   readonly width: number;
 }
 
-function Cells({ totals, measure, width }: CellsProps) {
+function Cells({ totals, measure, width }: FootCellsProps) {
   const { t } = useTranslation();
   const skews = skewOf(totals, measure);
-  const most = Math.max(1, ...totals.map((one) => measured(one, measure) ?? 0));
+  const maxValue = Math.max(1, ...totals.map((one) => measured(one, measure) ?? 0));
   const longest = Math.max(0, ...totals.map((one) => totalText(one, measure).length));
   return totals.map((one, index) => {
     const skew = skews[index] ?? null;
     const off = skew !== null && skew.kind !== 'even';
     const text = totalText(one, measure);
-    const fits = width >= wordColumn || longest * 7 + 16 <= width;
+    const fits = width >= minTextColumnWidth || longest * 7 + 16 <= width;
     const title = off ? t(`placement:skew.${skew.kind}`, { fair: shareText(measure, skew.fair) }) : undefined;
     return (
       <span
@@ -79,7 +79,7 @@ function Cells({ totals, measure, width }: CellsProps) {
           <span className="flex h-full w-full items-end py-0.5">
             <span
               className={clsx('w-full', off ? 'bg-warn' : one.answering ? 'bg-ramp-3' : 'bg-line-strong')}
-              style={{ height: `${Math.round(((measured(one, measure) ?? 0) / most) * 100)}%` }}
+              style={{ height: `${Math.round(((measured(one, measure) ?? 0) / maxValue) * 100)}%` }}
             />
           </span>
         )}
@@ -96,13 +96,13 @@ export function totalText(totals: ColumnTotals, measure: Measure): string {
     case 'haAssets':
       return formatCount(totals[measure]);
     case 'bytes':
-      return textOf(readBytes(totals.bytes));
+      return joinValueAndUnit(formatBytesParts(totals.bytes));
     case 'reserved':
-      return totals.reserved === 'unlimited' ? '∞' : textOf(readBytes(totals.reserved));
+      return totals.reserved === 'unlimited' ? '∞' : joinValueAndUnit(formatBytesParts(totals.reserved));
   }
 }
 
 export function shareText(measure: Measure, fair: number): string {
-  if (measure === 'bytes' || measure === 'reserved') return textOf(readBytes(Math.round(fair)));
+  if (measure === 'bytes' || measure === 'reserved') return joinValueAndUnit(formatBytesParts(Math.round(fair)));
   return formatDecimal(fair, fair < 10 ? 1 : 0);
 }

@@ -19,7 +19,7 @@ export interface Geometry {
 }
 
 /** Columns as wide as this hold names, words and numbers of any length, cut off where need be. px */
-export const wordColumn = 56;
+export const minTextColumnWidth = 56;
 
 const widest = 96;
 const narrowest = 14;
@@ -36,7 +36,7 @@ export function geometry(width: number, columns: number, longest: number): Geome
   // What is left over is for names, up to a width at which they are not far from their cells.
   const left = Math.min(width - right - cellsWidth, Math.max(least, 420));
   // Short names stand upright only where not even they have room beside their mark.
-  const upright = columnWidth < wordColumn && 28 + 8 * longest > columnWidth;
+  const upright = columnWidth < minTextColumnWidth && 28 + 8 * longest > columnWidth;
   return {
     width,
     left,

@@ -7,7 +7,7 @@ import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
 import { Name } from '../name';
-import { wordColumn, type Geometry } from './matrix-geometry';
+import { minTextColumnWidth, type Geometry } from './matrix-geometry';
 
 export interface MatrixHeadProps {
   readonly geometry: Geometry;
@@ -98,7 +98,7 @@ function ColumnHead({ column: { name, server, zone }, width, upright, chosen, on
           <span className="flex w-full min-w-0 items-center gap-1.5">
             <Mark tone={tone} size={10} label={t(`model:mark.${tone}`)} />
             <Name text={name} className="type-strong truncate text-text" />
-            {server?.metaRole === 'leader' && width >= wordColumn && <Crown />}
+            {server?.metaRole === 'leader' && width >= minTextColumnWidth && <Crown />}
           </span>
           <Name text={zone ?? ''} className="type-small w-full truncate text-text-3" />
         </>

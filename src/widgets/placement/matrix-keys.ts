@@ -1,5 +1,4 @@
-import type { Line } from './matrix-lines';
-import { zooms, type Zoom } from './matrix-lines';
+import { zooms, type MatrixLine, type Zoom } from './matrix-lines';
 
 /** The next step of the zoom for `+` and `-`; `null`: not such a key, or no further step. */
 export function zoomAfterKey(key: string, zoom: Zoom): Zoom | null {
@@ -9,9 +8,9 @@ export function zoomAfterKey(key: string, zoom: Zoom): Zoom | null {
 }
 
 /** Line and column that a key leads to; `null`: not a key of matrices. Heads of groups are stepped over. */
-export function spotAfterKey(
+export function cellAfterKey(
   key: string,
-  lines: readonly Line[],
+  lines: readonly MatrixLine[],
   columns: readonly unknown[],
   line: number,
   column: number,
@@ -51,7 +50,7 @@ export function spotAfterKey(
 }
 
 /** The next line in a direction that is no head of a group. */
-function step(lines: readonly Line[], from: number, by: 1 | -1): number | null {
+function step(lines: readonly MatrixLine[], from: number, by: 1 | -1): number | null {
   for (let at = from + by; at >= 0 && at < lines.length; at += by) if (lines[at]?.kind !== 'group') return at;
   return null;
 }

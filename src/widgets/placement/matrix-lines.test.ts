@@ -3,7 +3,7 @@ import { arrange } from '../../domain/cluster/placement/arrange';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
 import { fc, test } from '../../testing/property';
-import { spotAfterKey, zoomAfterKey } from './matrix-keys';
+import { cellAfterKey, zoomAfterKey } from './matrix-keys';
 import { headsOf, headsWithin, layOutLines, lineAt, linesOf, zooms } from './matrix-lines';
 
 const { rows, columns } = placed(modelFixture('healthy'));
@@ -61,7 +61,7 @@ describe('the lines of the matrix', () => {
 });
 
 describe('the keys of the matrix', () => {
-  const press = (key: string, line: number, column: number) => spotAfterKey(key, lines, columns, line, column, 10);
+  const press = (key: string, line: number, column: number) => cellAfterKey(key, lines, columns, line, column, 10);
 
   it('begin at the first stream and step over the heads of groups', () => {
     expect(press('ArrowDown', -1, -1)).toEqual({ line: 1, column: 0 });
@@ -84,8 +84,8 @@ describe('the keys of the matrix', () => {
 
   it('are no others, and nothing where there are no streams', () => {
     expect(press('x', 1, 1)).toBeNull();
-    expect(spotAfterKey('ArrowDown', [], columns, -1, -1, 10)).toBeNull();
-    expect(spotAfterKey('ArrowDown', lines, [], -1, -1, 10)).toBeNull();
+    expect(cellAfterKey('ArrowDown', [], columns, -1, -1, 10)).toBeNull();
+    expect(cellAfterKey('ArrowDown', lines, [], -1, -1, 10)).toBeNull();
   });
 
   it('zoom step by step, and not beyond the ends', () => {

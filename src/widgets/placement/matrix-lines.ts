@@ -5,7 +5,7 @@ import { consumerCells, type PlacementCell } from '../../domain/cluster/placemen
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 
 /** One line of the matrix, from top to bottom. */
-export type Line =
+export type MatrixLine =
   | { readonly kind: 'group'; readonly group: RowGroup }
   | { readonly kind: 'stream'; readonly row: PlacementRow; readonly cells: readonly PlacementCell[] }
   /** A consumer of the stream above. */
@@ -18,7 +18,7 @@ export type Line =
 
 /** Lines and where each begins (px from the first); `tops` has one more, the end of the last. */
 export interface LineLayout {
-  readonly lines: readonly Line[];
+  readonly lines: readonly MatrixLine[];
   /** Which of them are heads of groups, in order. */
   readonly heads: readonly number[];
   readonly tops: Float64Array;
@@ -32,8 +32,12 @@ export interface Expanded {
 }
 
 /** Groups without a value have no head: there is but one. */
-export function linesOf(groups: readonly RowGroup[], headed: boolean, expanded: Expanded | null): readonly Line[] {
-  const lines: Line[] = [];
+export function linesOf(
+  groups: readonly RowGroup[],
+  headed: boolean,
+  expanded: Expanded | null,
+): readonly MatrixLine[] {
+  const lines: MatrixLine[] = [];
   for (const group of groups) {
     if (headed) lines.push({ kind: 'group', group });
     for (const row of group.rows) {
@@ -55,13 +59,13 @@ export const textRow = 14;
 const groupHeight = 28;
 const smallGroup = 18;
 
-export function headsOf(lines: readonly Line[]): readonly number[] {
+export function headsOf(lines: readonly MatrixLine[]): readonly number[] {
   return lines.flatMap(({ kind }, index) => (kind === 'group' ? index : []));
 }
 
 /** `heads` are those of {@link headsOf}. Called at each step of the zoom, so that it does not look at the lines. */
 export function layOutLines(
-  lines: readonly Line[],
+  lines: readonly MatrixLine[],
   heads: readonly number[],
   zoom: Zoom,
   viewHeight: number,

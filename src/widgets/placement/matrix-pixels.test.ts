@@ -5,11 +5,11 @@ import { maxHeat } from '../../domain/cluster/placement/heat';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
-import { Codes, levelOf, stateOf } from './matrix-codes';
+import { CellCodes, levelOf, stateOf } from './matrix-codes';
 import { columnAt, geometry } from './matrix-geometry';
 import { layOutLines, linesOf, type Zoom } from './matrix-lines';
 import { inks, type InkName, type Palette } from './matrix-palette';
-import { fillOf, paintPixels, type View } from './matrix-pixels';
+import { fillOf, paintPixels, type MatrixViewport } from './matrix-pixels';
 
 const palette = Object.fromEntries(
   inks.map((name, index) => [name, { pixel: index + 1, css: name, on: name }]),
@@ -26,7 +26,7 @@ function scene(shown: readonly PlacementRow[], zoom: Zoom, height: number) {
   const layout = layOutLines(lines, [], zoom, height);
   return {
     layout,
-    codes: new Codes(lines, names, 'role', 0, noRate),
+    codes: new CellCodes(lines, names, 'role', 0, noRate),
     geometry: geometry(1_000, columns.length, 2),
     palette,
   };
@@ -34,7 +34,7 @@ function scene(shown: readonly PlacementRow[], zoom: Zoom, height: number) {
 
 const still = { scrollTop: 0, scrollLeft: 0, scale: 1, line: -1, column: -1, hoverLine: -1, chosen: new Set<number>() };
 
-function paint(drawn: ReturnType<typeof scene>, view: Partial<View> & { readonly height: number }) {
+function paint(drawn: ReturnType<typeof scene>, view: Partial<MatrixViewport> & { readonly height: number }) {
   const pixels = { data: new Uint32Array(1_000 * view.height), width: 1_000, height: view.height };
   paintPixels(pixels, drawn, { ...still, ...view });
   return (x: number, y: number) => inkOf(pixels.data[y * 1_000 + x] ?? 0);
@@ -62,7 +62,7 @@ function rowIn(state: CellState): PlacementRow {
 describe('the codes of the cells', () => {
   it('say what the rows say, cell by cell', () => {
     const lines = linesOf(arrange(rows, byName), false, null);
-    const codes = new Codes(lines, names, 'role', 0, noRate);
+    const codes = new CellCodes(lines, names, 'role', 0, noRate);
     codes.fill(0, lines.length - 1);
     lines.forEach((line, number) => {
       if (line.kind === 'group') throw new Error('no heads were asked for');
@@ -83,7 +83,7 @@ describe('the codes of the cells', () => {
 
   it('know no heat of a silent copy, and the most of the hottest', () => {
     const lines = linesOf(arrange(rows, byName), false, null);
-    const all = new Codes(lines, names, 'bytes', maxHeat(rows, 'bytes', noRate), noRate);
+    const all = new CellCodes(lines, names, 'bytes', maxHeat(rows, 'bytes', noRate), noRate);
     all.fill(0, lines.length - 1);
     const { codes } = all;
     const silent = [...codes].filter((code) => stateOf(code) === 'silent');

@@ -1,11 +1,11 @@
 import type { CellState } from '../../domain/cluster/placement/cell';
-import { levelOf, stateOf, type Codes } from './matrix-codes';
+import { levelOf, stateOf, type CellCodes } from './matrix-codes';
 import type { Geometry } from './matrix-geometry';
 import { headsWithin, lineAt, textRow, type LineLayout } from './matrix-lines';
 import type { InkName, Palette } from './matrix-palette';
 
 /** The part of the matrix that is looked at, and what of it is marked. Indices are of lines and columns; -1: none. */
-export interface View {
+export interface MatrixViewport {
   readonly scrollTop: number;
   readonly scrollLeft: number;
   readonly height: number;
@@ -25,13 +25,13 @@ export interface Pixels {
 
 export interface Scene {
   readonly layout: LineLayout;
-  readonly codes: Codes;
+  readonly codes: CellCodes;
   readonly geometry: Geometry;
   readonly palette: Palette;
 }
 
 /** Everything but text. Touches each pixel a few times and makes no objects: 10,000 streams take a ms or two. */
-export function paintPixels(pixels: Pixels, { layout, codes, geometry, palette }: Scene, view: View): void {
+export function paintPixels(pixels: Pixels, { layout, codes, geometry, palette }: Scene, view: MatrixViewport): void {
   const { data, width, height } = pixels;
   const { scale } = view;
   const { tops, lines, rowHeight } = layout;
@@ -57,7 +57,7 @@ export function paintPixels(pixels: Pixels, { layout, codes, geometry, palette }
   const last = lineAt(tops, view.scrollTop + view.height);
   codes.fill(first, last);
   const large = rowHeight >= textRow;
-  const looks = smallLooks(palette);
+  const looks = smallCellStyles(palette);
   const shared = rowHeight * scale < 1;
   const gap = rowHeight * scale >= 4 ? 1 : 0;
   const topOf = (index: number) => Math.round(((tops[index] ?? 0) - view.scrollTop) * scale);
@@ -93,7 +93,7 @@ type Rect = (x0: number, y0: number, x1: number, y1: number, colour: number) => 
 
 function outlineSelected(
   rect: Rect,
-  view: View,
+  view: MatrixViewport,
   { tops, rowHeight }: LineLayout,
   columnEdge: (column: number) => number,
   leftEdge: number,
@@ -203,15 +203,15 @@ function largeCell(
 function sharedCells(
   pixels: Pixels,
   { tops }: LineLayout,
-  codes: Codes,
-  { scrollTop, scale }: View,
+  codes: CellCodes,
+  { scrollTop, scale }: MatrixViewport,
   first: number,
   last: number,
   edges: Int32Array,
-  looks: readonly SmallLook[],
+  looks: readonly SmallCellStyle[],
 ): void {
   const columns = edges.length - 1;
-  /** By pixel and column the code of the copy, and {@link there}; 0: none. */
+  /** By pixel and column the code of the copy, and {@link occupiedFlag}; 0: none. */
   const worst = new Uint8Array(pixels.height * columns);
   for (let index = first; index <= last; index += 1) {
     const y = Math.min(Math.max(Math.round(((tops[index] ?? 0) - scrollTop) * scale), 0), pixels.height - 1);
@@ -222,27 +222,27 @@ function sharedCells(
       const place = y * columns + column;
       const code = codes.codes[at] ?? 0;
       // States are numbered in that order.
-      if ((code & 15) >= ((worst[place] ?? 0) & 15)) worst[place] = code | there;
+      if ((code & 15) >= ((worst[place] ?? 0) & 15)) worst[place] = code | occupiedFlag;
     }
   }
   worst.forEach((code, place) => {
     if (code === 0) return;
     const [y, column] = [Math.floor(place / columns), place % columns];
-    smallCell(pixels, edges[column] ?? 0, y, edges[column + 1] ?? 0, y + 1, looks[code & ~there]);
+    smallCell(pixels, edges[column] ?? 0, y, edges[column + 1] ?? 0, y + 1, looks[code & ~occupiedFlag]);
   });
 }
 
-const there = 128;
+const occupiedFlag = 128;
 
 /** A cell of a few pixels: filled, or striped where nothing is known to be well. */
-interface SmallLook {
+interface SmallCellStyle {
   readonly pixel: number;
   readonly striped: boolean;
 }
 
 /** By the code of the cell. */
-function smallLooks(palette: Palette): readonly SmallLook[] {
-  return Array.from({ length: there }, (_, code) => {
+function smallCellStyles(palette: Palette): readonly SmallCellStyle[] {
+  return Array.from({ length: occupiedFlag }, (_, code) => {
     const fill = fillOf(code);
     const heated = levelOf(code) === null ? null : fill;
     return {
@@ -258,7 +258,7 @@ function smallCell(
   y0: number,
   x1: number,
   y1: number,
-  look: SmallLook | undefined,
+  look: SmallCellStyle | undefined,
 ): void {
   if (look === undefined) return;
   const { pixel, striped } = look;

@@ -1,15 +1,15 @@
 import type { RowGroup } from '../../domain/cluster/placement/arrange';
 import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import type { FaultTolerance, PlacementRow } from '../../domain/cluster/placement/row';
-import { formatCount, readCount, textOf } from '../format';
+import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
 import { literal, shorten } from '../literal';
+import { CanvasTextWriter } from './canvas-text';
 import { stateOf } from './matrix-codes';
-import { headsWithin, lineAt, textRow, type Line } from './matrix-lines';
-import { fillOf, type Scene, type View } from './matrix-pixels';
-import { Pen } from './pen';
+import { headsWithin, lineAt, textRow, type MatrixLine } from './matrix-lines';
+import { fillOf, type MatrixViewport, type Scene } from './matrix-pixels';
 
 /** What is written into the drawing, in the language of the page. */
-export interface MatrixWords {
+export interface MatrixLabels {
   readonly cell: (cell: PlacementCell) => string;
   readonly group: (group: RowGroup) => string;
   readonly survival: (survival: FaultTolerance, short: boolean) => string;
@@ -19,16 +19,21 @@ export interface MatrixWords {
 
 const sans = '"IBM Plex Sans Variable", system-ui, sans-serif';
 /** Columns as wide as this carry words, as this a crown. px */
-const wordColumn = 58;
+const minLabelColumnWidth = 58;
 const crownColumn = 22;
 
 /** Names, numbers and words over the cells. Only what is seen is written. */
-export function drawText(context: CanvasRenderingContext2D, scene: Scene, view: View, words: MatrixWords): void {
+export function drawText(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  view: MatrixViewport,
+  words: MatrixLabels,
+): void {
   const { tops, lines, rowHeight } = scene.layout;
   const first = lineAt(tops, view.scrollTop);
   if (first < 0) return;
   const last = lineAt(tops, view.scrollTop + view.height);
-  const pen = new Pen(context);
+  const pen = new CanvasTextWriter(context);
   context.textBaseline = 'middle';
   const middleOf = (index: number) => ((tops[index] ?? 0) + (tops[index + 1] ?? 0)) / 2 - view.scrollTop;
   for (const index of headsWithin(scene.layout, first, last)) {
@@ -46,7 +51,13 @@ export function drawText(context: CanvasRenderingContext2D, scene: Scene, view: 
   }
 }
 
-function groupHead(pen: Pen, group: RowGroup, middle: number, { palette, layout }: Scene, words: MatrixWords): void {
+function groupHead(
+  pen: CanvasTextWriter,
+  group: RowGroup,
+  middle: number,
+  { palette, layout }: Scene,
+  words: MatrixLabels,
+): void {
   const { context } = pen;
   const size = layout.rowHeight >= textRow ? 13 : 11;
   context.textAlign = 'left';
@@ -61,8 +72,8 @@ function groupHead(pen: Pen, group: RowGroup, middle: number, { palette, layout 
 }
 
 function drawNames(
-  pen: Pen,
-  line: Exclude<Line, { kind: 'group' }>,
+  pen: CanvasTextWriter,
+  line: Exclude<MatrixLine, { kind: 'group' }>,
   middle: number,
   { geometry, palette, layout }: Scene,
 ): void {
@@ -92,13 +103,13 @@ function drawNames(
 }
 
 function drawCells(
-  pen: Pen,
+  pen: CanvasTextWriter,
   index: number,
-  line: Exclude<Line, { kind: 'group' }>,
+  line: Exclude<MatrixLine, { kind: 'group' }>,
   middle: number,
   { geometry, palette, codes, layout }: Scene,
-  view: View,
-  words: MatrixWords,
+  view: MatrixViewport,
+  words: MatrixLabels,
 ): void {
   const { context } = pen;
   const { columnWidth, left, cellsWidth } = geometry;
@@ -117,8 +128,8 @@ function drawCells(
     const ink = fill === null ? (cell.only ? palette['crit-ink'].css : palette['text-3'].css) : palette[fill].on;
     context.fillStyle = state === 'pending' || state === 'missing' ? palette['text-2'].css : ink;
     const leads = state === 'leader';
-    if (leads) crown(context, x + (columnWidth < wordColumn ? columnWidth / 2 - 4.5 : 9), middle - 4);
-    if (columnWidth < wordColumn) return;
+    if (leads) crown(context, x + (columnWidth < minLabelColumnWidth ? columnWidth / 2 - 4.5 : 9), middle - 4);
+    if (columnWidth < minLabelColumnWidth) return;
     const value = words.value === null || line.kind === 'consumer' ? null : words.value(line.row, cell);
     const text = value ?? cellText(cell, words);
     if (text === '') return;
@@ -128,19 +139,19 @@ function drawCells(
 }
 
 /** A copy that trails says by how much; others say how they stand, and a follower that is well says nothing. */
-function cellText(cell: PlacementCell, words: MatrixWords): string {
+function cellText(cell: PlacementCell, words: MatrixLabels): string {
   const store = cell.copy?.store;
   if ((cell.state === 'catchingUp' || cell.state === 'behind') && store?.kind === 'behind')
-    return textOf(readCount(store.messages));
+    return joinValueAndUnit(formatCountParts(store.messages));
   return words.cell(cell);
 }
 
 function drawSurvival(
-  pen: Pen,
-  line: Exclude<Line, { kind: 'group' }>,
+  pen: CanvasTextWriter,
+  line: Exclude<MatrixLine, { kind: 'group' }>,
   middle: number,
   { geometry, palette, layout }: Scene,
-  words: MatrixWords,
+  words: MatrixLabels,
 ): void {
   const { context } = pen;
   if (line.kind === 'consumer') return;
@@ -154,10 +165,10 @@ function drawSurvival(
   context.fillText(pen.cut(words.survival(survival, short), geometry.right - 14), x + 10, middle);
 }
 
-function survivalInk(survival: FaultTolerance, copies: number) {
+function survivalInk(survival: FaultTolerance, replicaCount: number) {
   if (survival.kind === 'unreachable' || survival.kind === 'noQuorum') return 'crit-ink';
   if (survival.kind === 'unknown') return 'text-3';
-  return survival.more === 0 && (survival.reduced || copies === 1) ? 'warn-ink' : 'text-2';
+  return survival.more === 0 && (survival.reduced || replicaCount === 1) ? 'warn-ink' : 'text-2';
 }
 
 /** 9 px wide and 8 high. */

@@ -17,16 +17,16 @@ import type { ColumnTotals, Measure } from '../../domain/cluster/placement/total
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 import { widthInCharacters } from '../text-width';
-import { Codes } from './matrix-codes';
-import { MatrixDrawing, matrixPicture } from './matrix-drawing';
+import { cellRefOn, isAt, isSameCell, type HoverStore, type MatrixCellRef } from './cell-ref';
+import { MatrixAriaGrid } from './matrix-aria-grid';
+import { CellCodes } from './matrix-codes';
+import { MatrixDrawing, renderMatrixPng } from './matrix-drawing';
 import { footRow, MatrixFoot } from './matrix-foot';
 import { columnAt, geometry as geometryOf } from './matrix-geometry';
 import { MatrixHead } from './matrix-head';
-import { spotAfterKey, zoomAfterKey } from './matrix-keys';
+import { cellAfterKey, zoomAfterKey } from './matrix-keys';
 import { headsOf, layOutLines, lineAt, linesOf, type Expanded, type Zoom } from './matrix-lines';
-import { MatrixTwin } from './matrix-twin';
-import { isAt, sameSpot, spotOn, type Pointing, type Spot } from './spot';
-import { useMatrixWords } from './use-matrix-words';
+import { useMatrixLabels } from './use-matrix-labels';
 import { usePalette } from './use-palette';
 import { useSize } from './use-size';
 import { useZoomWheel } from './use-zoom-wheel';
@@ -40,16 +40,16 @@ export interface MatrixProps {
   readonly expanded: Expanded | null;
   readonly heat: Heat;
   /** Largest value among the cells, of {@link heat}. */
-  readonly most: number;
+  readonly maxHeat: number;
   readonly rateOf: RateOf;
   readonly zoom: Zoom;
-  readonly selected: Spot | null;
+  readonly selected: MatrixCellRef | null;
   readonly chosen: ReadonlySet<ServerName>;
   readonly totals: readonly ColumnTotals[];
   readonly measures: readonly Measure[];
-  readonly pointing: Pointing;
-  readonly onSelect: (spot: Spot | null) => void;
-  readonly onOpen: (spot: Spot) => void;
+  readonly pointing: HoverStore;
+  readonly onSelect: (spot: MatrixCellRef | null) => void;
+  readonly onOpen: (spot: MatrixCellRef) => void;
   readonly onExpand: (stream: StreamKey) => void;
   readonly onChoose: (server: ServerName) => void;
   readonly onZoom: (zoom: Zoom) => void;
@@ -58,13 +58,13 @@ export interface MatrixProps {
 
 export interface MatrixHandle {
   /** All of it as a PNG; `null` where the browser cannot draw. */
-  readonly picture: () => Promise<Blob | null>;
+  readonly toPng: () => Promise<Blob | null>;
 }
 
 /** Lines that the twin holds at most: at a low zoom more are in sight than anybody reads. */
-const twinLines = 100;
+const maxAriaLines = 100;
 /** ms after the last scroll or zoom */
-const settled = 120;
+const settleDelayMs = 120;
 
 /** Names of the columns; the same array while they are the same: a column is another object whenever its server speaks. */
 function useServers(columns: readonly PlacementColumn[]): readonly ServerName[] {
@@ -84,7 +84,7 @@ function moveColumns(scroller: HTMLElement, scrollLeft: number): void {
 
 /** Streams and servers in one drawing that stays fluent with 10,000 streams. Arrow keys go from cell to cell. */
 export function Matrix(props: MatrixProps) {
-  const { groups, group, columns, expanded, heat, most, rateOf, zoom, selected, chosen, pointing } = props;
+  const { groups, group, columns, expanded, heat, maxHeat: maxValue, rateOf, zoom, selected, chosen, pointing } = props;
   const { t } = useTranslation();
   const scroller = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -94,9 +94,9 @@ export function Matrix(props: MatrixProps) {
   const palette = usePalette();
   const activeId = useId();
 
-  const words = useMatrixWords(group, heat, rateOf);
+  const words = useMatrixLabels(group, heat, rateOf);
   const servers = useServers(columns);
-  const longest = servers.reduce((most, name) => Math.max(most, widthInCharacters(name)), 0);
+  const longest = servers.reduce((maxValue, name) => Math.max(maxValue, widthInCharacters(name)), 0);
   const geometry = useMemo(
     () => geometryOf(size.width, columns.length, longest),
     [size.width, columns.length, longest],
@@ -111,7 +111,10 @@ export function Matrix(props: MatrixProps) {
   const foot = measures.length * footRow + 1;
   const viewHeight = Math.max(0, size.height - head - foot);
   const layout = useMemo(() => layOutLines(lines, heads, zoom, viewHeight), [lines, heads, zoom, viewHeight]);
-  const codes = useMemo(() => new Codes(lines, servers, heat, most, rateOf), [lines, servers, heat, most, rateOf]);
+  const codes = useMemo(
+    () => new CellCodes(lines, servers, heat, maxValue, rateOf),
+    [lines, servers, heat, maxValue, rateOf],
+  );
   const scene = useMemo(
     () => (palette === null ? null : { layout, codes, geometry, palette }),
     [layout, codes, geometry, palette],
@@ -124,7 +127,7 @@ export function Matrix(props: MatrixProps) {
       chosen: new Set([...chosen].flatMap((name) => at.get(name) ?? [])),
     };
   }, [servers, selected, chosen]);
-  const [range, setRange] = useState({ first: 0, last: twinLines - 1 });
+  const [range, setRange] = useState({ first: 0, last: maxAriaLines - 1 });
   const inSight = useMemo(() => lines.slice(range.first, range.last + 1), [lines, range]);
 
   const hover = useRef(-1);
@@ -140,7 +143,7 @@ export function Matrix(props: MatrixProps) {
   const settle = () => {
     const top = scroller.current?.scrollTop ?? 0;
     const first = Math.max(lineAt(layout.tops, top), 0);
-    const last = Math.min(lineAt(layout.tops, top + viewHeight), first + twinLines - 1);
+    const last = Math.min(lineAt(layout.tops, top + viewHeight), first + maxAriaLines - 1);
     setRange((before) => (before.first === first && before.last === last ? before : { first, last }));
   };
   // Words for lines that only pass by would cost more than the drawing.
@@ -148,7 +151,7 @@ export function Matrix(props: MatrixProps) {
   useEffect(() => () => clearTimeout(timer.current), []);
   const settleSoon = () => {
     clearTimeout(timer.current);
-    timer.current = setTimeout(settle, settled);
+    timer.current = setTimeout(settle, settleDelayMs);
   };
 
   useLayoutEffect(() => {
@@ -185,7 +188,7 @@ export function Matrix(props: MatrixProps) {
     const number = inside ? lineAt(layout.tops, y + element.scrollTop) : -1;
     const column = columns[columnAt(geometry, x, element.scrollLeft)];
     const server = column?.name ?? (x < geometry.left ? selected?.server : undefined) ?? columns[0]?.name;
-    return { number, y, spot: spotOn(lines[number], server), onCell: column !== undefined };
+    return { number, y, spot: cellRefOn(lines[number], server), onCell: column !== undefined };
   };
   const zoomTo = (next: Zoom, line: number, y: number) => {
     if (next === zoom) return;
@@ -215,9 +218,9 @@ export function Matrix(props: MatrixProps) {
     else if (end > element.scrollLeft + geometry.cellsWidth) element.scrollLeft = end - geometry.cellsWidth;
   };
   // An address may lead to a cell far down.
-  const revealed = useRef<Spot | null>(null);
+  const revealed = useRef<MatrixCellRef | null>(null);
   useEffect(() => {
-    if (line < 0 || viewHeight === 0 || sameSpot(revealed.current, selected)) return;
+    if (line < 0 || viewHeight === 0 || isSameCell(revealed.current, selected)) return;
     revealed.current = selected;
     reveal(line, marks.column);
   });
@@ -232,19 +235,19 @@ export function Matrix(props: MatrixProps) {
     else if (event.key === 'Escape') props.onSelect(null);
     else {
       const page = Math.max(1, Math.floor(viewHeight / Math.max(layout.rowHeight, 1)) - 1);
-      const next = spotAfterKey(event.key, lines, columns, line, marks.column, page);
+      const next = cellAfterKey(event.key, lines, columns, line, marks.column, page);
       if (next === null) return;
-      const spot = spotOn(lines[next.line], columns[next.column]?.name);
+      const spot = cellRefOn(lines[next.line], columns[next.column]?.name);
       if (spot !== null) props.onSelect(spot);
     }
     event.preventDefault();
   };
 
   useImperativeHandle(props.handle, () => ({
-    picture: async () => {
+    toPng: async () => {
       if (scene === null) return null;
       const heads = columns.map(({ name }) => literal(name));
-      return matrixPicture(scene, words, heads, devicePixelRatio);
+      return renderMatrixPng(scene, words, heads, devicePixelRatio);
     },
   }));
 
@@ -292,7 +295,7 @@ export function Matrix(props: MatrixProps) {
         >
           <canvas ref={canvas} aria-hidden className="block" style={{ width: geometry.width, height: viewHeight }} />
           <div className="sr-only">
-            <MatrixTwin
+            <MatrixAriaGrid
               lines={inSight}
               first={range.first}
               servers={servers}

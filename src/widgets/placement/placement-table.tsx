@@ -9,11 +9,11 @@ import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatCount, readBytes } from '../format';
+import { formatBytesParts, formatCount } from '../format';
 import { Name } from '../name';
 import { Quantity } from '../quantity';
 import { Status } from '../status';
-import { survivalWord } from './use-matrix-words';
+import { faultToleranceLabel } from './use-matrix-labels';
 
 export interface PlacementTableProps {
   readonly rows: readonly PlacementRow[];
@@ -88,7 +88,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       header: t('placement:measure.copies'),
       width: 'minmax(16rem, 4fr)',
       priority: 2,
-      cell: ({ cells }) => <CopyWords cells={cells} />,
+      cell: ({ cells }) => <ReplicaStates cells={cells} />,
     },
     {
       id: 'survives',
@@ -96,13 +96,13 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       width: '9.5rem',
       priority: 2,
       compare: (a, b) => survivalRank(a) - survivalRank(b),
-      cell: ({ survival }) => <span className="text-text-2">{survivalWord(t, survival, false)}</span>,
+      cell: ({ survival }) => <span className="text-text-2">{faultToleranceLabel(t, survival, false)}</span>,
     },
     number('behind', t('placement:sorts.behind'), furthestBehind, '10rem'),
     number('messages', t('placement:messages'), ({ stream }) => stream.state?.messages ?? null, '7rem'),
     {
       ...number('size', t('placement:measure.bytes'), ({ bytes }) => bytes, '6rem'),
-      cell: ({ bytes }) => <Quantity reading={readBytes(bytes)} />,
+      cell: ({ bytes }) => <Quantity reading={formatBytesParts(bytes)} />,
     },
   ];
 }
@@ -126,7 +126,7 @@ function number(
 }
 
 /** Each server with how its copy stands; those that follow and are well are the rule, and need no word to the eye. */
-function CopyWords({ cells }: { readonly cells: readonly PlacementCell[] }) {
+function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) {
   const { t } = useTranslation();
   return (
     <span className="flex min-w-0 gap-3">

@@ -15,7 +15,11 @@ export interface ShareBarsProps {
 export const ShareBars = memo(function ShareBars({ totals, measure, hrefOf }: ShareBarsProps) {
   const { t } = useTranslation();
   const skews = skewOf(totals, measure);
-  const most = Math.max(1e-9, ...totals.map((one) => measured(one, measure) ?? 0), ...skews.map((s) => s?.fair ?? 0));
+  const maxValue = Math.max(
+    1e-9,
+    ...totals.map((one) => measured(one, measure) ?? 0),
+    ...skews.map((s) => s?.fair ?? 0),
+  );
   return (
     <ul className="flex flex-col">
       {totals.map((one, index) => {
@@ -37,12 +41,12 @@ export const ShareBars = memo(function ShareBars({ totals, measure, hrefOf }: Sh
             <span aria-hidden className="relative h-2.5 bg-raised">
               <span
                 className={clsx('absolute inset-y-0 left-0', one.answering ? 'bg-ramp-4' : 'hatched')}
-                style={{ width: `${((value ?? 0) / most) * 100}%` }}
+                style={{ width: `${((value ?? 0) / maxValue) * 100}%` }}
               />
               {skew !== null && (
                 <span
                   className="absolute -inset-y-0.5 w-px bg-text-2"
-                  style={{ left: `${(skew.fair / most) * 100}%` }}
+                  style={{ left: `${(skew.fair / maxValue) * 100}%` }}
                 />
               )}
             </span>

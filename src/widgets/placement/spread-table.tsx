@@ -9,7 +9,7 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { Status } from '../status';
-import { survivalWord } from './use-matrix-words';
+import { faultToleranceLabel } from './use-matrix-labels';
 
 export interface Spread {
   readonly row: PlacementRow;
@@ -73,7 +73,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       id: 'spread',
       header: t('placement:zones.spread'),
       width: 'minmax(9rem, 2fr)',
-      cell: ({ spread }) => <SpreadWord spread={spread} />,
+      cell: ({ spread }) => <SpreadStatus spread={spread} />,
     },
     {
       id: 'zones',
@@ -96,12 +96,12 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       header: t('placement:tolerance'),
       width: '9rem',
       priority: 3,
-      cell: ({ row }) => <span className="text-text-2">{survivalWord(t, row.survival, false)}</span>,
+      cell: ({ row }) => <span className="text-text-2">{faultToleranceLabel(t, row.survival, false)}</span>,
     },
   ];
 }
 
-function SpreadWord({ spread }: { readonly spread: ZoneSpread }) {
+function SpreadStatus({ spread }: { readonly spread: ZoneSpread }) {
   const { t } = useTranslation();
   const word = t(`placement:zones.kind.${spread.kind}`, { zone: literal(zoneName(spread)) });
   const mark = marks[spread.kind];

@@ -14,7 +14,7 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { Name } from '../name';
 import { shareText, totalText } from './matrix-foot';
 
-interface Row {
+interface TotalsRow {
   readonly totals: ColumnTotals;
   readonly skews: Readonly<Record<Measure, Skew | null>>;
 }
@@ -49,7 +49,7 @@ export function TotalsTable({ totals, hrefOf, empty }: TotalsTableProps) {
   );
 }
 
-function withSkews(totals: readonly ColumnTotals[]): readonly Row[] {
+function withSkews(totals: readonly ColumnTotals[]): readonly TotalsRow[] {
   const all = new Map(measures.map((measure) => [measure, skewOf(totals, measure)]));
   const at = (measure: Measure, index: number) => all.get(measure)?.[index] ?? null;
   return totals.map((one, index) => ({
@@ -64,7 +64,7 @@ function withSkews(totals: readonly ColumnTotals[]): readonly Row[] {
   }));
 }
 
-function totalColumns(t: Translate): readonly Column<Row>[] {
+function totalColumns(t: Translate): readonly Column<TotalsRow>[] {
   return [
     {
       id: 'server',
@@ -78,7 +78,7 @@ function totalColumns(t: Translate): readonly Column<Row>[] {
         </span>
       ),
     },
-    ...measures.map((measure, index): Column<Row> => ({
+    ...measures.map((measure, index): Column<TotalsRow> => ({
       id: measure,
       header: t(`placement:measure.${measure}`),
       width: 'minmax(5.5rem, 1fr)',

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
+import { clearTextWidthCache } from './canvas-text';
 import { readPalette, type Palette } from './matrix-palette';
-import { forgetWidths } from './pen';
 
 /** The colours of the theme, read anew when it changes, and after fonts have come. `null` where nothing can be drawn. */
 export function usePalette(): Palette | null {
@@ -12,7 +12,7 @@ export function usePalette(): Palette | null {
     let gone = false;
     void document.fonts.ready.then(() => {
       if (gone) return;
-      forgetWidths();
+      clearTextWidthCache();
       read();
     });
     return () => {

@@ -1,10 +1,10 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
-const nothing = { width: 0, height: 0 };
+const zeroSize = { width: 0, height: 0 };
 
 /** Inner size of an element in px, without its scroll bars. */
 export function useSize(ref: RefObject<HTMLElement | null>): { readonly width: number; readonly height: number } {
-  const [size, setSize] = useState(nothing);
+  const [size, setSize] = useState(zeroSize);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;

@@ -3,13 +3,16 @@ import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 /** px that a wheel turns or fingers pinch for one step. A notch of a wheel is more; a pinch comes as many small turns. */
 const step = 40;
 
-export interface Place {
+export interface PointerPosition {
   readonly clientX: number;
   readonly clientY: number;
 }
 
 /** Wheel with Ctrl, and the pinch that browsers tell as such: at most one step of the zoom in a frame. */
-export function useZoomWheel(ref: RefObject<HTMLElement | null>, onStep: (key: '+' | '-', at: Place) => void): void {
+export function useZoomWheel(
+  ref: RefObject<HTMLElement | null>,
+  onStep: (key: '+' | '-', at: PointerPosition) => void,
+): void {
   const latest = useRef(onStep);
   useLayoutEffect(() => {
     latest.current = onStep;

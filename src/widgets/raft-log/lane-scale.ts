@@ -19,11 +19,11 @@ export interface BarShape {
 /** Where the leader's position stands: what it has not committed yet is to the right. */
 export const leaderPlace = 0.95;
 /** A gap of less is drawn small: a handful of entries is under way on every busy stream. */
-const leastSpan = 20;
+const minSpan = 20;
 
 /** A round number (1, 2 or 5 with noughts) that gives the widest gap some air, and stays while the gap changes little. */
 export function scaleOf(widest: number): LaneScale {
-  const wanted = Math.max(widest, leastSpan) * 1.1;
+  const wanted = Math.max(widest, minSpan) * 1.1;
   const unit = 10 ** Math.floor(Math.log10(wanted));
   const factor = [1, 2, 5, 10].find((step) => step * unit >= wanted) ?? 10;
   return { span: factor * unit };

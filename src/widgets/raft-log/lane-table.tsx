@@ -3,8 +3,15 @@ import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
-import { PresenceWord } from '../presence';
-import { entriesWords, flagWords, messagesWords, progressWords, queueWords, stateWord } from './lane-words';
+import { PresenceLabel } from '../presence';
+import {
+  describeCatchUpProgress,
+  describeEntriesLag,
+  describeMessagesLag,
+  describeRaftFlags,
+  describeRaftQueues,
+  raftStateLabel,
+} from './lane-text';
 
 /** Every number of the lanes, as a table. */
 export function LaneTable({ log }: { readonly log: RaftLog }) {
@@ -63,15 +70,16 @@ function columnsOf(t: Translate) {
     index('applied'),
     index('committed'),
     index('last'),
-    { id: 'entries', isNumber: true, cell: ({ entries }: RaftLogLane) => entriesWords(t, entries) },
+    { id: 'entries', isNumber: true, cell: ({ entries }: RaftLogLane) => describeEntriesLag(t, entries) },
     { id: 'firstSeq', isNumber: true, cell: ({ state }: RaftLogLane) => formatCount(state?.firstSeq ?? null) },
     { id: 'lastSeq', isNumber: true, cell: ({ state }: RaftLogLane) => formatCount(state?.lastSeq ?? null) },
-    { id: 'messages', isNumber: true, cell: ({ messages }: RaftLogLane) => messagesWords(t, messages) },
-    { id: 'progress', isNumber: false, cell: (lane: RaftLogLane) => progressWords(t, lane) || unknownText },
+    { id: 'messages', isNumber: true, cell: ({ messages }: RaftLogLane) => describeMessagesLag(t, messages) },
+    { id: 'progress', isNumber: false, cell: (lane: RaftLogLane) => describeCatchUpProgress(t, lane) || unknownText },
     {
       id: 'queues',
       isNumber: false,
-      cell: ({ raft }: RaftLogLane) => (raft ? listed([...queueWords(t, raft), ...flagWords(t, raft)]) : unknownText),
+      cell: ({ raft }: RaftLogLane) =>
+        raft ? listed([...describeRaftQueues(t, raft), ...describeRaftFlags(t, raft)]) : unknownText,
     },
     {
       id: 'logAsOf',
@@ -88,6 +96,6 @@ function columnsOf(t: Translate) {
 
 function State({ lane: { presence, raft, role } }: { readonly lane: RaftLogLane }) {
   const { t } = useTranslation();
-  if (presence.kind !== 'answering') return <PresenceWord presence={presence} />;
-  return <>{raft ? stateWord(t, raft) : t(`model:role.${role}`)}</>;
+  if (presence.kind !== 'answering') return <PresenceLabel presence={presence} />;
+  return <>{raft ? raftStateLabel(t, raft) : t(`model:role.${role}`)}</>;
 }

@@ -11,11 +11,19 @@ import { Age } from '../age';
 import { Crown } from '../crown';
 import { formatCount } from '../format';
 import { Name } from '../name';
-import { presenceInk, PresenceWord } from '../presence';
+import { PresenceLabel, presenceTextClass } from '../presence';
+import { laneAttributes } from './lane-attributes';
 import { LaneBar } from './lane-bar';
-import { laneMarks } from './lane-marks';
 import { logShape, storeShape, type LaneScale } from './lane-scale';
-import { entriesWords, flagWords, gapMark, messagesWords, progressWords, queueWords, stateWord } from './lane-words';
+import {
+  describeCatchUpProgress,
+  describeEntriesLag,
+  describeMessagesLag,
+  describeRaftFlags,
+  describeRaftQueues,
+  gapMark,
+  raftStateLabel,
+} from './lane-text';
 
 /** Name, log and store side by side; on a phone one below the other. */
 export const laneGrid = 'grid gap-x-6 gap-y-2 @3xl:grid-cols-[9rem_minmax(0,3fr)_minmax(0,2fr)]';
@@ -32,17 +40,17 @@ export function Lane({ log, lane, logScale, storeScale }: LaneProps) {
   const { t } = useTranslation();
   const mark = gapMark(lane);
   const leads = lane.messages.kind === 'leader';
-  const progress = progressWords(t, lane);
+  const progress = describeCatchUpProgress(t, lane);
   const ink = mark === 'ok' ? 'text-text-2' : toneText[mark];
   return (
-    <li {...laneMarks(lane)} className={clsx(laneGrid, 'border-t border-line px-3 py-2.5')}>
-      <Who lane={lane} term={log.term} />
+    <li {...laneAttributes(lane)} className={clsx(laneGrid, 'border-t border-line px-3 py-2.5')}>
+      <LaneHeader lane={lane} term={log.term} />
       <div className="flex min-w-0 flex-col gap-1">
         <span className="type-label text-text-3 @3xl:hidden">{t('lag:axis.log')}</span>
         <LaneBar shape={logShape(log, lane, logScale)} leads={leads} isLosing={mark === 'warn'} />
         <Caption
           positions={<LogPositions lane={lane} />}
-          gap={entriesWords(t, lane.entries)}
+          gap={describeEntriesLag(t, lane.entries)}
           ink={leads ? 'text-text-3' : ink}
         />
       </div>
@@ -51,7 +59,7 @@ export function Lane({ log, lane, logScale, storeScale }: LaneProps) {
         <LaneBar shape={storeShape(log, lane, storeScale)} leads={leads} isLosing={mark === 'warn'} />
         <Caption
           positions={<StorePositions lane={lane} />}
-          gap={joinFacts([messagesWords(t, lane.messages), progress])}
+          gap={joinFacts([describeMessagesLag(t, lane.messages), progress])}
           ink={leads ? 'text-text-3' : ink}
         />
       </div>
@@ -59,16 +67,16 @@ export function Lane({ log, lane, logScale, storeScale }: LaneProps) {
   );
 }
 
-function Who({ lane, term }: { readonly lane: RaftLogLane; readonly term: RaftLog['term'] }) {
+function LaneHeader({ lane, term }: { readonly lane: RaftLogLane; readonly term: RaftLog['term'] }) {
   const { t } = useTranslation();
   const { server, peer, role, presence, raft } = lane;
-  const state = raft && stateWord(t, raft);
+  const state = raft && raftStateLabel(t, raft);
   const otherTerm = raft && term !== null && raft.term !== term;
-  const odd = raft
+  const anomalies = raft
     ? [
         ...(otherTerm ? [t('lag:term', { term: formatCount(raft.term) })] : []),
-        ...flagWords(t, raft),
-        ...queueWords(t, raft),
+        ...describeRaftFlags(t, raft),
+        ...describeRaftQueues(t, raft),
       ]
     : [];
   return (
@@ -78,16 +86,18 @@ function Who({ lane, term }: { readonly lane: RaftLogLane; readonly term: RaftLo
         <Name text={server ?? peer ?? '?'} className="type-strong truncate" />
         {role === 'leader' && <Crown />}
       </div>
-      <div className={clsx('type-small pl-5', presence.kind === 'answering' ? 'text-text-3' : presenceInk(presence))}>
+      <div
+        className={clsx('type-small pl-5', presence.kind === 'answering' ? 'text-text-3' : presenceTextClass(presence))}
+      >
         {presence.kind === 'silent' ? (
           <Message id="lag:notRespondingFor" elements={{ age: <Age at={presence.since} /> }} />
         ) : presence.kind === 'answering' ? (
           (state ?? t(`model:role.${role}`))
         ) : (
-          <PresenceWord presence={presence} />
+          <PresenceLabel presence={presence} />
         )}
       </div>
-      {odd.length > 0 && <div className="type-small pl-5 text-busy-ink">{formatList(odd, 'comma')}</div>}
+      {anomalies.length > 0 && <div className="type-small pl-5 text-busy-ink">{formatList(anomalies, 'comma')}</div>}
     </div>
   );
 }

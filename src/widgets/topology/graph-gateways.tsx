@@ -6,8 +6,8 @@ import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Glyph } from './graph-links';
 import { gatewayPairs, lineBetween, type TopologyLayout } from './layout';
-import { formatRtt, useLinkWords } from './link-words';
-import type { Ring } from './place';
+import { formatRtt, useLinkTexts } from './link-text';
+import type { Ring } from './node-position';
 
 interface GatewayLinesProps {
   readonly layout: TopologyLayout;
@@ -19,7 +19,7 @@ interface GatewayLinesProps {
 /** One line between two clusters stands for all gateway connections between them; those that are odd have one of their own. */
 export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesProps) {
   const { t } = useTranslation();
-  const { name, sentence } = useLinkWords();
+  const { name, sentence } = useLinkTexts();
   const ringOf = (cluster: string) => layout.rings.find((ring) => ring.cluster.name === cluster);
   return gatewayPairs(links).map(({ clusters, links: joined }) => {
     const [a, b] = [ringOf(clusters[0]), ringOf(clusters[1])];

@@ -5,7 +5,7 @@ import { withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { widthInCharacters } from '../text-width';
 import type { lineBetween } from './layout';
-import { formatRtt, linkMarks, useLinkWords } from './link-words';
+import { formatRtt, linkAttributes, useLinkTexts } from './link-text';
 
 interface Point {
   readonly x: number;
@@ -13,29 +13,29 @@ interface Point {
 }
 
 /** How a link is drawn. `plain`: with its round trip. `bare`: its mark only. `thin`: one of very many. */
-export type LinkLook = 'plain' | 'bare' | 'thin';
+export type LinkStyle = 'plain' | 'bare' | 'thin';
 
 export interface LinkLineProps {
   readonly link: TopologyLink;
-  readonly line: Line;
+  readonly line: GraphSegment;
   readonly selected: boolean;
   /** Others are selected: it steps back. */
   readonly faint: boolean;
-  readonly look: LinkLook;
+  readonly look: LinkStyle;
   /** Where on the line its round trip stands, as a share of its length: off the crossings. */
-  readonly wordsAt: number;
+  readonly labelAt: number;
   readonly onSelect: (link: TopologyLink) => void;
 }
 
 /** One link. What is missing is drawn as missing; what one end lists is drawn from that end, up to its middle. */
-export function LinkLine({ link, line, selected, faint, look, wordsAt, onSelect }: LinkLineProps) {
-  const { name, sentence } = useLinkWords();
+export function LinkLine({ link, line, selected, faint, look, labelAt, onSelect }: LinkLineProps) {
+  const { name, sentence } = useLinkTexts();
   const isMarked = link.mark !== 'ok' && link.mark !== 'unknown' && (look !== 'thin' || link.outlier === null);
-  const isTold = link.rtt !== null && (selected || look === 'plain' || (look === 'bare' && link.outlier !== null));
+  const showsRtt = link.rtt !== null && (selected || look === 'plain' || (look === 'bare' && link.outlier !== null));
   return (
     <g
       data-testid="topology-link"
-      {...linkMarks(link)}
+      {...linkAttributes(link)}
       className={clsx('cursor-pointer', faint && !selected && 'opacity-30')}
       onClick={() => {
         onSelect(link);
@@ -45,8 +45,8 @@ export function LinkLine({ link, line, selected, faint, look, wordsAt, onSelect 
       <line {...line} className="stroke-transparent stroke-[12]" />
       {selected && <line {...line} className="stroke-accent stroke-[6] opacity-40" />}
       <Strokes link={link} line={line} thin={look === 'thin'} />
-      {isTold ? (
-        <Words at={along(line, wordsAt)} text={formatRtt(link.rtt)} mark={isMarked ? link.mark : null} />
+      {showsRtt ? (
+        <LineLabel at={along(line, labelAt)} text={formatRtt(link.rtt)} mark={isMarked ? link.mark : null} />
       ) : (
         isMarked && <Glyph mark={link.mark} {...along(line, look === 'thin' ? 0.3 : 0.5)} />
       )}
@@ -54,11 +54,11 @@ export function LinkLine({ link, line, selected, faint, look, wordsAt, onSelect 
   );
 }
 
-type Line = ReturnType<typeof lineBetween>;
+type GraphSegment = ReturnType<typeof lineBetween>;
 
 interface StrokesProps {
   readonly link: TopologyLink;
-  readonly line: Line;
+  readonly line: GraphSegment;
   readonly thin: boolean;
 }
 
@@ -93,7 +93,7 @@ function Strokes({ link: { state, endStatuses: words, outlier }, line, thin }: S
   }
 }
 
-function along({ x1, y1, x2, y2 }: Line, share: number): Point {
+function along({ x1, y1, x2, y2 }: GraphSegment, share: number): Point {
   return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share };
 }
 
@@ -109,14 +109,14 @@ export function Glyph({ mark, x, y }: { readonly mark: MarkValue } & Point) {
   );
 }
 
-interface WordsProps {
+interface LineLabelProps {
   readonly at: Point;
   readonly text: string;
   readonly mark: MarkValue | null;
 }
 
 /** Words on a line, with its mark before them, on a ground of their own. */
-function Words({ at: { x, y }, text, mark }: WordsProps) {
+function LineLabel({ at: { x, y }, text, mark }: LineLabelProps) {
   const width = widthInCharacters(text) * 6.2 + 6;
   const room = mark === null ? 0 : 16;
   return (

@@ -8,8 +8,8 @@ import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../literal';
 import { presenceKey } from '../presence';
-import type { Place } from './place';
-import { dotRadius, written } from './ring-shape';
+import type { GraphNodePosition } from './node-position';
+import { dotRadius, maxNameLengths } from './ring-shape';
 
 const stroke: Readonly<Record<MarkValue, string>> = {
   ok: 'stroke-ok',
@@ -21,7 +21,7 @@ const stroke: Readonly<Record<MarkValue, string>> = {
 
 export interface ServerNodeProps {
   readonly server: TopologyServer;
-  readonly place: Place;
+  readonly place: GraphNodePosition;
   readonly isLeaf: boolean;
   readonly selected: boolean;
   readonly faint: boolean;
@@ -78,7 +78,7 @@ export function ServerNode(props: ServerNodeProps) {
 }
 
 interface ShapeProps {
-  readonly place: Place;
+  readonly place: GraphNodePosition;
   readonly whole: string;
   readonly mark: MarkValue;
   readonly selected: boolean;
@@ -112,7 +112,7 @@ function Plate({ place, whole, mark, selected }: ShapeProps) {
         y={y + 4}
         className={clsx('type-small', mark === 'unknown' ? 'fill-text-2' : 'fill-text')}
       >
-        {shorten(whole, written.plate)}
+        {shorten(whole, maxNameLengths.plate)}
       </text>
     </>
   );
@@ -136,7 +136,7 @@ function Dot({ place: { x, y, angle }, whole, mark, selected }: ShapeProps) {
         textAnchor={left ? 'end' : 'start'}
         className={clsx('type-small', selected ? 'fill-text' : 'fill-text-2')}
       >
-        {shorten(whole, written.dot)}
+        {shorten(whole, maxNameLengths.dot)}
       </text>
     </>
   );

@@ -6,7 +6,7 @@ import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
 import { literal } from '../literal';
 import { shortenToWidth } from '../text-width';
-import type { Ring } from './place';
+import type { Ring } from './node-position';
 import { headHeight } from './ring-shape';
 
 interface RingBoxProps {

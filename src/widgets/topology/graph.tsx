@@ -6,7 +6,7 @@ import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { GatewayLines } from './graph-gateways';
 import { GraphLegend } from './graph-legend';
-import { LinkLine, type LinkLook } from './graph-links';
+import { LinkLine, type LinkStyle } from './graph-links';
 import { ServerNode } from './graph-node';
 import { RingBox } from './graph-ring';
 import { layOut, lineBetween, type TopologyLayout } from './layout';
@@ -21,15 +21,15 @@ export interface TopologyGraphProps {
 }
 
 /** Before the first layout, px. */
-const usualWidth = 900;
+const defaultWidth = 900;
 /** Servers of a ring up to which every line has its round trip beside it. */
-const labelledMost = 5;
+const maxLabelledServers = 5;
 
 /** Servers in their clusters and what joins them. Its twin is the table of links. */
 export function TopologyGraph({ topology, selected, link, onSelect, onLink }: TopologyGraphProps) {
   const { t } = useTranslation();
   const frame = useRef<HTMLDivElement>(null);
-  const width = useWidth(frame) || usualWidth;
+  const width = useWidth(frame) || defaultWidth;
   const nameless = t('topology:noCluster');
   const layout = useMemo(() => layOut(topology, width, nameless), [topology, width, nameless]);
   const toggle = (name: ServerName) =>
@@ -114,8 +114,8 @@ function PlacedLink({ link, layout, selected, faint, onLink }: PlacedLinkProps) 
   const to = link.to === null ? nameless : layout.servers.get(link.to);
   if (from === undefined || to === undefined) return null;
   const count = from.ring?.cluster.servers.length ?? 0;
-  const look: LinkLook =
-    link.kind === 'leaf' || count <= labelledMost ? 'plain' : from.ring?.whole === true ? 'bare' : 'thin';
+  const look: LinkStyle =
+    link.kind === 'leaf' || count <= maxLabelledServers ? 'plain' : from.ring?.whole === true ? 'bare' : 'thin';
   return (
     <LinkLine
       link={link}
@@ -124,7 +124,7 @@ function PlacedLink({ link, layout, selected, faint, onLink }: PlacedLinkProps) 
       faint={faint}
       look={look}
       // The diagonals of a square cross in their middles, those of a pentagon do not.
-      wordsAt={link.kind === 'route' && count === 4 ? 0.32 : 0.5}
+      labelAt={link.kind === 'route' && count === 4 ? 0.32 : 0.5}
       onSelect={onLink}
     />
   );

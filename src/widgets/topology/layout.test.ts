@@ -3,7 +3,7 @@ import { clusterName, serverName } from '../../domain/base/ids';
 import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { TestTopology } from '../../testing/topology';
 import { gatewayPairs, layOut, lineBetween, type TopologyLayout } from './layout';
-import type { Place } from './place';
+import type { GraphNodePosition } from './node-position';
 
 const named = (count: number, prefix = 'n') =>
   Array.from({ length: count }, (_, index) => `${prefix}${String(index + 1)}`);
@@ -49,7 +49,7 @@ const whole = ({ width, height }: TopologyLayout): Rect => ({
   y: height / 2,
   half: [width / 2, height / 2],
 });
-const places = ({ servers }: TopologyLayout): readonly Place[] => [...servers.values()];
+const places = ({ servers }: TopologyLayout): readonly GraphNodePosition[] => [...servers.values()];
 
 function expectOrder(layout: TopologyLayout, model: TopologyModel) {
   expect(layout.servers.size + layout.moreLeafs).toBe(model.servers.length);

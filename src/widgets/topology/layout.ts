@@ -1,18 +1,18 @@
 import type { ClusterName, ServerName } from '../../domain/base/ids';
 import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
+import { halfOf, spread, withOneBelow } from './box-layout';
 import { hubOf, partsOf, placeLeafs, rowsOf, type LeafPart } from './leaf-rows';
-import type { Place, Ring } from './place';
+import type { GraphNodePosition, Ring } from './node-position';
 import { angleAt, dotRadius, plateHalf, plateWidth, shapeOf } from './ring-shape';
-import { halfOf, spread, withOneBelow } from './spread';
 
 /** A leaf node, drawn beside the box of its hub. `name` is `null` where nobody tells it. */
-interface LeafPlace extends Place, LeafPart {}
+interface LeafPlace extends GraphNodePosition, LeafPart {}
 
 export interface TopologyLayout {
   readonly width: number;
   readonly height: number;
   readonly rings: readonly Ring[];
-  readonly servers: ReadonlyMap<ServerName, Place>;
+  readonly servers: ReadonlyMap<ServerName, GraphNodePosition>;
   readonly leafs: readonly LeafPlace[];
   /** Leaf nodes that are not drawn, all of which are as they should be. */
   readonly moreLeafs: number;
@@ -25,7 +25,7 @@ export interface TopologyLayout {
 export function layOut(topology: TopologyModel, width: number, nameless = ''): TopologyLayout {
   const { boxes: all, leafs, moreLeafs } = partsOf(topology);
   const boxes = all.toSorted((a, b) => Number(a.name === null) - Number(b.name === null));
-  const hanging = hung(
+  const hanging = groupByHubBox(
     leafs,
     boxes.map(({ servers }) => servers),
   );
@@ -47,7 +47,7 @@ export function layOut(topology: TopologyModel, width: number, nameless = ''): T
     const y = spot.y + ((isAbove(index) ? 1 : -1) * rows.height) / 2;
     return { ...shape, x: spot.x, y, middle: { x: spot.x, y: y + shape.drop } };
   });
-  const servers = new Map<ServerName, Place>();
+  const servers = new Map<ServerName, GraphNodePosition>();
   for (const ring of rings) {
     for (const [index, name] of ring.cluster.servers.entries()) servers.set(name, onRing(ring, index, name));
   }
@@ -62,7 +62,10 @@ export function layOut(topology: TopologyModel, width: number, nameless = ''): T
 }
 
 /** Leaf nodes by the box that they hang on; those of which no hub is drawn hang on the first. */
-function hung(leafs: readonly LeafPart[], boxes: readonly (readonly ServerName[])[]): readonly (readonly LeafPart[])[] {
+function groupByHubBox(
+  leafs: readonly LeafPart[],
+  boxes: readonly (readonly ServerName[])[],
+): readonly (readonly LeafPart[])[] {
   const boxOf = (leaf: LeafPart) => {
     const hub = hubOf(leaf);
     return Math.max(
@@ -73,25 +76,26 @@ function hung(leafs: readonly LeafPart[], boxes: readonly (readonly ServerName[]
   return boxes.map((_, index) => leafs.filter((leaf) => boxOf(leaf) === index));
 }
 
-function onRing(ring: Ring, index: number, name: ServerName): Place {
+function onRing(ring: Ring, index: number, name: ServerName): GraphNodePosition {
   const { middle, radius, roomy, cluster } = ring;
   const angle = angleAt(index, cluster.servers.length);
   const half = roomy ? ([plateWidth(name) / 2, plateHalf] as const) : ([dotRadius, dotRadius] as const);
   return { x: middle.x + radius * Math.cos(angle), y: middle.y + radius * Math.sin(angle), angle, half, ring };
 }
 
-interface Thing {
+interface GraphShape {
   readonly x: number;
   readonly y: number;
   readonly half: readonly [number, number];
 }
 
 /** A line from the edge of one plate, dot or box to that of another. */
-export function lineBetween(a: Thing, b: Thing) {
+export function lineBetween(a: GraphShape, b: GraphShape) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = Math.hypot(dx, dy) || 1;
   const [ux, uy] = [dx / length, dy / length];
-  const edge = ({ half: [wide, high] }: Thing) => Math.min(wide / Math.abs(ux || 1e-9), high / Math.abs(uy || 1e-9));
+  const edge = ({ half: [wide, high] }: GraphShape) =>
+    Math.min(wide / Math.abs(ux || 1e-9), high / Math.abs(uy || 1e-9));
   return { x1: a.x + ux * edge(a), y1: a.y + uy * edge(a), x2: b.x - ux * edge(b), y2: b.y - uy * edge(b) };
 }
 

@@ -1,7 +1,7 @@
 import type { ServerName } from '../../domain/base/ids';
 import { hasIssue } from '../../domain/cluster/topology/tally';
 import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
-import type { Place } from './place';
+import type { GraphNodePosition } from './node-position';
 import { plateHalf, plateWidth } from './ring-shape';
 
 /** A leaf node on its own, or what nobody names at the end of leaf connections. */
@@ -12,7 +12,7 @@ export interface LeafPart {
 }
 
 /** Leaf nodes drawn, at most. */
-const leafMost = 24;
+const maxLeafNodes = 24;
 const gap = 24;
 /** Height of a row with its captions, px. */
 const row = 74;
@@ -36,7 +36,7 @@ export function partsOf({ clusters, links }: TopologyModel) {
   const nameless = leafLinks.filter(({ to }) => to === null);
   const all = [...named, ...nameless.map((link): LeafPart => ({ key: link.key, name: null, links: [link] }))];
   const odd = all.filter((part) => part.links.some(hasIssue));
-  const leafs = all.length <= leafMost ? all : odd.slice(0, leafMost);
+  const leafs = all.length <= maxLeafNodes ? all : odd.slice(0, maxLeafNodes);
   return { boxes, leafs, moreLeafs: all.length - leafs.length };
 }
 
@@ -68,14 +68,14 @@ function hubsOf({ links }: LeafPart): readonly ServerName[] {
   return links.map(({ from, to }) => to ?? from);
 }
 
-export interface Rows {
+export interface LeafRowLayout {
   readonly perRow: number;
   readonly halfWidth: number;
   readonly height: number;
 }
 
 /** Room for the leaf nodes of one box, which may be wider than it, px. */
-export function rowsOf(leafs: readonly LeafPart[], halfWidth: number, width: number): Rows {
+export function rowsOf(leafs: readonly LeafPart[], halfWidth: number, width: number): LeafRowLayout {
   if (leafs.length === 0) return { perRow: 1, halfWidth, height: 0 };
   const wide = Math.max(2 * halfWidth, Math.min(width, pitchOf(leafs) * Math.min(leafs.length, 6)));
   const perRow = Math.max(1, Math.floor(wide / pitchOf(leafs)));
@@ -86,7 +86,7 @@ function pitchOf(leafs: readonly LeafPart[]): number {
   return Math.max(88, ...leafs.map(({ name }) => plateWidth(name ?? '?'))) + gap;
 }
 
-interface Hanging extends Rows {
+interface Hanging extends LeafRowLayout {
   /** Middle of the box. */
   readonly x: number;
   /** Edge of the box that they hang on. */
@@ -99,7 +99,7 @@ interface Hanging extends Rows {
 export function placeLeafs(
   leafs: readonly LeafPart[],
   { x, y, above, perRow, halfWidth }: Hanging,
-  servers: ReadonlyMap<ServerName, Place>,
+  servers: ReadonlyMap<ServerName, GraphNodePosition>,
 ) {
   const pitch = pitchOf(leafs);
   const hubs = (leaf: LeafPart) => hubsOf(leaf).flatMap((name) => servers.get(name) ?? []);
@@ -125,7 +125,12 @@ export function placeLeafs(
 const offsets = [0, -40, 40, -80, 80, -120, 120, -160, 160];
 
 /** Where straight lines to all hubs lead past all other servers, as near to the first hub as can be. */
-function clearX(hubs: readonly Place[], y: number, servers: ReadonlyMap<ServerName, Place>, middle: number): number {
+function clearX(
+  hubs: readonly GraphNodePosition[],
+  y: number,
+  servers: ReadonlyMap<ServerName, GraphNodePosition>,
+  middle: number,
+): number {
   const [first] = hubs;
   if (first === undefined) return middle;
   const isClear = (x: number) =>
@@ -137,7 +142,11 @@ function clearX(hubs: readonly Place[], y: number, servers: ReadonlyMap<ServerNa
   return first.x + (offsets.find((dx) => isClear(first.x + dx)) ?? 0);
 }
 
-function isBetween(from: Place, to: { readonly x: number; readonly y: number }, { x, y, half }: Place): boolean {
+function isBetween(
+  from: GraphNodePosition,
+  to: { readonly x: number; readonly y: number },
+  { x, y, half }: GraphNodePosition,
+): boolean {
   return Array.from({ length: 40 }, (_, index) => index / 40).some((share) => {
     const [px, py] = [from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share];
     return Math.abs(px - x) < half[0] + 6 && Math.abs(py - y) < half[1] + 6;
@@ -150,8 +159,8 @@ function apart(wished: readonly number[], pitch: number, left: number, right: nu
   for (let at = 1; at < xs.length; at++) xs[at] = Math.max(xs[at] ?? 0, (xs[at - 1] ?? 0) + pitch);
   const over = Math.max(0, (xs.at(-1) ?? 0) - right);
   if (over > 0) {
-    for (let at = xs.length - 1, most = right; at >= 0; at--, most = (xs[at + 1] ?? 0) - pitch)
-      xs[at] = Math.min(xs[at] ?? 0, most);
+    for (let at = xs.length - 1, maxX = right; at >= 0; at--, maxX = (xs[at + 1] ?? 0) - pitch)
+      xs[at] = Math.min(xs[at] ?? 0, maxX);
   }
   return xs;
 }

@@ -4,14 +4,14 @@ import { KeyValues } from '../../ui/key-values';
 import { formatList, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatCount, readBytes, textOf, unknownText } from '../format';
+import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '../format';
 import { literal } from '../literal';
-import { formatRtt, useLinkWords } from './link-words';
+import { formatRtt, useLinkTexts } from './link-text';
 
 /** All that is known of one link: what each end says, how long a message takes, how many connections. */
 export function LinkDetails({ link }: { readonly link: TopologyLink }) {
   const { t } = useTranslation();
-  const { sentence, farEnd, state } = useLinkWords();
+  const { sentence, farEnd, state } = useLinkTexts();
   const {
     endStatuses: words,
     from,
@@ -40,17 +40,17 @@ export function LinkDetails({ link }: { readonly link: TopologyLink }) {
       </ul>
       <KeyValues
         items={[
-          { label: t('topology:rtt'), value: rttWords(t, rtt, slowest, outlier) },
+          { label: t('topology:rtt'), value: describeRtt(t, rtt, slowest, outlier) },
           {
             label: t('topology:connections'),
-            value: connections === 0 ? unknownText : countWords(t, kind, connections, accounts),
+            value: connections === 0 ? unknownText : describeConnections(t, kind, connections, accounts),
           },
           ...(kind === 'leaf'
             ? []
             : [
                 {
                   label: t('topology:pending'),
-                  value: connectionsOf(link) === 0 ? unknownText : textOf(readBytes(pendingBytes)),
+                  value: connectionsOf(link) === 0 ? unknownText : joinValueAndUnit(formatBytesParts(pendingBytes)),
                 },
               ]),
           ...(kind === 'gateway'
@@ -62,13 +62,13 @@ export function LinkDetails({ link }: { readonly link: TopologyLink }) {
   );
 }
 
-function rttWords(t: Translate, rtt: number | null, slowest: number | null, usual: number | null): string {
+function describeRtt(t: Translate, rtt: number | null, slowest: number | null, usual: number | null): string {
   if (rtt === null) return unknownText;
   const text = t('topology:rttRange', { rtt: formatRtt(rtt), slowest: formatRtt(slowest) });
   return joinFacts([text, usual === null ? '' : t('topology:usual', { rtt: formatRtt(usual) })]);
 }
 
-function countWords(t: Translate, kind: LinkKind, connections: number, accounts: readonly string[]): string {
+function describeConnections(t: Translate, kind: LinkKind, connections: number, accounts: readonly string[]): string {
   const names = formatList(accounts.map(literal));
   if (accounts.length === 0) return formatCount(connections);
   return kind === 'leaf'

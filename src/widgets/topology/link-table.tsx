@@ -6,11 +6,11 @@ import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatCount, readBytes, textOf, unknownText } from '../format';
+import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '../format';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { Status } from '../status';
-import { formatRtt, linkMarks, useLinkWords } from './link-words';
+import { formatRtt, linkAttributes, useLinkTexts } from './link-text';
 
 export interface LinkTableProps {
   readonly links: readonly TopologyLink[];
@@ -27,7 +27,7 @@ const severity = ['crit', 'warn', 'busy', 'unknown', 'ok'] as const;
 /** Every link as a row: the drawing for those who do not see it, and for those who look for numbers. */
 export function LinkTable({ links, selected, hrefOf, sort, onSort, filter, empty }: LinkTableProps) {
   const { t } = useTranslation();
-  const words = useLinkWords();
+  const words = useLinkTexts();
   const columns = useColumns();
   // What should be looked at comes first, unless a column was asked for: of a hundred servers there are 4,950 links.
   const rows = useMemo(() => links.toSorted((a, b) => severity.indexOf(a.mark) - severity.indexOf(b.mark)), [links]);
@@ -44,7 +44,7 @@ export function LinkTable({ links, selected, hrefOf, sort, onSort, filter, empty
       rowKey={({ key }) => key}
       rowHref={hrefOf}
       rowTone={({ key, mark }) => (key === selected ? 'selected' : mark === 'crit' ? 'crit' : 'normal')}
-      rowData={(link) => ({ 'data-testid': 'topology-row', ...linkMarks(link) })}
+      rowData={(link) => ({ 'data-testid': 'topology-row', ...linkAttributes(link) })}
       sort={sort}
       onSort={onSort}
       filter={filter}
@@ -77,7 +77,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         header: t('topology:stateHead'),
         width: 'minmax(9rem,1.4fr)',
         compare: (a, b) => severity.indexOf(a.mark) - severity.indexOf(b.mark),
-        cell: (link) => <StateWord link={link} />,
+        cell: (link) => <LinkStateCell link={link} />,
       },
       {
         id: 'kind',
@@ -125,7 +125,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         first: 'descending',
         compare: (a, b) => compare(a.pendingBytes, b.pendingBytes),
         cell: ({ pendingBytes, kind, connections }) =>
-          kind === 'leaf' || connections === 0 ? unknownText : textOf(readBytes(pendingBytes)),
+          kind === 'leaf' || connections === 0 ? unknownText : joinValueAndUnit(formatBytesParts(pendingBytes)),
       },
       {
         id: 'compression',
@@ -140,11 +140,11 @@ function useColumns(): readonly Column<TopologyLink>[] {
 }
 
 function FarEnd({ link }: { readonly link: TopologyLink }) {
-  const { farEnd } = useLinkWords();
+  const { farEnd } = useLinkTexts();
   return link.to === null ? <span className="text-text-2">{farEnd(link)}</span> : <Name text={link.to} />;
 }
 
-function StateWord({ link }: { readonly link: TopologyLink }) {
-  const { state } = useLinkWords();
+function LinkStateCell({ link }: { readonly link: TopologyLink }) {
+  const { state } = useLinkTexts();
   return <Status mark={link.mark} word={state(link)} />;
 }

@@ -7,8 +7,8 @@ import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { literal, shorten } from '../literal';
 import { widthInCharacters } from '../text-width';
-import { formatRtt, useLinkWords } from './link-words';
-import { cellSize, cellsOf, nameStep, rampOf, steps, type Cell, type Step } from './matrix-layout';
+import { formatRtt, useLinkTexts } from './link-text';
+import { cellSize, cellsOf, nameStep, rampOf, steps, type RampStep, type RouteMatrixCell } from './matrix-layout';
 
 export interface TopologyMatrixProps {
   readonly topology: TopologyModel;
@@ -34,9 +34,9 @@ export function TopologyMatrix({ topology, ...rest }: TopologyMatrixProps) {
 }
 
 /** Characters of a name that are written. */
-const written = 14;
+const maxNameLength = 14;
 
-const ramp: Readonly<Record<Step, string>> = {
+const ramp: Readonly<Record<RampStep, string>> = {
   1: 'fill-ramp-1',
   2: 'fill-ramp-2',
   3: 'fill-ramp-3',
@@ -54,9 +54,9 @@ function ClusterMatrix({
   onLink,
 }: TopologyMatrixProps & { readonly cluster: TopologyCluster; readonly width: number }) {
   const { t } = useTranslation();
-  const { name: nameOf, sentence } = useLinkWords();
+  const { name: nameOf, sentence } = useLinkTexts();
   const { servers, name } = cluster;
-  const longest = Math.max(...servers.map((server) => widthInCharacters(shorten(literal(server), written))));
+  const longest = Math.max(...servers.map((server) => widthInCharacters(shorten(literal(server), maxNameLength))));
   // Room for the names of the rows and columns, px.
   const names = Math.round(longest * 6.9) + 10;
   const size = cellSize(servers.length, width - names - 1);
@@ -65,8 +65,8 @@ function ClusterMatrix({
     [topology.links, name],
   );
   const cells = useMemo(() => cellsOf(servers, links), [servers, links]);
-  const [hovered, setHovered] = useState<Cell | null>(null);
-  const cellAt = (event: PointerEvent<SVGSVGElement>): Cell | null => {
+  const [hovered, setHovered] = useState<RouteMatrixCell | null>(null);
+  const cellAt = (event: PointerEvent<SVGSVGElement>): RouteMatrixCell | null => {
     const box = event.currentTarget.getBoundingClientRect();
     const [column, row] = [event.clientX - box.left, event.clientY - box.top].map((at) =>
       Math.floor((at - names) / size),
@@ -142,7 +142,7 @@ interface NamesProps {
   readonly size: number;
   readonly names: number;
   readonly selected: ReadonlySet<ServerName>;
-  readonly hovered: Cell | null;
+  readonly hovered: RouteMatrixCell | null;
   readonly onToggle: (server: ServerName) => void;
 }
 
@@ -157,7 +157,7 @@ function Names({ servers, size, names, selected, hovered, onToggle }: NamesProps
       'type-small hover:underline',
       selected.has(server) ? 'fill-accent' : isNear ? 'fill-text' : 'fill-text-3',
     );
-    const text = shorten(literal(server), written);
+    const text = shorten(literal(server), maxNameLength);
     return (
       <g key={server} onClick={() => onToggle(server)}>
         <text x={names - 6} y={middle + 4} textAnchor="end" className={ink}>
@@ -171,22 +171,22 @@ function Names({ servers, size, names, selected, hovered, onToggle }: NamesProps
   });
 }
 
-interface CellsProps {
-  readonly cells: readonly Cell[];
+interface RouteCellsProps {
+  readonly cells: readonly RouteMatrixCell[];
   readonly links: readonly TopologyLink[];
   readonly size: number;
   readonly count: number;
 }
 
 /** One path for all cells of a kind: a hundred servers have ten thousand cells. */
-function Cells({ cells, links, size, count }: CellsProps) {
+function Cells({ cells, links, size, count }: RouteCellsProps) {
   const step = useMemo(() => rampOf(links), [links]);
-  const square = ({ row, column }: Pick<Cell, 'row' | 'column'>, inset = 0.5) =>
+  const square = ({ row, column }: Pick<RouteMatrixCell, 'row' | 'column'>, inset = 0.5) =>
     `M${String(column * size + inset)} ${String(row * size + inset)}h${String(size - 2 * inset)}v${String(size - 2 * inset)}h${String(2 * inset - size)}z`;
-  const path = (some: readonly Pick<Cell, 'row' | 'column'>[], inset?: number) =>
+  const path = (some: readonly Pick<RouteMatrixCell, 'row' | 'column'>[], inset?: number) =>
     some.map((cell) => square(cell, inset)).join('');
   const listed = cells.filter(({ word }) => word === 'listed');
-  const untold = cells.filter(({ word }) => word === 'silent' || word === 'untold' || word === 'outside');
+  const unreported = cells.filter(({ word }) => word === 'silent' || word === 'untold' || word === 'outside');
   const bad = cells.filter(({ word, link }) => word === 'absent' && link.state !== 'ended' && link.state !== 'unknown');
   const gone = cells.filter(
     ({ word, link }) => word === 'absent' && (link.state === 'ended' || link.state === 'unknown'),
@@ -199,7 +199,7 @@ function Cells({ cells, links, size, count }: CellsProps) {
       {steps.map((one) => (
         <path key={one} d={path(listed.filter(({ link }) => step(link.rtt) === one))} className={ramp[one]} />
       ))}
-      <path d={path(untold, 1)} className="fill-none stroke-unknown [stroke-dasharray:2_2]" />
+      <path d={path(unreported, 1)} className="fill-none stroke-unknown [stroke-dasharray:2_2]" />
       <path d={path(gone, 1)} className="fill-none stroke-line-strong" />
       <path d={path(bad)} className="fill-crit" />
       <path d={crosses(bad, size)} className="stroke-on-crit" />
@@ -225,7 +225,7 @@ function short(rtt: number | null): string {
   return rtt === null ? '' : formatDecimal(rtt, rtt < 9.95 ? 1 : 0);
 }
 
-function crosses(cells: readonly Cell[], size: number): string {
+function crosses(cells: readonly RouteMatrixCell[], size: number): string {
   const arm = size * 0.22;
   return cells
     .map(({ row, column }) => {
@@ -236,7 +236,7 @@ function crosses(cells: readonly Cell[], size: number): string {
 }
 
 /** In the lower right corner: the colour of the ramp alone must not tell. */
-function triangles(cells: readonly Cell[], size: number): string {
+function triangles(cells: readonly RouteMatrixCell[], size: number): string {
   const side = Math.max(4, size * 0.3);
   return cells
     .map(({ row, column }) => {

@@ -9,12 +9,12 @@ export const dotRadius = 5.5;
 /** Height of a box's head with the name of the cluster, px. */
 export const headHeight = 34;
 /** Characters of a name that are written on a plate, and beside a dot. */
-export const written = { plate: 16, dot: 14 } as const;
+export const maxNameLengths = { plate: 16, dot: 14 } as const;
 
 /** Servers of a ring up to which they are plates. */
-const roomyMost = 8;
+const maxPlateServers = 8;
 /** Servers of a ring up to which every route is drawn: 66 lines. */
-const wholeMost = 12;
+const maxFullMeshServers = 12;
 /** Between names of neighbours around a ring, px. */
 const step = 17;
 /** A character of a name, on the average, px. */
@@ -22,7 +22,7 @@ const character = 6.4;
 /** Between the edge of a box and what is in it, px. */
 const pad = 18;
 /** Half of the height of a large ring with its names: the drawing is seen whole on a screen of 900 px. */
-const seenWhole = 240;
+const maxRingHalfHeight = 240;
 /** A character of a cluster's name, which is bold, px. */
 const boldCharacter = 7;
 /** Between two plates side by side: a round trip, px. */
@@ -46,11 +46,11 @@ export interface RingShape {
 export function shapeOf(cluster: TopologyCluster, width: number, nameless: string): RingShape {
   const { name, servers } = cluster;
   const count = servers.length;
-  const [roomy, whole] = [count <= roomyMost, count <= wholeMost];
+  const [roomy, whole] = [count <= maxPlateServers, count <= maxFullMeshServers];
   const plate = Math.max(0, ...servers.map(plateWidth)) / 2;
-  const names = Math.max(0, ...servers.map((server) => textWidth(server, written.dot))) + 14;
+  const names = Math.max(0, ...servers.map((server) => textWidth(server, maxNameLengths.dot))) + 14;
   const reach = roomy ? { x: plate + pad, y: plateHalf + pad } : { x: names + pad, y: names + pad };
-  const room = Math.min(width / 2 - reach.x, seenWhole - reach.y);
+  const room = Math.min(width / 2 - reach.x, maxRingHalfHeight - reach.y);
   const radius = roomy ? plateRadius(count, plate) : dotsRadius(count, room);
   const corners = servers.map((_, index) => angleAt(index, count));
   const wide = Math.max(0, ...corners.map((angle) => Math.abs(Math.cos(angle)))) * radius;
@@ -89,9 +89,9 @@ export function angleAt(index: number, count: number): number {
 
 /** Of a server with its mark and its name on it, px. */
 export function plateWidth(name: string): number {
-  return Math.round(textWidth(name, written.plate) + 36);
+  return Math.round(textWidth(name, maxNameLengths.plate) + 36);
 }
 
-function textWidth(name: string, most: number): number {
-  return widthInCharacters(shorten(literal(name), most)) * character;
+function textWidth(name: string, maxLength: number): number {
+  return widthInCharacters(shorten(literal(name), maxLength)) * character;
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../domain/config/form/units';
 import type { Shape } from '../../../domain/config/schema/field';
 import { formatList, joinFacts } from '../../../ui/locale';
-import { formatCount, formatDuration, readBytes, textOf } from '../../../widgets/format';
+import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '../../../widgets/format';
 
 /** What was typed, as it is understood; `null`: it is not, or says it already. */
 export function readBack(shape: Shape, typed: string): string | null {
@@ -60,8 +60,8 @@ export function readBack(shape: Shape, typed: string): string | null {
 
 /** `10 GiB · 10,737,418,240 B` */
 export function describeBytes(bytes: Count): string {
-  const reading = readBytes(bytes);
-  const readable = textOf(reading);
+  const reading = formatBytesParts(bytes);
+  const readable = joinValueAndUnit(reading);
   return readable === reading.exact ? readable : joinFacts([readable, reading.exact]);
 }
 

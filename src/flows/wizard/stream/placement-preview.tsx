@@ -10,7 +10,7 @@ import { useTranslation } from '../../../ui/translate';
 import { formatBytes } from '../../../widgets/format';
 import { literal } from '../../../widgets/literal';
 import { Name } from '../../../widgets/name';
-import { obstacleWords } from '../../../widgets/placement/explanation-words';
+import { describeObstacle } from '../../../widgets/placement/explanation-text';
 
 interface PlacementPreviewProps {
   readonly config: StreamConfig;
@@ -81,7 +81,7 @@ function Row({
             ? t('wizard:placement.freeUnlimited')
             : t('wizard:placement.free', { free: formatBytes(free) }),
       ]
-    : obstacles.map((obstacle) => obstacleWords(t, obstacle));
+    : obstacles.map((obstacle) => describeObstacle(t, obstacle));
   const tone = fits ? 'ok' : obstacles.some(({ kind }) => kind === 'notKnown') ? 'unknown' : 'warn';
   return (
     <li className="flex gap-2 border-b border-line px-3 py-1 last:border-b-0" data-server={server} data-fits={fits}>

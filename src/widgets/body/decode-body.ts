@@ -1,0 +1,52 @@
+import { maxBinaryDecodeBytes, maxTextBytes } from '../../domain/account/bodies/body-format';
+import { jsonLines } from '../../domain/account/bodies/json-lines';
+import type { BodyLine } from '../../domain/account/bodies/lines';
+import { isCompleteMessagePack } from '../../domain/account/bodies/message-pack';
+import { textOf } from '../../domain/account/bodies/utf8';
+import { valueLines } from '../../domain/account/bodies/value-lines';
+
+/** The lines of bytes of a form with a structure; `null`: they do not have it, or are more than is taken apart. */
+export async function decodeBodyLines(
+  form: 'json' | 'msgpack' | 'cbor',
+  body: Uint8Array,
+): Promise<readonly BodyLine[] | null> {
+  if (form === 'json') {
+    const text = body.length > maxTextBytes ? null : textOf(body);
+    return text === null ? null : jsonLines(text);
+  }
+  if (body.length > maxBinaryDecodeBytes || (form === 'msgpack' && !isCompleteMessagePack(body))) return null;
+  const read = form === 'msgpack' ? await messagePack() : await cbor();
+  try {
+    return valueLines(read(body));
+  } catch {
+    // Whatever the library does not read is not of that form; its words quote the bytes.
+    return null;
+  }
+}
+
+type BodyDecoder = (body: Uint8Array) => unknown;
+
+async function messagePack(): Promise<BodyDecoder> {
+  const { decode } = await import('@msgpack/msgpack');
+  const limits = {
+    maxStrLength: maxBinaryDecodeBytes,
+    maxBinLength: maxBinaryDecodeBytes,
+    maxExtLength: maxBinaryDecodeBytes,
+  };
+  const sizes = { maxArrayLength: maxBinaryDecodeBytes, maxMapLength: maxBinaryDecodeBytes };
+  // 64-bit integers keep their digits.
+  return (body) => decode(body, { useBigInt64: true, ...limits, ...sizes });
+}
+
+async function cbor(): Promise<BodyDecoder> {
+  const { decode } = await import('cborg');
+  // Names need not be texts.
+  return (body): unknown => decode(body, { useMaps: true, tags: anyTag });
+}
+
+/** Of what is tagged, whatever the tag, the value is shown. */
+const anyTag = new Proxy<Record<number, (inner: () => unknown) => unknown>>({}, { get: () => untag });
+
+function untag(inner: () => unknown): unknown {
+  return inner();
+}

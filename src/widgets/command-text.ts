@@ -1,0 +1,83 @@
+import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/actions/commands/command';
+import { subjectOf } from '../domain/actions/commands/subject';
+import { formatList, formatMoment, joinSentences } from '../ui/locale';
+import type { Tone } from '../ui/tone';
+import type { Translate } from '../ui/translate';
+import { formatCount, formatDuration } from './format';
+import { literal } from './literal';
+
+/** A member of the meta group as a person names it. */
+export function targetText(target: PeerTarget): string {
+  return target.kind === 'server' ? target.name : target.id;
+}
+
+/** Which of the words for a kind of command: of one, two of them go by the same kind. */
+export function commandMessageKey(command: Command): CommandKind | 'consumerResume' {
+  return command.kind === 'consumerPause' && command.until === null ? 'consumerResume' : command.kind;
+}
+
+/** What a command is about, as one name after the other. `nameOf`: what an account is called. */
+export function commandTargetPath(command: Command, nameOf: (account: string) => string): string {
+  const { account, names } = subjectOf(command);
+  return (account === null ? names : [nameOf(account), ...names]).join('/');
+}
+
+/** What came of a command: the tone of a notice and its text. */
+export function describeOutcome(t: Translate, outcome: Outcome): { readonly tone: Tone; readonly text: string } {
+  switch (outcome.kind) {
+    case 'verified':
+      return { tone: 'ok', text: describeVerified(t, outcome.result, outcome.tookMs) };
+    case 'notVerified': {
+      const fields = formatList((outcome.fields ?? []).map(literal));
+      return { tone: 'unknown', text: t(`actions:notVerified.${outcome.reason}`, { fields }) };
+    }
+    case 'failed':
+      return { tone: 'crit', text: t('actions:failed', { description: literal(outcome.description) }) };
+    case 'aborted':
+      return { tone: 'warn', text: joinSentences([t('actions:notSent'), t(`actions:refused.${outcome.reason}`)]) };
+  }
+}
+
+function describeVerified(t: Translate, result: VerifiedResult, tookMs: number): string {
+  const took = formatDuration(tookMs);
+  switch (result.kind) {
+    case 'leads':
+      return t('actions:verified.leader', { leader: literal(result.leader), took });
+    case 'copies':
+      return t('actions:verified.replicas', { servers: formatList(result.members.map(literal)), took });
+    case 'removed':
+      return t('actions:verified.removed', { count: result.of, took });
+    case 'emptied':
+      return t('actions:verified.evacuated', { server: literal(result.server), took });
+    case 'deleted':
+      return t('actions:verified.deleted', { took });
+    case 'settled':
+      return t('actions:verified.settled', { took });
+    case 'configured':
+      return t('actions:verified.configured', { took });
+    case 'restored':
+      return t('actions:verified.restored', { count: result.messages, took });
+    case 'purged':
+      return t('actions:verified.purged', { left: formatCount(result.left), took });
+    case 'messageGone':
+      return t('actions:verified.messageDeleted', { took });
+    case 'consumerDeleted':
+      return t(result.isBack ? 'actions:verified.consumerRecreated' : 'actions:verified.consumerDeleted', { took });
+    case 'paused':
+      return result.until === null
+        ? t('actions:verified.resumed', { took })
+        : t('actions:verified.paused', { until: formatMoment(result.until), took });
+    case 'reset':
+      return t('actions:verified.reset', { next: String(result.next), took });
+    case 'unpinned':
+      return result.client === null
+        ? t('actions:verified.unpinned', { took })
+        : t('actions:verified.repinned', { client: literal(result.client), took });
+    case 'clientGone':
+      return t('actions:verified.disconnected', { cid: String(result.cid), took });
+    case 'reloaded': {
+      const changed = result.changed === null ? 'unknown' : result.changed ? 'other' : 'same';
+      return t(`actions:verified.reloaded.${changed}`, { took });
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import { credentialsOf, emptyCredentialFields, credentialKinds, extractUrlCredentials } from './credential-fields';
+
+describe('a login', () => {
+  it('is incomplete until its own fields are filled, except without one', () => {
+    const complete = credentialKinds.filter((kind) => credentialsOf({ ...emptyCredentialFields, kind }) !== null);
+    expect(complete).toEqual(['anonymous']);
+  });
+
+  it('takes a password as it is and a pasted key without the spaces around it', () => {
+    expect(credentialsOf({ ...emptyCredentialFields, user: 'a', password: ' p ' })).toEqual({
+      kind: 'password',
+      user: 'a',
+      password: ' p ',
+    });
+    expect(credentialsOf({ ...emptyCredentialFields, kind: 'nkey', seed: ' SUA\n' })).toEqual({
+      kind: 'nkey',
+      seed: 'SUA',
+    });
+  });
+
+  it('sends nothing of the kinds that were not chosen', () => {
+    const typed = { ...emptyCredentialFields, user: 'a', password: 'p', token: 't', seed: 'SU' };
+    expect(credentialsOf({ ...typed, kind: 'token' })).toEqual({ kind: 'token', token: 't' });
+  });
+
+  it('in an address is taken out of it', () => {
+    expect(extractUrlCredentials('wss://n1:443, wss://n2')).toEqual({ addresses: 'wss://n1:443, wss://n2', login: {} });
+    for (const [pasted, addresses, login] of [
+      ['wss://ada:p%40ss:word@n1:443', 'wss://n1:443', { kind: 'password', user: 'ada', password: 'p@ss:word' }],
+      ['ws://n1\nws://ada:100%@n2', 'ws://n1\nws://n2', { kind: 'password', user: 'ada', password: '100%' }],
+      ['ada:secret@n1:4222', 'n1:4222', { kind: 'password', user: 'ada', password: 'secret' }],
+      ['nats://t0ken@n1', 'nats://n1', { kind: 'token', token: 't0ken' }],
+    ] as const)
+      expect(extractUrlCredentials(pasted)).toEqual({ addresses, login });
+  });
+});

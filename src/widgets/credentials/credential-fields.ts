@@ -1,0 +1,83 @@
+import type { Credentials } from '../../domain/session/access/credentials';
+import { readCredentials } from '../../domain/session/access/read-credentials';
+
+export type CredentialKind = Credentials['kind'];
+
+export const credentialKinds = [
+  'password',
+  'creds',
+  'nkey',
+  'jwt',
+  'token',
+  'anonymous',
+] as const satisfies readonly CredentialKind[];
+
+/** Everything that was typed, of all kinds: changing the kind to look at it loses nothing. */
+export interface CredentialFields {
+  readonly kind: CredentialKind;
+  readonly user: string;
+  readonly password: string;
+  readonly token: string;
+  readonly seed: string;
+  readonly creds: string;
+  readonly jwt: string;
+}
+
+export const emptyCredentialFields: CredentialFields = {
+  kind: 'password',
+  user: '',
+  password: '',
+  token: '',
+  seed: '',
+  creds: '',
+  jwt: '',
+};
+
+/**
+ * Addresses as other clients take them, with a login in them: where they can be read it does not stay, but goes into the fields
+ * that hide it. One name alone is a token.
+ */
+export function extractUrlCredentials(addresses: string): {
+  readonly addresses: string;
+  readonly login: Partial<CredentialFields>;
+} {
+  let login: Partial<CredentialFields> = {};
+  const rest = addresses.replace(/(^|[\s,]|\/\/)([^\s,/@]+)@/gu, (_found, before: string, userInfo: string) => {
+    const [first = '', ...others] = userInfo.split(':').map(decoded);
+    login =
+      others.length === 0
+        ? { kind: 'token', token: first }
+        : { kind: 'password', user: first, password: others.join(':') };
+    return before;
+  });
+  return { addresses: rest, login };
+}
+
+function decoded(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return part;
+  }
+}
+
+/** `null` while something of the chosen kind is missing. A password is taken as it is, also with spaces around it. */
+export function credentialsOf(fields: CredentialFields): Credentials | null {
+  const { kind, user, password } = fields;
+  switch (kind) {
+    case 'anonymous':
+      return { kind };
+    case 'password':
+      return user === '' ? null : { kind, user, password };
+    case 'token':
+      return fields.token === '' ? null : { kind, token: fields.token };
+    case 'nkey':
+      return fields.seed.trim() === '' ? null : { kind, seed: fields.seed.trim() };
+    case 'creds': {
+      const read = readCredentials(fields.creds);
+      return read.ok ? read.value : null;
+    }
+    case 'jwt':
+      return fields.jwt.trim() === '' ? null : { kind, jwt: fields.jwt.trim() };
+  }
+}

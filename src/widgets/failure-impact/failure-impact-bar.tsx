@@ -1,0 +1,56 @@
+import type { ServerName } from '../../domain/base/ids';
+import { selectionText } from '../../domain/cluster/failure-impact/selection';
+import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { Button, ButtonLink } from '../../ui/button';
+import { joinFacts } from '../../ui/locale';
+import { Mark } from '../../ui/mark';
+import { toneText } from '../../ui/tone';
+import { useTranslation } from '../../ui/translate';
+import { barTone, describeImpactBar } from './bar-text';
+import { useFailureImpact } from './use-failure-impact';
+
+export interface FailureImpactBarProps {
+  readonly servers: readonly ServerModel[];
+  readonly metas: readonly MetaGroup[];
+  /** `loaded`: they have been read. Without it nothing is said of streams. */
+  readonly streams: { readonly rows: readonly StreamModel[]; readonly loaded: boolean };
+  /** As `selectionOf` reads them from the address. */
+  readonly chosen: readonly ServerName[];
+  /** Where the whole consequence is: `paths.whatIf`. */
+  readonly href: string;
+  readonly onClear: () => void;
+}
+
+/** What the loss of the servers chosen in a drawing would stop, in one line; the rest is a click away. */
+export function FailureImpactBar({ servers, metas, streams, chosen, href, onClear }: FailureImpactBarProps) {
+  const { t } = useTranslation();
+  const { consequence, asked } = useFailureImpact(servers, metas, streams.rows, chosen);
+  const tone = barTone(consequence, streams.loaded);
+  const [head, ...rest] = describeImpactBar(t, consequence, asked.length, streams.loaded);
+  return (
+    <div
+      data-testid="consequence-bar"
+      data-servers={selectionText(asked)}
+      data-state={tone}
+      data-stops={streams.loaded ? consequence.streams.stops.length : ''}
+      className="flex flex-wrap items-center gap-x-3 gap-y-1 border-t border-line bg-raised px-3 py-1.5"
+    >
+      <p aria-live="polite" className="flex min-w-0 flex-1 basis-60 items-start gap-2 text-pretty">
+        <Mark tone={tone} className="mt-1" label={t(`model:mark.${tone}`)} />
+        <span>
+          <span className="type-strong">{head}</span>
+          {' · '}
+          <span className={tone === 'ok' ? 'text-text-2' : toneText[tone]}>{joinFacts(rest)}</span>
+        </span>
+      </p>
+      <span className="ml-auto flex gap-2">
+        <Button size="small" look="quiet" onClick={onClear}>
+          {t('what-if:clear')}
+        </Button>
+        <ButtonLink href={href} size="small">
+          {t('what-if:bar.open')}
+        </ButtonLink>
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import type { Summary } from '../../domain/cluster/model/summary';
+import { useTranslation } from '../../ui/translate';
+import { describeFaultTolerance } from './fault-tolerance-text';
+
+interface FaultToleranceLineProps {
+  readonly summary: Summary;
+  /** The link is live: without it nothing is known. */
+  readonly known: boolean;
+  /** Where to ask further. */
+  readonly href?: string;
+}
+
+/** The line of the whole cluster: how many servers it can lose, and whether any zone. */
+export function FaultToleranceLine({ summary, known, href }: FaultToleranceLineProps) {
+  const { t } = useTranslation();
+  const words = known ? describeFaultTolerance(t, summary) : [];
+  if (words.length === 0) return null;
+  return (
+    <div
+      data-testid="resilience"
+      data-survives={summary.resilience.survives}
+      className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1.5"
+    >
+      <ul className="flex min-w-0 flex-wrap gap-1.5">
+        {words.map((statement) => (
+          // Looks like a chip, but wraps: server names can be long.
+          <li
+            key={statement}
+            className="type-small min-w-0 rounded-control border border-line px-2 py-0.75 break-words text-text-2"
+          >
+            {statement}
+          </li>
+        ))}
+      </ul>
+      {href !== undefined && (
+        <a href={href} className="text-accent underline">
+          {t('what-if:link')}
+        </a>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { domainName, serverName } from '../../domain/base/ids';
+import { englishTranslator } from '../../testing/words';
+import type { Translate } from '../../ui/translate';
+import { describeFaultTolerance } from './fault-tolerance-text';
+
+let t: Translate;
+beforeAll(async () => {
+  t = await englishTranslator();
+});
+
+type Known = Parameters<typeof describeFaultTolerance>[1];
+const healthy: Known = {
+  servers: 5,
+  uncertain: 0,
+  nextLoss: [],
+  metaNextLoss: [],
+  resilience: { answering: 5, survives: 1, metas: [], single: 0, zones: [], metasNotKnown: 0 },
+};
+const said = (change: Partial<Known>, resilience: Partial<Known['resilience']> = {}) =>
+  describeFaultTolerance(t, { ...healthy, ...change, resilience: { ...healthy.resilience, ...resilience } }).join('; ');
+
+describe('the line of the whole cluster', () => {
+  it('says how many servers may be lost, and which zone may not', () => {
+    const zones = [{ kind: 'az', of: 3, stopping: [{ name: 'az:a', streams: 3, metas: 0 }] }];
+    expect(said({}, { zones })).toBe('Fault tolerance: any 1 of 5 servers; Does not tolerate losing zone az:a');
+    expect(said({}, { zones: [{ kind: 'az', of: 3, stopping: [] }] })).toContain('Tolerates losing any one zone (az)');
+  });
+
+  it('does not promise what streams with one copy do not survive', () => {
+    expect(said({}, { single: 4 })).toBe('Fault tolerance: any 1 of 5 servers (excluding 4 R1 streams)');
+    const zones = [{ kind: 'az', of: 3, stopping: [] }];
+    expect(said({}, { answering: 4, single: 1, zones })).toBe(
+      'Fault tolerance: any 1 of the 4 remaining servers (excluding 1 R1 stream); Tolerates losing any one zone (az)',
+    );
+  });
+
+  it('names the servers of which not even one may be lost, and what the meta group survives', () => {
+    const nextLoss = [{ server: serverName('n2'), stops: 1 }];
+    const metas = [{ domain: domainName(''), survives: 2, of: 5 }];
+    expect(said({ nextLoss }, { survives: 0, metas })).toBe(
+      'Single point of failure: n2; Meta group tolerates losing 2 of 5 peers',
+    );
+  });
+
+  it('lists several single points of failure and clusters, and never shows an empty list', () => {
+    const nextLoss = [{ server: serverName('n2'), stops: 1 }];
+    const stopping = ['EAST', 'WEST'].map((name) => ({ name, streams: 1, metas: 0 }));
+    const zones = [{ kind: 'cluster', of: 2, stopping }];
+    expect(said({ nextLoss, metaNextLoss: [serverName('n3')] }, { survives: 0, zones })).toBe(
+      'Single points of failure: n2, n3; Does not tolerate losing any of these clusters: EAST, WEST',
+    );
+    expect(said({}, { survives: 0 })).toBe('Fault tolerance: none');
+  });
+
+  it('counts from now on while a server is silent', () => {
+    expect(said({}, { answering: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
+  });
+
+  it('says where quorums are not known, and nothing while nobody answers', () => {
+    expect(said({ uncertain: 2 })).toContain('Groups with unknown quorum are not counted');
+    expect(said({}, { answering: 0, survives: 0 })).toBe('');
+  });
+});

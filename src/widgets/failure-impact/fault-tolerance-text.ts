@@ -1,0 +1,54 @@
+import type { ZoneResilience } from '../../domain/cluster/model/resilience';
+import type { Summary } from '../../domain/cluster/model/summary';
+import { formatList } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { literal } from '../literal';
+
+type FaultToleranceInput = Pick<Summary, 'resilience' | 'servers' | 'uncertain' | 'nextLoss' | 'metaNextLoss'>;
+
+/** Names written out before the rest is only hinted at. */
+const maxNamesShown = 4;
+
+/** The cluster's fault tolerance as separate statements: servers, the meta group, each kind of zone, and what is unknown. */
+export function describeFaultTolerance(t: Translate, summary: FaultToleranceInput): readonly string[] {
+  const { answering, survives, metas, zones, metasNotKnown } = summary.resilience;
+  if (answering === 0) return [];
+  if (survives >= answering) return [t('what-if:survive.nothing')];
+  // One group only, and only where it says more than the whole cluster does.
+  const meta = metas.length === 1 && metas[0] !== undefined && metas[0].survives > survives ? [metas[0]] : [];
+  return [
+    describeServerTolerance(t, summary),
+    ...meta.map((group) => t('what-if:survive.meta', { peers: group.survives, of: group.of })),
+    ...zones.map((zone) => describeZoneTolerance(t, zone)),
+    ...(summary.uncertain + metasNotKnown > 0 ? [t('what-if:survive.uncertain')] : []),
+  ];
+}
+
+function describeServerTolerance(
+  t: Translate,
+  { resilience, servers, nextLoss, metaNextLoss }: FaultToleranceInput,
+): string {
+  const { answering: of, survives, single } = resilience;
+  if (survives === 0) {
+    const fatal = [...new Set([...nextLoss.map(({ server }) => server), ...metaNextLoss])];
+    return t('what-if:survive.critical', { count: fatal.length, servers: listed(fatal) });
+  }
+  const all = of === servers;
+  const values = { servers: survives, of };
+  if (single === 0) return t(all ? 'what-if:survive.any' : 'what-if:survive.anyMore', values);
+  return t(all ? 'what-if:survive.anyExcept' : 'what-if:survive.anyMoreExcept', { ...values, count: single });
+}
+
+function describeZoneTolerance(t: Translate, { kind, stopping }: ZoneResilience): string {
+  const isCluster = kind === 'cluster';
+  if (stopping.length === 0) return isCluster ? t('what-if:survive.cluster') : t('what-if:survive.zone', { kind });
+  const values = { count: stopping.length, zones: listed(stopping.map(({ name }) => name)) };
+  return t(isCluster ? 'what-if:survive.clusterNot' : 'what-if:survive.zoneNot', values);
+}
+
+function listed(names: readonly string[]): string {
+  return formatList(
+    [...names.slice(0, maxNamesShown).map(literal), ...(names.length > maxNamesShown ? ['…'] : [])],
+    'comma',
+  );
+}

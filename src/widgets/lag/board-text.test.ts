@@ -1,0 +1,89 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { lagBoard } from '../../domain/cluster/lag/board';
+import { LagHistory } from '../../domain/cluster/lag/history';
+import type { LagBoard } from '../../domain/cluster/lag/lag-model';
+import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
+import { Replay } from '../../testing/replay';
+import { englishTranslator } from '../../testing/words';
+import { formatClock } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { describeLagBoard, historyNote, lagRowAttributes } from './board-text';
+
+let t: Translate;
+beforeAll(async () => {
+  t = await englishTranslator();
+});
+
+const healthy = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { lastSeq: 10_000 });
+const behind = healthy.changeStream('S', {
+  positions: { n2: 9_300 },
+  rows: { n2: peerRow('n2', { lag: 50, current: false }) },
+});
+
+function boardAfter(...clusters: readonly TestCluster[]): LagBoard {
+  const history = new LagHistory();
+  const replay = new Replay();
+  for (const [index, cluster] of clusters.entries())
+    history.observe(replay.then(index * 2_000 + 100, cluster.poll(index * 2_000)));
+  return lagBoard(replay.model, history);
+}
+
+describe('the sentence of the board', () => {
+  it('says that all copies are complete, of how many', () => {
+    expect(describeLagBoard(t, boardAfter(healthy))).toEqual({ mark: 'ok', text: 'All 3 replicas are in sync.' });
+  });
+
+  it('names the copy that is furthest behind', () => {
+    const { mark, text } = describeLagBoard(t, boardAfter(healthy, behind));
+    expect([mark, text]).toEqual(['busy', '1 of 3 replicas is behind: S on n2.']);
+  });
+
+  it('is not well while nothing is known of a copy, and says of how many', () => {
+    const silent = healthy.kill('n3');
+    expect(describeLagBoard(t, boardAfter(healthy, silent, silent))).toEqual({
+      mark: 'unknown',
+      text: 'No replica is known to be behind. The lag of 1 replica is unknown.',
+    });
+    const both = behind.kill('n3');
+    expect(describeLagBoard(t, boardAfter(healthy, both, both)).text).toMatch(
+      /^1 of 3 .* The lag of 1 replica is unknown\.$/,
+    );
+  });
+
+  it('has nothing to say where no stream has copies', () => {
+    const single = aCluster().withServers('n1').withStream('S', ['n1']);
+    expect(describeLagBoard(t, boardAfter(single)).mark).toBe('unknown');
+  });
+});
+
+describe('the note under a history', () => {
+  it('says since when, how much is kept, and what was dropped', () => {
+    const board = boardAfter(healthy, behind);
+    expect(historyNote(t, board)).toBe(
+      `Recording since ${formatClock(at(100))}. The history of 1 replica uses 624 B of 24.0 MiB.`,
+    );
+    const full = historyNote(t, { ...board, use: { ...board.use, dropped: 1_204 } });
+    expect(full).toContain('The history of 1,204 replicas was dropped to make room for replicas with more lag.');
+  });
+});
+
+it('a row can be read by a program: what is not known is missing, never 0', () => {
+  const [row] = boardAfter(healthy, behind).rows;
+  expect(lagRowAttributes(row!)).toMatchObject({
+    'data-stream': 'S',
+    'data-server': 'n2',
+    'data-store': 'behind',
+    'data-messages-behind': '700',
+    'data-entries-behind': '50',
+    'data-peak': 700,
+  });
+  const silent = healthy.kill('n3');
+  const [dark] = boardAfter(healthy, silent, silent).rows;
+  expect(lagRowAttributes(dark!)).toMatchObject({
+    'data-server': 'n3',
+    'data-presence': 'silent',
+    'data-store': 'unknown',
+    'data-messages-behind': null,
+    'data-entries-behind': null,
+  });
+});

@@ -1,0 +1,63 @@
+import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
+import { formatClock, joinSentences } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import type { DataAttributes } from '../data-attributes';
+import { formatBytes } from '../format';
+import { literal, shorten } from '../literal';
+
+/** The board in a sentence: how many are behind, who the most, and of how many nothing is known. */
+export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {
+  const { rows, behind, unknown, replicaCount: copies } = board;
+  if (copies === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
+  const unknownLag = unknown === 0 ? '' : t('lag:board.unknown', { count: unknown });
+  const [worst] = rows;
+  if (behind === 0 || !worst) {
+    if (unknown > 0) return { mark: 'unknown', text: joinSentences([t('lag:board.noneKnown'), unknownLag]) };
+    return { mark: 'ok', text: t('lag:board.inSync', { count: copies }) };
+  }
+  const knownLag = t('lag:board.behind', { count: behind, of: copies, ...namesOf(worst) });
+  return { mark: worst.mark, text: joinSentences([knownLag, unknownLag]) };
+}
+
+/** "ORDERS on n3". */
+export function replicaLabel(t: Translate, row: Pick<LagRow, 'name' | 'server'>): string {
+  return t('lag:board.replica', namesOf(row));
+}
+
+function namesOf({ name, server }: Pick<LagRow, 'name' | 'server'>) {
+  return { stream: shorten(literal(name), 40), server: shorten(literal(server), 40) };
+}
+
+/** What the history holds, since when, and what it does not: nothing is dropped in silence. */
+export function historyNote(t: Translate, { use, startedAt }: Pick<LagBoard, 'use' | 'startedAt'>): string {
+  return joinSentences([
+    startedAt === null ? '' : t('lag:history.since', { time: formatClock(startedAt) }),
+    t('lag:history.size', { count: use.kept, bytes: formatBytes(use.bytes), budget: formatBytes(use.budget) }),
+    use.dropped === 0 ? '' : t('lag:history.droppedReplicas', { count: use.dropped }),
+  ]);
+}
+
+/**
+ * What a row of the board says, for programs, as `widgets/marks.ts` tells: `data-testid="lag-row"`. A number that is not
+ * known is missing, never 0.
+ */
+export function lagRowAttributes(row: LagRow): DataAttributes {
+  const { stream, server, mark, role, presence, store, log, peak, since, asOf, accountName, name } = row;
+  return {
+    'data-testid': 'lag-row',
+    'data-key': `${stream} ${server}`,
+    'data-account': accountName,
+    'data-stream': name,
+    'data-server': server,
+    'data-role': role,
+    'data-presence': presence.kind,
+    'data-state': mark,
+    'data-store': store.kind,
+    'data-messages-behind': store.kind === 'behind' || store.kind === 'atMost' ? String(store.messages) : null,
+    'data-entries-behind': log.kind === 'behind' ? String(log.entries) : null,
+    'data-peak': peak?.messages ?? null,
+    'data-since': since,
+    'data-as-of': asOf,
+  };
+}

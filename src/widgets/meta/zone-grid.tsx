@@ -1,0 +1,113 @@
+import { clsx } from 'clsx';
+import { peerKey, respondingIn, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
+import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
+import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
+import { Name } from '../name';
+import { usePeerStatusText } from '../use-peer-status-text';
+import type { MetaDiagramContext } from './diagram-context';
+import { PeerNode, peerTextClass } from './peer';
+import { ZoneLabel } from './zone-label';
+
+interface MetaZoneGridProps {
+  readonly clusters: readonly MetaCluster[];
+  /** Of the whole drawing, px. */
+  readonly width: number;
+  readonly use: MetaDiagramContext;
+}
+
+/** Width of a member with its name and age, px. */
+const column = 176;
+/** Rows of a zone before it takes a further column. */
+const rows = 20;
+
+/** Many followers: listed in their zones, and these in their clusters. */
+export function MetaZoneGrid({ clusters, width, use }: MetaZoneGridProps) {
+  const available = Math.max(Math.floor(width / column), 1);
+  const named = clusters.length > 1;
+  const columns = Math.min(Math.max(...clusters.map(({ zones }) => widthOf(zones, available))), available);
+  return (
+    <div className="flex flex-col gap-3 border-t border-line pt-3">
+      {clusters.map((cluster) => (
+        <section key={cluster.name} className="flex flex-col gap-1.5">
+          {named && (
+            <div>
+              <ZoneLabel name={cluster.name} kind="cluster" servers={cluster.servers} use={use} />
+            </div>
+          )}
+          <div className="grid items-start gap-2" style={grid(columns)}>
+            {cluster.zones.map((zone) => (
+              <ZoneSection key={zone.tag} zone={zone} maxColumns={columns} placed={cluster.name !== null} use={use} />
+            ))}
+          </div>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+/** Columns of a zone: one without a tag takes all. */
+function columnsOf({ tag, peers }: MetaZone, available: number): number {
+  return tag === '' ? available : Math.min(Math.ceil(peers.length / rows) || 1, available);
+}
+
+function widthOf(zones: readonly MetaZone[], available: number): number {
+  return zones.reduce((sum, zone) => sum + columnsOf(zone, available), 0);
+}
+
+/** Names are read down a column, then down the next. */
+const rowsOf = (peers: number, columns: number) => ({
+  gridTemplateRows: `repeat(${String(Math.max(Math.ceil(peers / columns), 1))}, auto)`,
+});
+const grid = (columns: number) => ({ gridTemplateColumns: `repeat(${String(columns)}, minmax(0, 1fr))` });
+
+interface ZoneSectionProps {
+  readonly zone: MetaZone;
+  /** Columns there are. */
+  readonly maxColumns: number;
+  readonly placed: boolean;
+  readonly use: MetaDiagramContext;
+}
+
+function ZoneSection({ zone, maxColumns, placed, use }: ZoneSectionProps) {
+  const { t } = useTranslation();
+  const { tag, peers, servers, hasLeader } = zone;
+  const columns = columnsOf(zone, maxColumns);
+  return (
+    <div className="min-w-0 rounded-panel border border-line" style={{ gridColumn: `span ${String(columns)}` }}>
+      {(tag !== '' || !placed) && (
+        <div className="flex items-center justify-between gap-2 px-2 pt-1">
+          <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
+          <span className="type-small text-text-3">{t('meta:responding', respondingIn(zone))}</span>
+        </div>
+      )}
+      <div className="grid grid-flow-col gap-x-3 p-1" style={{ ...grid(columns), ...rowsOf(peers.length, columns) }}>
+        {peers.map((peer) => (
+          <ZonePeer key={peerKey(peer)} peer={peer} use={use} />
+        ))}
+        {peers.length === 0 && <span className="type-small px-1 text-text-3">{t('meta:leaderOnly')}</span>}
+      </div>
+    </div>
+  );
+}
+
+function ZonePeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDiagramContext }) {
+  const { t } = useTranslation();
+  const { short } = usePeerStatusText(peer);
+  return (
+    <PeerNode
+      peer={peer}
+      use={use}
+      className="grid min-h-6 pointer-coarse:min-h-9 grid-cols-[0.75rem_minmax(0,1fr)_auto] items-center gap-x-1.5 px-1"
+    >
+      <Mark tone={peer.mark} size={10} />
+      <Name
+        text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })}
+        className={clsx('wrap-anywhere', peer.mark === 'unknown' && 'text-text-2')}
+      />
+      <span className={clsx('type-small whitespace-nowrap', peerTextClass(peer))}>
+        {peer.ghost ? t('meta:ghostShort') : short}
+      </span>
+    </PeerNode>
+  );
+}

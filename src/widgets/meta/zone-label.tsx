@@ -1,0 +1,50 @@
+import { clsx } from 'clsx';
+import type { ServerName } from '../../domain/base/ids';
+import { useTranslation } from '../../ui/translate';
+import { Crown } from '../crown';
+import { literal } from '../literal';
+import { Name } from '../name';
+import type { MetaDiagramContext } from './diagram-context';
+
+interface ZoneLabelProps {
+  /** Empty: there is no tag. `null`: nobody has told where these stand. */
+  readonly name: string | null;
+  readonly kind: 'zone' | 'cluster';
+  readonly servers: readonly ServerName[];
+  readonly hasLeader?: boolean;
+  readonly use: MetaDiagramContext;
+}
+
+/** The name of a zone or cluster; pressed, all of its servers are chosen, or none of them. */
+export function ZoneLabel({ name, kind, servers, hasLeader = false, use: { pick } }: ZoneLabelProps) {
+  const { t } = useTranslation();
+  const text = name === null ? t('meta:unplaced') : name === '' ? t('meta:untagged') : literal(name);
+  const content = (
+    <>
+      <Name text={text} />
+      {hasLeader && <Crown />}
+    </>
+  );
+  const look = 'type-mono inline-flex max-w-full items-center gap-1.5 wrap-anywhere';
+  if (pick === null || name === null || name === '' || servers.length === 0)
+    return <span className={clsx(look, 'text-text-3')}>{content}</span>;
+  const whole = servers.every((server) => pick.chosen.has(server));
+  const others = [...pick.chosen].filter((server) => !servers.includes(server));
+  return (
+    <button
+      type="button"
+      aria-pressed={whole}
+      data-testid="meta-place"
+      data-place={name}
+      title={t(kind === 'zone' ? 'meta:pickZone' : 'meta:pickCluster', { name: literal(name), count: servers.length })}
+      className={clsx(
+        look,
+        'min-h-6 rounded-control px-1.5 underline decoration-line-strong underline-offset-4 hover:bg-raised',
+        whole ? 'bg-accent-tint text-text' : 'text-text-2',
+      )}
+      onClick={() => pick.onChoose(whole ? others : [...others, ...servers])}
+    >
+      {content}
+    </button>
+  );
+}

@@ -1,0 +1,338 @@
+import { beforeAll, describe, expect, it, test } from 'vitest';
+import { accountId, domainName, peerId, serverName } from '../domain/base/ids';
+import { localMs } from '../domain/base/time';
+import type { Summary } from '../domain/cluster/model/summary';
+import type { Leadership } from '../domain/cluster/raft/leadership';
+import type { Quorum } from '../domain/cluster/raft/quorum';
+import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
+import { fc, test as property } from '../testing/property';
+import { englishTranslator } from '../testing/words';
+import type { Translate } from '../ui/translate';
+import { overviewHeadline, type OverviewHeadlineInput } from './overview-headline';
+
+let t: Translate;
+beforeAll(async () => {
+  t = await englishTranslator();
+});
+
+const now = localMs(1_700_000_100_000);
+const n = (...names: readonly string[]) => names.map(serverName);
+const silent = (...entries: readonly (readonly [string, number | null])[]) =>
+  entries.map(([server, ago]) => ({ server: serverName(server), since: ago === null ? null : localMs(now - ago) }));
+const single = (...entries: readonly (readonly [string, number])[]) =>
+  entries.map(([server, streams]) => ({ server: serverName(server), streams }));
+const losses = (...entries: readonly (readonly [string, number])[]) =>
+  entries.map(([server, stops]) => ({ server: serverName(server), stops }));
+
+const quiet: Summary = {
+  mark: 'ok',
+  silent: [],
+  leaving: [],
+  unnamedPeers: [],
+  unknownServers: [],
+  servers: 5,
+  alone: [],
+  streams: 34,
+  surviveOne: 26,
+  replicated: 26,
+  uncertain: 0,
+  single: single(['n4', 5], ['n1', 3]),
+  unreachable: 0,
+  stranded: 0,
+  unknown: 0,
+  noQuorum: 0,
+  electing: 0,
+  leaderless: 0,
+  reading: null,
+  readingConsumers: null,
+  nextLoss: [],
+  metaNextLoss: [],
+  resilience: { answering: 5, survives: 1, metas: [], single: 8, zones: [], metasNotKnown: 0 },
+  unseenAccounts: [],
+};
+
+const quorum: Quorum = { have: 5, need: 3, of: 5 };
+const led: Leadership = { kind: 'led', by: serverName('n1'), since: null };
+const group = (leadership: Leadership, have: number | null = 5, domain = '') => ({
+  domain: domainName(domain),
+  leadership,
+  quorum: { ...quorum, have },
+});
+
+/** The mark that goes with these counts, unless a test sets its own. */
+function markOf({ unreachable, noQuorum, silent: gone }: Summary): Summary['mark'] {
+  return unreachable + noQuorum > 0 ? 'crit' : gone.length > 0 ? 'warn' : 'ok';
+}
+
+function said(summary: Partial<Summary>, rest: Partial<OverviewHeadlineInput> = {}): string {
+  const input: OverviewHeadlineInput = {
+    summary: { ...quiet, mark: markOf({ ...quiet, ...summary }), ...summary },
+    metas: [group(led)],
+    accounts: [{ id: accountId('ACC123'), name: 'ORDERS' }],
+    findings: [],
+    stale: null,
+    now,
+    ...rest,
+  };
+  const { head, rest: more } = overviewHeadline(t, input);
+  return more === '' ? head : `${head} | ${more}`;
+}
+
+const healthy = 'Healthy. 5/5 servers responding, 34/34 streams available.';
+const good = 'All 26 replicated streams tolerate any one server failure.';
+const stillGood = 'All 26 replicated streams tolerate one more server failure.';
+const ten = '10 of 26 replicated streams tolerate one more server failure.';
+const noSingles = { single: [] } as const;
+
+it('misses no meta group where a server is in no cluster, and only there', () => {
+  const missing = 'No responding server is in a meta group.';
+  expect(said({}, { metas: [] })).toContain(missing);
+  expect(said({ alone: n('hub') }, { metas: [] })).not.toContain(missing);
+});
+
+describe('the first line of the overview', () => {
+  const table: readonly (readonly [string, Partial<Summary>, string])[] = [
+    [
+      'says what a cluster in good order can lose',
+      {},
+      `${healthy} | ${good} 8 streams are not replicated and would stop if their server failed (n4: 5, n1: 3).`,
+    ],
+    ['leaves out what there is none of', noSingles, `${healthy} | ${good}`],
+    [
+      'speaks of one stream in the singular',
+      { replicated: 1, surviveOne: 1, single: single(['n1', 1]) },
+      `${healthy} | 1 replicated stream tolerates any one server failure. 1 stream is not replicated and would stop if its server failed (n1: 1).`,
+    ],
+    [
+      'says which loss would stop what',
+      { surviveOne: 23, nextLoss: losses(['n2', 3]), single: [] },
+      `${healthy} | 23 of 26 replicated streams tolerate any one server failure. Losing n2 would stop 3 replicated streams.`,
+    ],
+    [
+      'says where all copies of a stream are that cannot be reached',
+      {
+        silent: silent(['n3', 14_000]),
+        unreachable: 3,
+        stranded: 3,
+        surviveOne: 10,
+        nextLoss: losses(['n4', 7]),
+        ...noSingles,
+      },
+      `Critical. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. | ${ten} Losing n4 as well would stop 7 replicated streams.`,
+    ],
+    [
+      'does not call it the only copy when several servers are silent',
+      { silent: silent(['n3', 14_000], ['n4', 3_000]), unreachable: 1, stranded: 1, surviveOne: 10, ...noSingles },
+      `Critical. n3 and n4 have not responded for up to 14 s. 1 stream is unavailable: it has no replica on a responding server. | ${ten}`,
+    ],
+    [
+      'does not say where, when a copy was on a server that is no longer known',
+      { silent: silent(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
+      `Critical. n3 has not responded for 14 s. 3 streams are unavailable. | ${ten}`,
+    ],
+    [
+      'gives no age to a server that was never heard',
+      { silent: silent(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
+      `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since this page connected. | ${ten}`,
+    ],
+    [
+      'tells of a member that no server can name',
+      { unnamedPeers: [peerId('C8OtEtgR')], unreachable: 1, surviveOne: 10, ...noSingles },
+      `Critical. C8OtEtgR is in the cluster but has not responded since this page connected. 1 stream is unavailable. | ${ten}`,
+    ],
+    [
+      'names the servers that would each stop something',
+      { silent: silent(['n3', 14_000]), surviveOne: 10, nextLoss: losses(['n2', 7], ['n4', 4]), ...noSingles },
+      `Degraded. n3 has not responded for 14 s. | ${ten} Losing one more server would stop replicated streams (n2: 7, n4: 4).`,
+    ],
+    [
+      'names together the servers that would each stop as much',
+      { surviveOne: 25, nextLoss: losses(['n2', 1], ['n5', 1]), ...noSingles },
+      `${healthy} | 25 of 26 replicated streams tolerate any one server failure. Losing n2 or n5 would stop 1 replicated stream.`,
+    ],
+    [
+      'says all that is wrong before what could be',
+      { silent: silent(['n3', 14_000]), unreachable: 3, stranded: 3, noQuorum: 4, surviveOne: 10, ...noSingles },
+      `Critical. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. 4 streams have lost quorum; writes fail. | ${ten}`,
+    ],
+    [
+      'puts what takes no writes before what waits for a leader',
+      { noQuorum: 2, electing: 1, surviveOne: 0, ...noSingles },
+      'Critical. 2 streams have lost quorum; writes fail. 1 stream is electing a leader; writes are paused. | None of the 26 replicated streams has any fault tolerance.',
+    ],
+    [
+      'claims nothing of streams whose state is not known',
+      { uncertain: 6, unknown: 7, surviveOne: 20, unknownServers: n('n2'), ...noSingles },
+      'Status incomplete. The state of n2 is unknown. 7 streams are in an unknown state. | 20 of 20 replicated streams with known quorum tolerate any one server failure.',
+    ],
+    [
+      'claims nothing of survival when no quorum is known',
+      { uncertain: 26, unknown: 26, surviveOne: 0, ...noSingles },
+      'Status incomplete. 26 streams are in an unknown state.',
+    ],
+    [
+      'says which accounts hide streams, by their names',
+      { silent: silent(['n3', 14_000]), surviveOne: 10, unseenAccounts: [accountId('ACC123')], ...noSingles },
+      `Degraded. n3 has not responded for 14 s. | ${ten} Streams of ORDERS on servers that are not responding are not visible.`,
+    ],
+    [
+      'does not blame silent servers when there are none',
+      { unseenAccounts: [accountId('OTHER')], ...noSingles },
+      `Status incomplete. The list of streams in OTHER may be incomplete. | ${good}`,
+    ],
+    [
+      'says when there are no streams',
+      { streams: 0, replicated: 0, surviveOne: 0, ...noSingles },
+      'Healthy. 5/5 servers responding. | There are no streams.',
+    ],
+    [
+      'does not say that there are none while some cannot be seen',
+      { streams: 0, replicated: 0, surviveOne: 0, unseenAccounts: [accountId('ACC123')], ...noSingles },
+      'Status incomplete. The list of streams in ORDERS may be incomplete. | No streams found.',
+    ],
+    [
+      'says what would stop the meta group',
+      { metaNextLoss: n('n1', 'n2', 'n5'), ...noSingles },
+      `${healthy} | ${good} Losing n1, n2 or n5 would stop the meta group.`,
+    ],
+    [
+      'names as many servers as a sentence can hold',
+      { silent: silent(...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => [name, 9_000] as const)), ...noSingles },
+      `Degraded. a, b, c and d (+2) have not responded for up to 9 s. | ${stillGood}`,
+    ],
+    [
+      'shows a hostile name as it is',
+      { silent: silent(['a\u202Eb', 2_000]), ...noSingles },
+      `Degraded. a\\u202eb has not responded for 2 s. | ${stillGood}`,
+    ],
+  ];
+  it.each(table)('%s', (_, summary, words) => {
+    expect(said(summary)).toBe(words);
+  });
+
+  it('says nothing of the cluster while nothing is known of it', () => {
+    const worst = { ...quiet, silent: silent(['n3', 1]), noQuorum: 7 };
+    expect(said(worst, { stale: 'link' })).toMatch(/^Disconnected from the cluster\. Its current state is unknown/);
+    expect(said(worst, { stale: 'engine' })).toMatch(/^The background worker is not responding\. .* state is unknown/);
+    expect(said({ ...quiet, servers: 0, streams: 0 })).toBe('No server has responded yet.');
+  });
+
+  it('does not take streams that were not read yet for none', () => {
+    const before = { ...noSingles, streams: 0, replicated: 0, surviveOne: 0 };
+    expect(said({ ...before, reading: { read: 0, of: 0 } })).toBe('Still checking. Streams are loading (0%).');
+  });
+});
+
+describe('the verdict', () => {
+  const details = 'See Streams and Meta group for details.';
+  const open = [{ phase: 'open' }] as const;
+  it.each<readonly [string, Partial<Summary>, OverviewHeadlineInput['findings']]>([
+    [`Critical. ${details}`, { mark: 'crit' }, []],
+    [`Degraded. ${details}`, { mark: 'warn' }, []],
+    [`In transition. ${details}`, { mark: 'busy' }, []],
+    [`Status incomplete. ${details}`, { mark: 'unknown' }, []],
+    [`Status incomplete. ${details}`, { uncertain: 1 }, []],
+    ['Degraded. 1 open problem.', { mark: 'warn' }, open],
+    ['Needs attention. 1 open problem.', {}, open],
+    ['Still checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, []],
+    [healthy, {}, [{ phase: 'quiet' }]],
+  ])('is "%s" for %j with findings %j', (head, summary, findings) => {
+    expect(said(summary, { findings }).split(' | ')[0]).toBe(head);
+  });
+});
+
+describe('the meta group in the first line', () => {
+  const since = localMs(now - 5_000);
+  test.each([
+    [
+      'an election',
+      [group({ kind: 'electing', last: null, since })],
+      `Needs attention. The meta group is electing a leader; nothing can be created or changed until it has one. | ${good}`,
+    ],
+    [
+      'a lost quorum',
+      [group({ kind: 'noQuorum', last: null, since }, 2)],
+      `Needs attention. The meta group has lost quorum (2/5 peers up, 3 needed); nothing can be created or changed. | ${good}`,
+    ],
+    [
+      'not knowing',
+      [group({ kind: 'unknown', last: null }, null)],
+      `Needs attention. The meta leader is unknown. | ${good}`,
+    ],
+    [
+      'which of several',
+      [group(led), group({ kind: 'electing', last: null, since }, 3, 'leaf')],
+      `Needs attention. The meta group of domain leaf is electing a leader; nothing can be created or changed there until it has one. | ${good}`,
+    ],
+    [
+      'which of several, without a domain',
+      [group({ kind: 'unknown', last: null }, null), group(led, 5, 'leaf')],
+      `Needs attention. The leader of the meta group without a domain is unknown. | ${good}`,
+    ],
+    ['that there is none', [], `Needs attention. No responding server is in a meta group. | ${good}`],
+  ])('says %s', (_, metas, words) => {
+    expect(said(noSingles, { metas })).toBe(words);
+  });
+});
+
+const few = fc.nat({ max: 3 });
+const names = fc.uniqueArray(fc.constantFrom('n1', 'n2', 'n3', 'n4', 'n5'), { maxLength: 5 });
+const anySummary = fc.record({
+  silent: names.chain((list) => fc.tuple(...list.map((name) => fc.tuple(fc.constant(name), fc.option(fc.nat()))))),
+  uncertain: few,
+  lost: few,
+  survive: few,
+  unreachable: few,
+  stranded: few,
+  unknown: few,
+  noQuorum: few,
+  electing: few,
+  unseen: fc.boolean(),
+});
+
+property.prop([anySummary])(
+  'whatever is counted, no sentence says zero, claims more than is known, or leaves a gap',
+  (any) => {
+    const summary = {
+      silent: silent(...any.silent),
+      uncertain: any.uncertain,
+      surviveOne: any.survive,
+      replicated: any.uncertain + any.survive + any.lost,
+      unreachable: any.unreachable,
+      stranded: Math.min(any.stranded, any.unreachable),
+      unknown: any.unknown,
+      noQuorum: any.noQuorum,
+      electing: any.electing,
+      unseenAccounts: any.unseen ? [accountId('ACC123')] : [],
+      streams: any.uncertain + any.survive + any.lost + any.unreachable + 1,
+      single: [],
+    };
+    const text = said(summary);
+    expect(text).not.toMatch(/\b0 (of|stream|replicated)|\{\{|undefined|NaN|sentence\./);
+    if (any.uncertain + any.lost > 0) expect(text).not.toMatch(/(All \d+|\| 1) replicated streams? tolerate/);
+    if (summary.silent.length !== 1) expect(text).not.toContain('only replica is on');
+    if (summary.silent.length > 0) expect(text).not.toContain('any one server');
+    for (const [count, words] of [
+      [any.unreachable, 'unavailable'],
+      [any.noQuorum, 'lost quorum'],
+      [any.electing, 'electing'],
+      [any.unknown, 'in an unknown state'],
+    ] as const)
+      expect(text.includes(words), words).toBe(count > 0);
+  },
+);
+
+test.each(fixtureNames)('of the picture %s every number can be counted in its rows', (name) => {
+  const model = modelFixture(name);
+  const streams = [...model.streams.values()];
+  const stale = model.link === 'live' ? null : ('link' as const);
+  const lists = { metas: [...model.metas.values()], accounts: [...model.accounts.values()] };
+  const text = said(model.summary, { ...lists, findings: model.findings, stale, now: fixtureNow });
+  const number = (pattern: RegExp) => Number(pattern.exec(text)?.[1] ?? 0);
+  const counted = (health: string) =>
+    stale === null ? streams.filter((stream) => stream.health === health).length : 0;
+  expect(number(/(\d+) streams? (?:is|are) unavailable: /)).toBe(counted('unreachable'));
+  expect(number(/(\d+) streams? (?:has|have) lost quorum/)).toBe(counted('noQuorum'));
+  expect(text.startsWith('Healthy'), text).toBe(stale === null && model.summary.mark === 'ok');
+  expect(number(/(\d+) streams? (?:is|are) electing/)).toBe(counted('electing'));
+});

@@ -1,0 +1,219 @@
+import type { LocalMs } from '../domain/base/time';
+import type { AccountModel, MetaGroup } from '../domain/cluster/model/cluster-model';
+import type { Finding } from '../domain/cluster/model/finding';
+import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
+import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
+import type { Translate } from '../ui/translate';
+import { formatAge, formatShare } from './format';
+import { literal } from './literal';
+
+/** What the first line of the overview says: what is wrong, and what the next failure would cost. */
+export interface OverviewHeadline {
+  readonly head: string;
+  readonly rest: string;
+}
+
+export interface OverviewHeadlineInput {
+  readonly summary: Summary;
+  readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
+  readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
+  readonly findings: readonly Pick<Finding, 'phase'>[];
+  /** Why nothing is known now: our connection, or the engine of this page. `null`: it is. */
+  readonly stale: 'link' | 'engine' | null;
+  readonly now: LocalMs;
+}
+
+/**
+ * Builds the headline from codes and counts; each sentence must be true of every summary. The head is a verdict and the
+ * reasons for it. The rest says what the next failure would cost.
+ */
+export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): OverviewHeadline {
+  const { stale, summary } = input;
+  if (stale !== null) return { head: t(`overview:sentence.lost.${stale}`), rest: t('overview:sentence.lost.rest') };
+  if (summary.servers === 0) return { head: t('overview:sentence.noServers'), rest: '' };
+  const wrong = whatIsWrong(t, input);
+  const gaps = [...beingRead(t, summary), ...notKnown(t, summary), ...unseen(t, input)];
+  const risks = [
+    ...(summary.reading === null ? [...survival(t, summary), ...nextLoss(t, summary)] : []),
+    ...metaNextLoss(t, input),
+  ];
+  const verdict = verdictOf(summary, wrong.length > 0, gaps.length > 0);
+  const [reasons, notes] = wrong.length > 0 ? [wrong, gaps] : [gaps, []];
+  const fallback = verdict === 'healthy' ? allUp(t, summary) : t('overview:sentence.details');
+  return {
+    head: joinSentences([
+      t(`overview:sentence.verdict.${verdict}`),
+      ...(reasons.length > 0 ? reasons.slice(0, maxHeadSentences) : [fallback]),
+    ]),
+    rest: joinSentences([...reasons.slice(maxHeadSentences), ...risks, ...notes]),
+  };
+}
+
+/** "Healthy" needs more than an ok mark: nothing may be wrong, unknown or still loading. */
+function verdictOf({ mark, reading, readingConsumers, uncertain }: Summary, isWrong: boolean, hasGaps: boolean) {
+  if (mark === 'crit' || mark === 'warn' || mark === 'busy') return mark;
+  if (isWrong) return 'attention';
+  if (reading !== null || readingConsumers !== null) return 'loading';
+  return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
+}
+
+function allUp(t: Translate, { servers, streams }: Summary): string {
+  return t(streams === 0 ? 'overview:sentence.serversUp' : 'overview:sentence.allUp', { servers, streams });
+}
+
+/** Problems that the summary does not count, such as a full stream or disk, are only known from the findings. */
+function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly string[] {
+  const { summary, findings } = input;
+  const wrong = [
+    ...notRespondingSentences(t, input),
+    ...stopped(t, summary),
+    ...metaGroups(t, input),
+    ...waiting(t, summary),
+  ];
+  const count = findings.filter(({ phase }) => phase === 'open').length;
+  return wrong.length === 0 && count > 0 ? [t('overview:sentence.problems', { count })] : wrong;
+}
+
+/** What is wrong stands first, as far as two lines of a screen hold it. */
+const maxHeadSentences = 3;
+
+function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadlineInput): readonly string[] {
+  const fell = summary.silent.filter(({ since }) => since !== null);
+  const unheard = summary.silent.flatMap(({ server, since }) => (since === null ? [server] : []));
+  const never = [...unheard, ...summary.unnamedPeers];
+  const { leaving } = summary;
+  const longest = fell[0]?.since ?? now;
+  const age = formatAge(Math.max(now - longest, 0));
+  const servers = listed(fell.map(({ server }) => server));
+  const silent = fell.length === 1 ? 'overview:sentence.silent' : 'overview:sentence.silentSeveral';
+  return [
+    ...(fell.length === 0 ? [] : [t(silent, { servers, age })]),
+    ...(leaving.length === 0
+      ? []
+      : [t('overview:sentence.leaving', { count: leaving.length, servers: listed(leaving) })]),
+    ...(never.length === 0 ? [] : [t('overview:sentence.neverHeard', { count: never.length, servers: listed(never) })]),
+  ];
+}
+
+function isAnyLost({
+  silent,
+  unnamedPeers: strangers,
+  leaving,
+}: Pick<Summary, 'silent' | 'unnamedPeers' | 'leaving'>): boolean {
+  return silent.length + strangers.length + leaving.length > 0;
+}
+
+function stopped(t: Translate, summary: Summary): readonly string[] {
+  const { unreachable, noQuorum, leaderless, silent } = summary;
+  const server = literal(silent[0]?.server ?? '');
+  return [
+    ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable, server })]),
+    ...(noQuorum === 0 ? [] : [t('overview:sentence.noQuorum', { count: noQuorum })]),
+    ...(leaderless === 0 ? [] : [t('overview:sentence.leaderless', { count: leaderless })]),
+  ];
+}
+
+/** One server never holds two copies of a stream: with one server silent, all copies there are the only copy. */
+function whereUnreachable({ unreachable, stranded, silent }: Summary): 'onlyThere' | 'allThere' | 'gone' {
+  if (stranded < unreachable || silent.length === 0) return 'gone';
+  return silent.length === 1 ? 'onlyThere' : 'allThere';
+}
+
+function waiting(t: Translate, { electing }: Summary): readonly string[] {
+  return electing === 0 ? [] : [t('overview:sentence.electing', { count: electing })];
+}
+
+function metaGroups(t: Translate, { metas, summary }: OverviewHeadlineInput): readonly string[] {
+  if (metas.length === 0 && summary.alone.length === 0) return [t('overview:sentence.metaNone')];
+  return metas.flatMap(({ domain, leadership: { kind }, quorum: { have, need, of } }) => {
+    if (kind === 'led') return [];
+    const group = metas.length === 1 ? 'only' : domain === '' ? 'plain' : 'domain';
+    return [t(`overview:sentence.meta.${group}.${kind}`, { domain: literal(domain), have: have ?? 0, need, of })];
+  });
+}
+
+function beingRead(t: Translate, { reading, readingConsumers }: Summary): readonly string[] {
+  const shareOf = ({ read, of }: LoadProgress) => ({ share: formatShare(of === 0 ? 0 : read / of) });
+  if (reading !== null) return [t('overview:sentence.reading', shareOf(reading))];
+  return readingConsumers === null ? [] : [t('overview:sentence.readingConsumers', shareOf(readingConsumers))];
+}
+
+function survival(t: Translate, summary: Summary): readonly string[] {
+  const { streams, unseenAccounts, single } = summary;
+  if (streams === 0) return [t(unseenAccounts.length > 0 ? 'overview:sentence.noneKnown' : 'overview:sentence.none')];
+  const r1Streams = single.reduce((sum, entry) => sum + entry.streams, 0);
+  const servers = counted(single.map((entry) => [entry.server, entry.streams]));
+  return [
+    ...surviving(t, summary),
+    ...(r1Streams === 0 ? [] : [t('overview:sentence.single', { count: r1Streams, servers })]),
+  ];
+}
+
+/** Of the replicated streams whose quorum is known: how many would keep it. */
+function surviving(t: Translate, { replicated, uncertain, surviveOne, ...summary }: Summary): readonly string[] {
+  const known = replicated - uncertain;
+  if (known === 0) return [];
+  const count = surviveOne;
+  const all = uncertain === 0;
+  if (count === 0) return [t(`overview:sentence.survive.${all ? 'none' : 'noneKnown'}`, { count: known })];
+  const failure = isAnyLost(summary) ? 'further' : 'first';
+  const share = count === replicated ? 'all' : all ? 'some' : 'known';
+  return [t(`overview:sentence.survive.${failure}.${share}`, { count, known })];
+}
+
+function nextLoss(t: Translate, { nextLoss: losses, ...summary }: Summary): readonly string[] {
+  const [worst] = losses;
+  if (worst === undefined) return [];
+  const also = isAnyLost(summary);
+  if (losses.every(({ stops }) => stops === worst.stops)) {
+    const names = losses.map(({ server }) => server);
+    const servers = listed(names, 'or');
+    return [t(also ? 'overview:sentence.nextLossAlso' : 'overview:sentence.nextLoss', { count: worst.stops, servers })];
+  }
+  const servers = counted(losses.map(({ server, stops }) => [server, stops]));
+  return [t(also ? 'overview:sentence.nextLossesAlso' : 'overview:sentence.nextLosses', { servers })];
+}
+
+function metaNextLoss(t: Translate, { summary, metas }: OverviewHeadlineInput): readonly string[] {
+  if (summary.metaNextLoss.length === 0) return [];
+  const key = metas.length > 1 ? 'overview:sentence.metaNextOfSeveral' : 'overview:sentence.metaNext';
+  return [t(key, { servers: listed(summary.metaNextLoss, 'or') })];
+}
+
+function notKnown(t: Translate, { unknownServers: unheard, unknown }: Summary): readonly string[] {
+  return [
+    ...(unheard.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unheard) })]),
+    ...(unknown === 0 ? [] : [t('overview:sentence.unknown', { count: unknown })]),
+  ];
+}
+
+function unseen(t: Translate, { summary, accounts }: OverviewHeadlineInput): readonly string[] {
+  if (summary.unseenAccounts.length === 0) return [];
+  const names = summary.unseenAccounts.map((id) => accounts.find((account) => account.id === id)?.name ?? id);
+  const key =
+    summary.silent.length + summary.unnamedPeers.length > 0 ? 'overview:sentence.unseen' : 'overview:sentence.unsure';
+  return [t(key, { accounts: listed(names) })];
+}
+
+/** Names are written out as long as a sentence can hold them. */
+const maxNamesShown = 5;
+
+/** Names as `n1, n2 and n3`. */
+function listed(names: readonly string[], kind: ListKind = 'and'): string {
+  return abridged(names.map(literal), kind);
+}
+
+/** Numbers of each server as `n1: 3, n4: 5`. */
+function counted(entries: readonly (readonly [string, number])[]): string {
+  return abridged(
+    entries.map(([server, count]) => withLabel(literal(server), formatNumber(count))),
+    'comma',
+  );
+}
+
+/** A long list ends with the number of items left out: `a, b, c and d (+2)`. */
+function abridged(items: readonly string[], kind: ListKind): string {
+  if (items.length <= maxNamesShown) return formatList(items, kind);
+  const shown = items.slice(0, maxNamesShown - 1);
+  return `${formatList(shown, kind)} (+${formatNumber(items.length - shown.length)})`;
+}

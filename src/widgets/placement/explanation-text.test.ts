@@ -1,0 +1,121 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { serverName } from '../../domain/base/ids';
+import { placementContext } from '../../domain/cluster/placement/constraints';
+import { explain } from '../../domain/cluster/placement/explain';
+import { placementRow } from '../../domain/cluster/placement/row';
+import type { ReportedStreamConfig } from '../../domain/replies/jsz';
+import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
+import { englishTranslator } from '../../testing/words';
+import type { Translate } from '../../ui/translate';
+import { describePlacementCell } from './explanation-text';
+
+let t: Translate;
+beforeAll(async () => {
+  t = await englishTranslator();
+});
+
+const model = oneStream(['n1', 'n2', 'n3']);
+
+/** What is said of a stream on n1, n2 and n3, at one of n1 to n5. */
+function said(
+  server: string,
+  config: Partial<ReportedStreamConfig> = {},
+  changes: Readonly<Record<string, ServerChange>> = {},
+): string {
+  const context = placementContext(serversWith(model, changes));
+  const row = placementRow(theStream(model, config), new Set());
+  return describePlacementCell(t, explain(row, serverName(server), context), context).join('\n');
+}
+
+describe('the sentence of a copy', () => {
+  it('says that nothing in particular was asked', () => {
+    expect(said('n1')).toBe(
+      'The stream has no placement constraints: any JetStream server in cluster C1 can hold a replica.\nOther eligible servers: n4 and n5.',
+    );
+  });
+
+  it('names the cluster and the tags that were asked for', () => {
+    const tags = { tags: ['ssd', 'az:a'] };
+    expect(said('n1', { placementCluster: 'C1', placementTags: ['ssd', '!hdd'] }, { n1: tags })).toBe(
+      'Matches the stream’s placement: in cluster C1 · has tag ssd · does not have tag hdd\nNo other server is eligible to take over this replica.',
+    );
+  });
+
+  it('says when it would not be placed there now', () => {
+    expect(said('n1', { placementTags: ['gpu'] })).toContain('Would not be placed here now: missing tag gpu');
+  });
+
+  it('counts the eligible servers that do not fit into the sentence', () => {
+    const context = placementContext(serversWith(model, {}));
+    const explanation = explain(placementRow(theStream(model, {}), new Set()), serverName('n1'), context);
+    const candidates = ['a', 'b', 'c', 'd', 'e', 'f'].map(serverName);
+    expect(describePlacementCell(t, { ...explanation, candidates }, context)).toContain(
+      'Other eligible servers: a, b, c, d and 2 more.',
+    );
+  });
+
+  it('names the unique tag', () => {
+    const zones = Object.fromEntries(
+      ['n1', 'n2', 'n3', 'n4', 'n5'].map((name, index) => [
+        name,
+        { tags: [`az:${String(index)}`], totals: { uniqueTag: 'az:' } },
+      ]),
+    );
+    expect(said('n1', {}, zones)).toContain('No other replica is in az:0, as unique_tag requires.');
+  });
+});
+
+describe('the sentence of an empty cell', () => {
+  it('says that the server could hold a copy, and who would come first', () => {
+    const totals = (haAssets: number) => ({
+      totals: { haAssets, maxStorage: 2 ** 30, storage: 0, reservedStorage: 0 },
+    });
+    const changes = { n4: totals(3), n5: totals(30) };
+    expect(said('n4', {}, changes)).toBe(
+      'n4 is eligible for a replica and has 1.00 GiB free.\nThe stream already has its 3 replicas on other servers.\nThis server is the preferred candidate.',
+    );
+    expect(said('n5', {}, changes)).toContain('n4 is preferred because it has fewer HA assets (3 versus 30).');
+  });
+
+  const obstacles: readonly (readonly [string, Partial<ReportedStreamConfig>, ServerChange, string])[] = [
+    ['another cluster', {}, { cluster: 'C2' }, 'in cluster C2 instead of C1'],
+    ['silence', {}, { presence: { kind: 'neverHeard' } }, 'not responding'],
+    ['no word', {}, { presence: { kind: 'unknown' } }, 'server state unknown'],
+    ['no JetStream', {}, { jetstream: false }, 'JetStream is disabled'],
+    ['a tag that keeps copies away', {}, { tags: ['!jetstream'] }, 'tag !jetstream blocks new replicas'],
+    ['a tag it lacks', { placementTags: ['gpu'] }, {}, 'missing tag gpu'],
+    ['a tag it should not have', { placementTags: ['!hdd'] }, { tags: ['hdd'] }, 'has excluded tag hdd'],
+    [
+      'no room',
+      { maxBytes: 2 ** 20 },
+      { totals: { maxStorage: 2 ** 10, storage: 0, reservedStorage: 0 } },
+      '1.00 KiB free but the stream may need 1.00 MiB',
+    ],
+    ['no membership', {}, { metaRole: 'notMember' }, 'not a peer of the meta group'],
+  ];
+  for (const [what, config, change, words] of obstacles)
+    it(`says what stands in the way: ${what}`, () => {
+      const text = said('n4', config, { n4: change });
+      expect(text).toMatch(/^No replica on n4: /);
+      expect(text).toContain(words);
+    });
+
+  it('says which copy has its zone', () => {
+    const zone = (name: string) => ({ tags: [name], totals: { uniqueTag: 'az:' } });
+    const changes = { n1: zone('az:a'), n2: zone('az:b'), n3: zone('az:c'), n4: zone('az:a'), n5: zone('az:d') };
+    expect(said('n4', {}, changes)).toContain(
+      'az:a already has a replica on n1 (this server could only replace that one)',
+    );
+  });
+
+  it('of a server that nobody knows says so', () => {
+    expect(said('n9')).toBe('Server n9 is unknown.');
+  });
+});
+
+it('names of a cluster are written as they are, and cannot pass for other words', () => {
+  const text = said('n1', { placementCluster: '<b>C1</b>\u202e', placementTags: ['{{server}}', '$t(model:crown)'] });
+  expect(text).toContain('<b>C1</b>\\u202e');
+  expect(text).toContain('{{server}}');
+  expect(text).toContain('$t(model:crown)');
+});

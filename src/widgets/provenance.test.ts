@@ -1,0 +1,29 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { englishTranslator } from '../testing/words';
+import type { Translate } from '../ui/translate';
+import { provenanceLabel } from './provenance';
+
+let t: Translate;
+beforeAll(async () => {
+  t = await englishTranslator();
+});
+const at = new Date(2026, 10, 21, 1, 3, 46, 912).getTime();
+
+describe('where a number is from', () => {
+  it('is the server that said it, and when', () => {
+    expect(provenanceLabel(t, { by: 'n2', at })).toBe('reported by n2 at 01:03:46');
+    expect(provenanceLabel(t, { by: '', at })).toBe('reported at 01:03:46');
+  });
+
+  it('says that a number is only the last known one, with its day', () => {
+    expect(provenanceLabel(t, { by: 'n2', at, isStale: true })).toBe(
+      'last known value, reported by n2 at 2026-11-21 01:03:46',
+    );
+    expect(provenanceLabel(t, { by: '', at, isStale: true })).toBe('last known value, reported at 2026-11-21 01:03:46');
+  });
+
+  it('is nothing where nobody ever said it, and a hostile name literal', () => {
+    expect(provenanceLabel(t, { by: 'n2', at: null })).toBe('');
+    expect(provenanceLabel(t, { by: 'a\u202Eb', at })).toContain('a\\u202eb');
+  });
+});

@@ -1,0 +1,213 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { at, peerOf } from '../../testing/builders';
+import { aLane, aPosition, aRaftLog, type LaneSpec } from '../../testing/lanes';
+import { englishTranslator } from '../../testing/words';
+import { formatClock } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { laneAttributes } from './lane-attributes';
+import {
+  describeCatchUpProgress,
+  describeEntriesLag,
+  describeMessagesLag,
+  describeRaftFlags,
+  describeRaftQueues,
+  gapMark,
+  laneName,
+  raftStateLabel,
+  summariseRaftLog,
+} from './lane-text';
+
+let t: Translate;
+beforeAll(async () => {
+  t = await englishTranslator();
+});
+
+const asOf = at(0);
+const time = formatClock(asOf);
+const leader = aLane('n1', { role: 'leader', entries: { kind: 'leader' }, messages: { kind: 'leader' } });
+const silent = (messages: LaneSpec['messages']) =>
+  aLane('n3', {
+    presence: { kind: 'silent', since: asOf, missed: 3, announced: null },
+    mark: 'unknown',
+    ...(messages ? { messages } : {}),
+  });
+const behind = (messages: number, change: LaneSpec = {}) =>
+  aLane('n2', { messages: { kind: 'exact', messages, within: 0 }, mark: 'busy', ...change });
+const summary = (...lanes: Parameters<typeof aRaftLog>[0]) => summariseRaftLog(t, aRaftLog([leader, ...lanes]));
+
+describe('the words of a gap', () => {
+  it('name entries and messages, and say no number where there is none', () => {
+    expect([1, 1_070, 2n ** 60n].map((entries) => describeEntriesLag(t, { kind: 'exact', entries }))).toEqual([
+      '1 entry behind',
+      '1,070 entries behind',
+      '1,152,921,504,606,846,976 entries behind',
+    ]);
+    expect(describeMessagesLag(t, { kind: 'exact', messages: 1, within: 0 })).toBe('1 message behind');
+    expect([
+      describeEntriesLag(t, { kind: 'exact', entries: 0 }),
+      describeMessagesLag(t, { kind: 'exact', messages: 0, within: 9 }),
+    ]).toEqual(['in sync', 'in sync']);
+    expect([describeEntriesLag(t, { kind: 'leader' }), describeMessagesLag(t, { kind: 'leader' })]).toEqual([
+      'leader',
+      'leader',
+    ]);
+  });
+
+  it('give a silent copy a bound and the time it is from, and never 0', () => {
+    expect(describeEntriesLag(t, { kind: 'atMost', entries: 104, asOf })).toBe(
+      `up to 104 entries behind (last reported ${time})`,
+    );
+    expect(describeMessagesLag(t, { kind: 'atMost', messages: 2_093, asOf })).toBe(
+      `up to 2,093 messages behind (last reported ${time})`,
+    );
+    expect(describeMessagesLag(t, { kind: 'unwritten', asOf })).toBe(`no new messages on the leader since ${time}`);
+  });
+
+  it('say why nothing can be said', () => {
+    for (const why of ['noLeader', 'noWord', 'otherLeadership'] as const) {
+      expect(describeEntriesLag(t, { kind: 'unknown', why })).toBe(describeMessagesLag(t, { kind: 'unknown', why }));
+      expect(describeEntriesLag(t, { kind: 'unknown', why })).not.toMatch(/\d/);
+    }
+  });
+});
+
+describe('the words of progress', () => {
+  it('tell pace, share and time left of a copy that gains', () => {
+    const lane = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
+    expect(describeCatchUpProgress(t, lane)).toBe('catching up at 200 /s (60% done, 2.0 s left)');
+    expect(gapMark(lane)).toBe('busy');
+  });
+
+  it('say that one does not gain, stores nothing, or that it is not known yet', () => {
+    expect(describeCatchUpProgress(t, behind(400, { trend: 'losing' }))).toBe('not catching up');
+    expect(describeCatchUpProgress(t, behind(400, { trend: 'still' }))).toBe('not storing messages');
+    expect(describeCatchUpProgress(t, behind(400))).toBe('catch-up rate still unknown');
+    expect([gapMark(behind(400, { trend: 'losing' })), gapMark(behind(400))]).toEqual(['warn', 'busy']);
+  });
+
+  it('are none for a copy that is even, leads, or does not answer', () => {
+    expect(
+      [behind(0), leader, silent({ kind: 'atMost', messages: 5, asOf })].map((lane) =>
+        describeCatchUpProgress(t, lane),
+      ),
+    ).toEqual(['', '', '']);
+  });
+});
+
+describe('the mark of a lane', () => {
+  it('is well only where the copy answers and has all, or less than a second of writes is under way', () => {
+    expect([leader, aLane('n2'), behind(3, { mark: 'ok', trend: 'losing' })].map(gapMark)).toEqual(['ok', 'ok', 'ok']);
+  });
+
+  it('is busy while entries are missing that carry no messages', () => {
+    expect(gapMark(aLane('n2', { entries: { kind: 'exact', entries: 9 }, mark: 'busy' }))).toBe('busy');
+  });
+
+  it('is unknown for every copy that does not say where it is now', () => {
+    const unknown = { kind: 'unknown', why: 'noWord' } as const;
+    expect(
+      [{ kind: 'atMost', messages: 5, asOf } as const, { kind: 'unwritten', asOf } as const, unknown].map((messages) =>
+        gapMark(silent(messages)),
+      ),
+    ).toEqual(['unknown', 'unknown', 'unknown']);
+  });
+});
+
+describe('the sentence above the lanes', () => {
+  it('says that all is even, or nearly', () => {
+    expect(summary(aLane('n2'))).toEqual({ mark: 'ok', text: 'All replicas are in sync.' });
+    expect(summary(behind(3, { mark: 'ok' })).text).toBe('No replica is more than one second of writes behind.');
+  });
+
+  it('names the copy that is worst off, and counts the others', () => {
+    const gaining = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
+    expect(summary(gaining, silent({ kind: 'atMost', messages: 2_093, asOf }))).toEqual({
+      mark: 'unknown',
+      text: `n3 is not responding. Its replica is up to 2,093 messages behind (last reported ${time}). 1 other replica is behind or has unknown lag.`,
+    });
+    expect(summary(gaining, { ...gaining, trend: 'losing', catchUp: null, server: leader.server })).toEqual({
+      mark: 'warn',
+      text: 'n1 is 400 messages behind and not catching up. 1 other replica is behind or has unknown lag.',
+    });
+    expect(summary(gaining).text).toBe('n2 is 400 messages behind and catching up at 200 /s (60% done, 2.0 s left).');
+  });
+
+  it('tells of two that are alike the one that is further behind', () => {
+    expect(summary(behind(4), { ...behind(900), server: leader.server }).text).toMatch(/^n1 is 900 /);
+  });
+
+  it('tells of entries where no message is missing', () => {
+    expect(summary(aLane('n2', { entries: { kind: 'exact', entries: 9 }, mark: 'busy' })).text).toBe(
+      'n2 is 9 entries behind.',
+    );
+  });
+
+  it('tells of a copy that answers, but not where it is', () => {
+    const late = aLane('n2', { messages: { kind: 'atMost', messages: 5, asOf } });
+    expect(summary(late).text).toBe(
+      `n2 has not reported its current position. Its replica is up to 5 messages behind (last reported ${time}).`,
+    );
+    const other = aLane('n2', { messages: { kind: 'unknown', why: 'otherLeadership' } });
+    expect(summary(other).text).toBe('The lag of n2 is unknown: it last reported under a different leader.');
+  });
+
+  it('has a complete sentence for every other kind of lag', () => {
+    const lanes = [
+      behind(1, { trend: 'still' }),
+      behind(2),
+      silent({ kind: 'unwritten', asOf }),
+      silent({ kind: 'unknown', why: 'noWord' }),
+    ];
+    expect(lanes.map((lane) => summary(lane).text)).toEqual([
+      'n2 is 1 message behind and not storing messages.',
+      'n2 is 2 messages behind. Its catch-up rate is still unknown.',
+      `n3 is not responding. The leader has stored no messages since ${time}.`,
+      'n3 is not responding. The lag of n3 is unknown.',
+    ]);
+  });
+
+  it('says nothing of anybody while nobody leads', () => {
+    const none = { kind: 'unknown', why: 'noLeader' } as const;
+    expect(summariseRaftLog(t, aRaftLog([aLane('n2', { messages: none })]))).toEqual({
+      mark: 'unknown',
+      text: 'No leader: lag cannot be calculated.',
+    });
+  });
+});
+
+describe('what a lane says besides', () => {
+  it('are the queues that hold something, and what is out of the ordinary', () => {
+    const raft = aPosition({
+      queues: { apply: 1_200, proposals: 0, entries: 4, responses: 0 },
+      paused: true,
+      walError: true,
+    });
+    expect(describeRaftQueues(t, raft)).toEqual(['apply queue 1,200', 'entry queue 4']);
+    expect(describeRaftFlags(t, raft)).toEqual(['paused', 'log write error']);
+    expect([describeRaftQueues(t, aPosition()), describeRaftFlags(t, aPosition())]).toEqual([[], []]);
+    expect([raftStateLabel(t, aPosition()), raftStateLabel(t, aPosition({ state: null }))]).toEqual([
+      'follower',
+      'state unknown',
+    ]);
+  });
+
+  it('is its name, made literal, or its peer', () => {
+    expect(laneName(aLane('n\u202e1'))).toBe('n\\u202e1');
+    expect(laneName({ ...aLane('n1'), server: null })).toBe(peerOf('n1'));
+  });
+
+  it('can be read by a program: numbers that are not known are missing, never 0', () => {
+    expect(laneAttributes(behind(400, { entries: { kind: 'exact', entries: 9 } }))).toMatchObject({
+      'data-entries': 'exact',
+      'data-entries-behind': '9',
+      'data-messages-behind': '400',
+      'data-applied': '1000',
+      'data-last-seq': '500',
+      'data-state': 'busy',
+    });
+    const marks = laneAttributes({ ...silent({ kind: 'unwritten', asOf }), raft: null, state: null });
+    for (const name of ['entries', 'first', 'applied', 'committed', 'last', 'term', 'first-seq', 'last-seq'] as const)
+      if (name !== 'entries') expect(marks[`data-${name}`], name).toBeNull();
+    expect([marks['data-messages'], marks['data-messages-behind']]).toEqual(['unwritten', null]);
+  });
+});

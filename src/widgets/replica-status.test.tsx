@@ -1,0 +1,155 @@
+// @vitest-environment jsdom
+import { cleanup, render } from '@testing-library/react';
+import i18next from 'i18next';
+import type { ReactNode } from 'react';
+import { I18nextProvider, initReactI18next } from 'react-i18next';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { english } from '../app/i18n/catalogues';
+import { localMs } from '../domain/base/time';
+import type { Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
+import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
+import type { StoreStatus } from '../domain/cluster/raft/store-status';
+import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from './replica-status';
+
+const words = i18next.createInstance();
+const now = new Date(2026, 10, 21, 1, 4, 0).getTime();
+
+beforeAll(async () => {
+  vi.useFakeTimers({ toFake: ['Date'], now });
+  await words
+    .use(initReactI18next)
+    .init({ lng: 'en', resources: { en: english }, interpolation: { escapeValue: false } });
+});
+afterEach(cleanup);
+
+/** The mark and the words, as `busy: 158 entries behind`. */
+function seen(lamp: ReactNode): string {
+  const { container } = render(<I18nextProvider i18n={words}>{lamp}</I18nextProvider>);
+  const mark = container.querySelector('[data-mark]')?.getAttribute('data-mark');
+  const text = `${mark ?? 'no mark'}: ${container.textContent}`;
+  cleanup();
+  return text;
+}
+
+const answering: Presence = { kind: 'answering' };
+const silent: Presence = { kind: 'silent', since: localMs(now - 14_000), missed: 7, announced: null };
+const contact = (lamp: ContactStatus, presence: Presence = answering) =>
+  seen(<ContactIndicator lamp={lamp} presence={presence} />);
+const log = (lamp: LogStatus) => seen(<RaftLogIndicator lamp={lamp} />);
+const state = {
+  messages: 328_917,
+  bytes: 1,
+  firstSeq: 1,
+  firstTime: null,
+  lastSeq: 328_917,
+  lastTime: null,
+  subjects: 1,
+  deleted: 0,
+  lost: 0,
+  consumers: 0,
+} as const;
+const store = (lamp: StoreStatus, presence: Presence = answering, own: ReplicaModel['state'] = state) =>
+  seen(<StreamDataIndicator copy={{ store: lamp, presence, state: own }} />);
+const asOf = localMs(now - 14_000);
+
+describe('the lamp of contact', () => {
+  it('says when the leader heard the copy', () => {
+    expect(contact({ kind: 'self' })).toBe('ok: responding');
+    expect(contact({ kind: 'fresh', age: 300 })).toBe('ok: seen 0.3 s ago');
+    expect(contact({ kind: 'late', age: 4_000 })).toBe('busy: seen 4.0 s ago');
+    expect(contact({ kind: 'lost', age: 14_000 })).toBe('warn: not seen for 14 s');
+    expect(contact({ kind: 'unknown' })).toBe('unknown: unknown');
+  });
+
+  it('is silent for a silent server, whatever its leader last heard', () => {
+    expect(contact({ kind: 'fresh', age: 300 }, silent)).toBe('unknown: not responding (14 s)');
+    expect(contact({ kind: 'self' }, { ...silent, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
+    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never seen');
+    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'unknown' })).toBe('unknown: unknown');
+  });
+
+  it('gives a duration for lame duck mode only where its start is known', () => {
+    const self = { kind: 'self' } as const;
+    expect(contact(self, { kind: 'answering', leaving: { since: asOf } })).toBe('busy: lame duck mode (14 s)');
+    expect(contact(self, { kind: 'answering', leaving: { since: null } })).toBe('busy: responding, offline to peers');
+    expect(contact(self, { ...silent, announced: 'lameduck' })).toBe('unknown: lame duck, no response (14 s)');
+  });
+
+  it('warns of silence, but not of a server that our own connection cannot ask', () => {
+    const ink = (presence: Presence) => {
+      const { container } = render(
+        <I18nextProvider i18n={words}>
+          <ContactIndicator lamp={{ kind: 'self' }} presence={presence} />
+        </I18nextProvider>,
+      );
+      return /text-\w+-ink/.exec(container.innerHTML)?.[0];
+    };
+    expect(ink(silent)).toBe('text-warn-ink');
+    expect(ink({ kind: 'neverHeard' })).toBe('text-warn-ink');
+    expect(ink({ kind: 'unknown' })).toBe('text-unknown-ink');
+  });
+});
+
+describe('the lamp of the log', () => {
+  it('counts entries, never messages', () => {
+    expect(log({ kind: 'leader' })).toBe('ok: leader');
+    expect(log({ kind: 'even' })).toBe('ok: in sync');
+    expect(log({ kind: 'behind', entries: 1, lasting: true })).toBe('busy: 1 entry behind');
+    expect(log({ kind: 'behind', entries: 1_204, lasting: true })).toBe('busy: 1,204 entries behind');
+    expect(log({ kind: 'behind', entries: 18446744073709551615n, lasting: true })).toBe(
+      'busy: 18,446,744,073,709,551,615 entries behind',
+    );
+  });
+
+  it('of a silent copy is unknown, with the last number as the last', () => {
+    expect(log({ kind: 'unknown', lastEntries: 1_070 })).toBe('unknown: 1,070 entries behind when last seen');
+    expect(log({ kind: 'unknown', lastEntries: 1 })).toBe('unknown: 1 entry behind when last seen');
+    expect(log({ kind: 'unknown', lastEntries: null })).toBe('unknown: unknown');
+  });
+});
+
+describe('the lamp of the store', () => {
+  it('counts messages, never entries', () => {
+    expect(store({ kind: 'leader' })).toBe('ok: 328,917 messages');
+    expect(store({ kind: 'complete' })).toBe('ok: in sync');
+    expect(store({ kind: 'behind', messages: 1, catchUp: null })).toBe('busy: 1 message behind');
+    expect(store({ kind: 'behind', messages: 1_204, catchUp: null })).toBe('busy: 1,204 messages behind');
+  });
+
+  it('says how far a catch-up is, and how long it takes where that is known', () => {
+    const catchUp = { share: 0.97, rate: 410, left: 3_000 };
+    expect(store({ kind: 'behind', messages: 1_204, catchUp })).toBe('busy: 1,204 messages behind · 97%, 3.0 s left');
+    expect(store({ kind: 'behind', messages: 1_204, catchUp: { ...catchUp, left: null } })).toBe(
+      'busy: 1,204 messages behind · 97%',
+    );
+  });
+
+  it('of a silent copy is a bound with the time it is from, never a fact', () => {
+    expect(store({ kind: 'atMost', messages: 16_317, asOf })).toBe(
+      'unknown: up to 16,317 messages behind (last seen 01:03:46)',
+    );
+    expect(store({ kind: 'atMost', messages: 1, asOf })).toBe('unknown: up to 1 message behind (last seen 01:03:46)');
+  });
+
+  it('of a copy that nobody can be held against says what it has, and is not called complete', () => {
+    expect(store({ kind: 'unknown' })).toBe('unknown: 328,917 messages, lag unknown');
+    expect(store({ kind: 'unknown' }, silent)).toBe('unknown: 328,917 messages when last seen');
+    expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last seen');
+    expect(store({ kind: 'unknown' }, silent, null)).toBe('unknown: unknown');
+  });
+});
+
+it('nothing that is not known is written as zero, as even or as complete', () => {
+  const unknown = [
+    contact({ kind: 'unknown' }),
+    contact({ kind: 'self' }, silent),
+    log({ kind: 'unknown', lastEntries: null }),
+    store({ kind: 'unknown' }),
+    store({ kind: 'unknown' }, silent, null),
+    store({ kind: 'atMost', messages: 5, asOf }),
+  ];
+  for (const text of unknown) {
+    expect(text).toMatch(/^unknown: /);
+    expect(text).not.toMatch(/: 0|in sync/);
+  }
+});

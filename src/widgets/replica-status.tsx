@@ -1,0 +1,117 @@
+import type { HealthMark, Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
+import { isInLameDuck, isInService } from '../domain/cluster/model/presence';
+import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
+import type { CatchUp } from '../domain/cluster/raft/store-status';
+import { formatClock, joinFacts } from '../ui/locale';
+import { Mark as MarkGlyph } from '../ui/mark';
+import { useTranslation, type Translate } from '../ui/translate';
+import { formatDuration, formatLastSeen, formatShare, unknownText } from './format';
+import { PresenceLabel, presenceTextClass } from './presence';
+import { Status } from './status';
+
+/** Lamp 1. A copy on a server that does not answer is silent, whatever its leader last heard. */
+export function ContactIndicator({
+  lamp: status,
+  presence,
+}: {
+  readonly lamp: ContactStatus;
+  readonly presence: Presence;
+}) {
+  const { t } = useTranslation();
+  if (!isInService(presence)) {
+    return (
+      <span className={`inline-flex items-center gap-1.5 ${presenceTextClass(presence)}`}>
+        <MarkGlyph tone={isInLameDuck(presence) ? 'busy' : 'unknown'} />
+        <span>
+          <PresenceLabel presence={presence} />
+        </span>
+      </span>
+    );
+  }
+  const age = 'age' in status ? formatLastSeen(status.age) : '';
+  return <Status mark={contactMark(status)} word={t(`model:contact.${status.kind}`, { age })} />;
+}
+
+function contactMark(status: ContactStatus): HealthMark {
+  switch (status.kind) {
+    case 'self':
+    case 'fresh':
+      return 'ok';
+    case 'late':
+      return 'busy';
+    case 'lost':
+      return 'warn';
+    case 'unknown':
+      return 'unknown';
+  }
+}
+
+/** Lamp 2: entries of the Raft log, never messages. */
+export function RaftLogIndicator({ lamp: status }: { readonly lamp: LogStatus }) {
+  const { t } = useTranslation();
+  switch (status.kind) {
+    case 'leader':
+      return <Status mark="ok" word={t('model:log.leader')} />;
+    case 'even':
+      return <Status mark="ok" word={t('model:log.even')} />;
+    case 'behind':
+      return (
+        <Status
+          mark={status.lasting ? 'busy' : 'ok'}
+          word={t(`model:log.${status.lasting ? 'behind' : 'onItsWay'}`, { count: status.entries })}
+        />
+      );
+    case 'unknown':
+      return (
+        <Status
+          mark="unknown"
+          word={
+            status.lastEntries === null ? t('model:log.unknown') : t('model:log.last', { count: status.lastEntries })
+          }
+        />
+      );
+  }
+}
+
+/**
+ * Lamp 3: messages, by the copy's own position, never entries. A silent copy is given a bound and the time it is from; a
+ * copy without a leader to be held against, what it has.
+ */
+export function StreamDataIndicator({
+  copy: replica,
+}: {
+  readonly copy: Pick<ReplicaModel, 'store' | 'state' | 'presence'>;
+}) {
+  const { t } = useTranslation();
+  const { store: status, state, presence } = replica;
+  switch (status.kind) {
+    case 'leader':
+      return (
+        <Status mark="ok" word={state === null ? unknownText : t('model:store.leader', { count: state.messages })} />
+      );
+    case 'complete':
+      return <Status mark="ok" word={t('model:store.complete')} />;
+    case 'behind': {
+      const behind = t('model:store.behind', { count: status.messages });
+      const progress = status.catchUp === null ? '' : progressText(t, status.catchUp);
+      return <Status mark="busy" word={joinFacts([behind, progress])} />;
+    }
+    case 'atMost':
+      return (
+        <Status
+          mark="unknown"
+          word={t('model:store.atMost', { count: status.messages, time: formatClock(status.asOf) })}
+        />
+      );
+    case 'unknown': {
+      if (state === null) return <Status mark="unknown" word={t('model:store.unknown')} />;
+      const when = presence.kind === 'answering' ? 'uncompared' : 'lastHeld';
+      return <Status mark="unknown" word={t(`model:store.${when}`, { count: state.messages })} />;
+    }
+  }
+}
+
+function progressText(t: Translate, { share, left }: CatchUp): string {
+  const done = formatShare(share);
+  return left === null ? done : t('model:store.catchUp', { share: done, left: formatDuration(left) });
+}

@@ -1,0 +1,29 @@
+import { clsx } from 'clsx';
+import type { ReplicaModel } from '../domain/cluster/model/cluster-model';
+import { Mark } from '../ui/mark';
+import { useTranslation } from '../ui/translate';
+import { Crown } from './crown';
+import { Name } from './name';
+
+/** All copies in one line: the leader first with its crown, each with its mark. */
+export function ReplicaSummary({ copies }: { readonly copies: readonly ReplicaModel[] }) {
+  const { t } = useTranslation();
+  const leaderFirst = copies.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
+  return (
+    // Long names give way to each other, the marks never do.
+    <span className="flex min-w-0 gap-2.5">
+      {leaderFirst.map((replica) => (
+        <span key={replica.server ?? replica.peer ?? ''} className="inline-flex min-w-4 items-center gap-1">
+          <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />
+          <Name
+            text={replica.server ?? replica.peer ?? '?'}
+            className={clsx('truncate', leads(replica) ? 'font-medium' : 'text-text-2')}
+          />
+          {replica.role === 'leader' && <Crown />}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+const leads = (replica: ReplicaModel) => replica.role === 'leader' || replica.role === 'single';
