@@ -27,8 +27,8 @@ import { existingStreams } from '../domain/config/stream/existing';
 import { messagesDeletedBy, oldestKept, type StoredData } from '../domain/config/stream/stored-data';
 import { readStreamConfig } from '../domain/config/stream/wire';
 import type { Result } from '../lib/result';
-import { messageHeadReply, type MessageTold } from '../wire/ops/message-head';
-import { matchingReply, streamToldReply, type StreamTold } from '../wire/ops/stream-told';
+import { messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
+import { matchingReply, streamInfoReply, type StreamInfoResponse } from '../wire/ops/stream-info';
 import { requestApi } from './account/api-request';
 import { consumerNotFound, requestConsumerInfo } from './account/consumer';
 import type { PipelineDeps } from './deps';
@@ -96,7 +96,7 @@ async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: str
 async function withExpiredCount(
   deps: PipelineDeps,
   place: StreamAddress,
-  { content, stored }: StreamTold,
+  { content, stored }: StreamInfoResponse,
   asked: string,
 ): Promise<StoredData> {
   const config = readRequestedConfig(asked, readStreamConfig).reading?.config;
@@ -164,8 +164,11 @@ async function contentOf(
   return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
 }
 
-function requestStreamInfo(deps: PipelineDeps, place: StreamAddress): Promise<Result<StreamTold, AccountQueryFailure>> {
-  return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
+function requestStreamInfo(
+  deps: PipelineDeps,
+  place: StreamAddress,
+): Promise<Result<StreamInfoResponse, AccountQueryFailure>> {
+  return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamInfoReply);
 }
 
 /** One message without its body, as `STREAM.MSG.GET` is asked for it. */
@@ -173,7 +176,7 @@ export function requestMessageHead(
   deps: PipelineDeps,
   place: StreamAddress,
   body: string,
-): Promise<Result<MessageTold, AccountQueryFailure>> {
+): Promise<Result<SequencedMessageHead, AccountQueryFailure>> {
   return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
 }
 

@@ -23,7 +23,7 @@ import {
   text,
   textOrNull,
   timeOrNull,
-  type Fields,
+  type ReplyFields,
 } from './decode';
 import { family } from './family';
 
@@ -81,22 +81,22 @@ const assetEvents: Readonly<Record<string, AssetEvent>> = {
 };
 
 /** Both ends of a pause have one type, and so have a backup that ended well and one that did not. */
-function assetEvent(kind: string, event: Fields): AssetEvent | null {
+function assetEvent(kind: string, event: ReplyFields): AssetEvent | null {
   if (kind === 'consumer_pause' && !field(event, 'paused', flag)) return 'consumerResumed';
   if (kind === 'snapshot_complete' && reasonOf(event) !== null) return 'backupFailed';
   return Object.hasOwn(assetEvents, kind) ? (assetEvents[kind] ?? null) : null;
 }
 
-function reasonOf(event: Fields): string | null {
+function reasonOf(event: ReplyFields): string | null {
   return optional(event, 'reason', textOrNull, null) ?? optional(event, 'error', textOrNull, null);
 }
 
-function server(event: Fields) {
+function server(event: ReplyFields) {
   return { server: field(event, 'server', named(serverName)) };
 }
 
 /** The account is missing in the actions, and in the consumers' advisories of 2.9. */
-function asset(event: Fields) {
+function asset(event: ReplyFields) {
   return {
     ...domainOf(event),
     account: optional(event, 'account', nameOrNull(accountId), null),
@@ -106,7 +106,7 @@ function asset(event: Fields) {
 }
 
 /** Left out for the nameless domain. */
-function domainOf(event: Fields): { readonly domain?: DomainName } {
+function domainOf(event: ReplyFields): { readonly domain?: DomainName } {
   const domain = optional(event, 'domain', nameOrNull(domainName), null);
   return domain === null ? {} : { domain };
 }
@@ -114,7 +114,7 @@ function domainOf(event: Fields): { readonly domain?: DomainName } {
 const actions = { create: 'created', modify: 'updated', delete: 'deleted' } as const;
 
 function action(value: unknown): (typeof actions)[keyof typeof actions] {
-  const word = oneOf('create', 'modify', 'delete')(value);
-  if (word === null) throw new Mismatch('not a known action');
-  return actions[word];
+  const knownAction = oneOf('create', 'modify', 'delete')(value);
+  if (knownAction === null) throw new Mismatch('not a known action');
+  return actions[knownAction];
 }

@@ -10,7 +10,7 @@ import { exactInteger, isMarked } from './json';
 export type Decoder<T> = (value: unknown) => T;
 
 /** An object of a reply, its fields not looked at yet. */
-export type Fields = Readonly<Record<string, unknown>>;
+export type ReplyFields = Readonly<Record<string, unknown>>;
 
 /** A value of the wrong shape, and where. Holds no part of the payload. */
 export class Mismatch extends Error {
@@ -37,12 +37,12 @@ function within(part: string, error: unknown): unknown {
   return error;
 }
 
-export function fields(value: unknown): Fields {
+export function fields(value: unknown): ReplyFields {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Mismatch('not an object');
-  return value as Fields;
+  return value as ReplyFields;
 }
 
-export function field<T>(from: Fields, name: string, decoder: Decoder<T>): T {
+export function field<T>(from: ReplyFields, name: string, decoder: Decoder<T>): T {
   try {
     return decoder(from[name]);
   } catch (error) {
@@ -51,7 +51,7 @@ export function field<T>(from: Fields, name: string, decoder: Decoder<T>): T {
 }
 
 /** For what some versions leave out: absent and `null` are the same to Go. */
-export function optional<T, U>(from: Fields, name: string, decoder: Decoder<T>, otherwise: U): T | U {
+export function optional<T, U>(from: ReplyFields, name: string, decoder: Decoder<T>, otherwise: U): T | U {
   const value = from[name];
   if (value === undefined || value === null) return otherwise;
   try {
@@ -62,7 +62,7 @@ export function optional<T, U>(from: Fields, name: string, decoder: Decoder<T>, 
 }
 
 /** Absent and `null` are an empty list, as Go writes one. */
-export function rows<T>(from: Fields, name: string, decoder: Decoder<T>): readonly T[] {
+export function rows<T>(from: ReplyFields, name: string, decoder: Decoder<T>): readonly T[] {
   const value = from[name];
   if (value === undefined || value === null) return none;
   try {
@@ -246,6 +246,6 @@ function copy(value: unknown, depth: number): unknown {
 }
 
 /** The fields that have no place of their own. */
-export function otherThan(known: ReadonlySet<string>, from: Fields): Fields {
+export function otherThan(known: ReadonlySet<string>, from: ReplyFields): ReplyFields {
   return fields(raw(Object.fromEntries(Object.entries(from).filter(([key]) => !known.has(key)))));
 }

@@ -10,7 +10,7 @@ import {
   optional,
   text,
   type Decoder,
-  type Fields,
+  type ReplyFields,
 } from './decode';
 import type { Decoded, Family, Refusal } from './decoded';
 import { parseJson } from './json';
@@ -23,7 +23,7 @@ export function family<T>(name: string, decoder: Decoder<T>): Family<T> {
 }
 
 /** Replies of a `$SYS.REQ` subject: `{server, data}`, or `{server, error}` which is a refusal. */
-export function systemFamily<T>(name: string, decoder: (data: Fields, server: ServerInfo) => T): Family<T> {
+export function systemFamily<T>(name: string, decoder: (data: ReplyFields, server: ServerInfo) => T): Family<T> {
   return refusable(name, (reply) => {
     const server = field(reply, 'server', serverInfo);
     return field(reply, 'data', (data) => decoder(fields(data), server));
@@ -31,12 +31,12 @@ export function systemFamily<T>(name: string, decoder: (data: Fields, server: Se
 }
 
 /** Replies of the JetStream API: the answer itself, or `{error: {code, err_code, description}}`. */
-export function apiFamily<T>(name: string, decoder: (reply: Fields) => T): Family<T> {
+export function apiFamily<T>(name: string, decoder: (reply: ReplyFields) => T): Family<T> {
   return refusable(name, decoder);
 }
 
 /** Replies that may be an error instead. */
-export function refusable<T>(name: string, decoder: (reply: Fields) => T): Family<T> {
+export function refusable<T>(name: string, decoder: (reply: ReplyFields) => T): Family<T> {
   const decode = (value: unknown): Decoded<T> =>
     attempt(name, value, () => {
       const reply = fields(value);

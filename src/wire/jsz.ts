@@ -14,7 +14,7 @@ import {
   rows,
   size,
   text,
-  type Fields,
+  type ReplyFields,
 } from './decode';
 import { systemFamily } from './family';
 import { metaFacts } from './raft';
@@ -41,7 +41,7 @@ export const accountJszReply = systemFamily<AccountJszReply>('ACCOUNT.JSZ', (dat
 }));
 
 /** Totals of the server; what a server with JetStream disabled leaves out is 0. */
-function totals(data: Fields): JszTotals {
+function totals(data: ReplyFields): JszTotals {
   const config = optional(data, 'config', fields, {});
   const api = optional(data, 'api', fields, {});
   const limits = optional(data, 'limits', fields, {});

@@ -7,7 +7,7 @@ import { healthzReply } from './healthz';
 import { jszReply } from './jsz';
 import { leafzReply } from './leafz';
 import { successReply } from './ops/change';
-import { contact, groupFacts, memberName, metaFacts, peerFacts } from './raft';
+import { contact, groupFacts, metaFacts, peerFacts, peerNameOrNull } from './raft';
 import { raftzReply } from './raftz';
 import { statszReply } from './statsz';
 import { streamNamesPage } from './stream-names';
@@ -32,9 +32,9 @@ describe('peers', () => {
   });
 
   it('without a known name have none, whatever text stands there', () => {
-    expect(memberName('Server name unknown at this time (peerID: abcd1234)')).toBeNull();
-    expect(memberName('')).toBeNull();
-    expect(memberName('n1')).toBe('n1');
+    expect(peerNameOrNull('Server name unknown at this time (peerID: abcd1234)')).toBeNull();
+    expect(peerNameOrNull('')).toBeNull();
+    expect(peerNameOrNull('n1')).toBe('n1');
   });
 
   it.each([

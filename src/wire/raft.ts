@@ -23,7 +23,7 @@ import {
 } from './decode';
 
 /** A member's name, or `null` for the text that servers put where they do not know it. */
-export const memberName: Decoder<ServerName | null> = (value) => {
+export const peerNameOrNull: Decoder<ServerName | null> = (value) => {
   if (value === '' || (typeof value === 'string' && value.startsWith('Server name unknown at this time'))) return null;
   return serverName(name(value));
 };
@@ -44,7 +44,7 @@ const entriesBehind: Decoder<Count> = counter;
 export function peerFacts(value: unknown): PeerFacts {
   const row = fields(value);
   return {
-    name: optional(row, 'name', memberName, null),
+    name: optional(row, 'name', peerNameOrNull, null),
     peer: field(row, 'peer', named(peerId)),
     current: optional(row, 'current', flag, false),
     offline: optional(row, 'offline', flag, false),
@@ -59,7 +59,7 @@ export function groupFacts(value: unknown): GroupFacts {
   const group = fields(value);
   return {
     cluster: optional(group, 'name', nameOrNull(clusterName), null),
-    leader: optional(group, 'leader', memberName, null),
+    leader: optional(group, 'leader', peerNameOrNull, null),
     replicas: rows(group, 'replicas', peerFacts),
     raftGroup: optional(group, 'raft_group', textOrNull, null),
     leaderSince: optional(group, 'leader_since', timeOrNull, null),
@@ -71,8 +71,8 @@ export function groupFacts(value: unknown): GroupFacts {
 function desiredFacts(value: unknown): DesiredFacts {
   const desired = fields(value);
   const status = optional(desired, 'status', desiredStatus, { status: null, description: null });
-  const members = rows(desired, 'replicas', (row) => field(fields(row), 'name', memberName));
-  return { replicas: members.filter((member) => member !== null), ...status };
+  const peerNames = rows(desired, 'replicas', (row) => field(fields(row), 'name', peerNameOrNull));
+  return { replicas: peerNames.filter((peerName) => peerName !== null), ...status };
 }
 
 function desiredStatus(value: unknown): Pick<DesiredFacts, 'status' | 'description'> {
@@ -91,7 +91,7 @@ export function metaFacts(value: unknown): MetaFacts {
   const groupSize = field(meta, 'cluster_size', size);
   if (groupSize > 1000) throw new Mismatch('cluster_size: not a number of servers');
   return {
-    leader: optional(meta, 'leader', memberName, null),
+    leader: optional(meta, 'leader', peerNameOrNull, null),
     peer: optional(meta, 'peer', nameOrNull(peerId), null),
     size: groupSize,
     replicas: optional(meta, 'replicas', list(peerFacts), null),

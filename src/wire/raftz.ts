@@ -17,7 +17,7 @@ import {
   timeOrNull,
 } from './decode';
 import { systemFamily } from './family';
-import { memberName } from './raft';
+import { peerNameOrNull } from './raft';
 
 /** `$SYS.REQ.SERVER.*.RAFTZ`, 2.10.26+: groups by account. An unknown account is an empty answer. */
 export const raftzReply = systemFamily<RaftzReply>('RAFTZ', (data, server) => ({
@@ -69,7 +69,7 @@ function raftPeer(peer: string, value: unknown): RaftPeer {
   const lastSeen = optional(facts, 'last_seen', text, null);
   return {
     peer: peerId(name(peer)),
-    name: optional(facts, 'name', memberName, null),
+    name: optional(facts, 'name', peerNameOrNull, null),
     known: optional(facts, 'known', flag, false),
     lastReplicated: optional(facts, 'last_replicated_index', counter, null),
     lastSeen: lastSeen === null ? null : durationText(lastSeen),

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Family } from './decoded';
-import { accountJszReply, jszReply } from './jsz';
 import { accountzReply } from './accountz';
 import { advisoryEvent } from './advisory';
 import { connzReply } from './connz';
+import type { Family } from './decoded';
 import { departureEvent } from './events';
-import { bytes, recordings, type Recording } from './fixtures/fixtures';
+import { bytes, recordings, type VersionFixture } from './fixtures/fixtures';
 import { gatewayzReply } from './gatewayz';
 import { healthzReply } from './healthz';
 import { idzReply } from './idz';
+import { accountJszReply, jszReply } from './jsz';
 import { leafzReply } from './leafz';
 import { successReply } from './ops/change';
 import { raftzReply } from './raftz';
@@ -18,7 +18,7 @@ import { apiInfoReply, streamNamesPage } from './stream-names';
 import { userInfoReply } from './user-info';
 import { varzReply } from './varz';
 
-const newest = recordings.find((recording) => recording.version === '2.15.1') as Recording;
+const newest = recordings.find((recording) => recording.version === '2.15.1') as VersionFixture;
 
 /** All values of the family, through the bytes; fails on anything that is not a value. */
 function all<T>(family: Family<T>, replies: readonly unknown[]): readonly T[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, serverName } from '../domain/base/ids';
 import { connzBody } from './connz-request';
-import { accountJszBody, jszBody, raftzBody, streamNamesBody, type JszOptions } from './requests';
+import { accountJszBody, jszBody, raftzBody, streamNamesBody, type JszRequestOptions } from './requests';
 
 describe('the body of a request', () => {
   it('is empty without options, which every version takes', () => {
@@ -31,7 +31,7 @@ describe('the body of a request', () => {
   });
 
   it('of JSZ never has a limit or an offset of its own, not even one that was smuggled in', () => {
-    const smuggled = { streams: true, limit: 5, offset: 5 } as JszOptions;
+    const smuggled = { streams: true, limit: 5, offset: 5 } as JszRequestOptions;
     expect(JSON.parse(jszBody(smuggled))).toEqual({ streams: true, limit: 100_000 });
     expect(JSON.parse(accountJszBody(smuggled))).toEqual({ streams: true });
   });

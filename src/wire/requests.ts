@@ -17,7 +17,7 @@ export interface ServerFilter {
  * Options of JSZ. It is never asked for a part of the accounts, which older servers (before 2.10.29) list in random order:
  * ask account by account instead.
  */
-export interface JszOptions extends ServerFilter {
+export interface JszRequestOptions extends ServerFilter {
   readonly accounts?: boolean;
   /** Implies `accounts`. */
   readonly streams?: boolean;
@@ -31,7 +31,7 @@ export interface JszOptions extends ServerFilter {
   readonly account?: AccountId;
 }
 
-export function jszBody(options: JszOptions = {}): string {
+export function jszBody(options: JszRequestOptions = {}): string {
   const { accounts, streams, consumers, config, raft, account } = options;
   const isList = account === undefined && [accounts, streams, consumers].includes(true);
   const limit = isList ? maxAccounts : undefined;
@@ -42,7 +42,9 @@ export function jszBody(options: JszOptions = {}): string {
 const maxAccounts = 100_000;
 
 /** Options of `$SYS.REQ.ACCOUNT.<acc>.JSZ`: the account is in the subject. */
-export function accountJszBody(options: Pick<JszOptions, 'streams' | 'consumers' | 'config' | 'raft'> = {}): string {
+export function accountJszBody(
+  options: Pick<JszRequestOptions, 'streams' | 'consumers' | 'config' | 'raft'> = {},
+): string {
   const { streams, consumers, config, raft } = options;
   return body({ streams, consumer: consumers, config, raft });
 }

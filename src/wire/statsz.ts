@@ -1,5 +1,5 @@
 import type { ServerLoad, StatszReply } from '../domain/replies/statsz';
-import { counter, decimal, field, fields, limit, optional, size, time, type Decoder, type Fields } from './decode';
+import { counter, decimal, field, fields, limit, optional, size, time, type Decoder, type ReplyFields } from './decode';
 import { refusable } from './family';
 import { metaFacts } from './raft';
 import { serverInfo } from './server';
@@ -20,7 +20,7 @@ export const statszReply = refusable<StatszReply>('STATSZ', (reply) => {
   });
 });
 
-function load(statsz: Fields): ServerLoad {
+function load(statsz: ReplyFields): ServerLoad {
   const sent = optional(statsz, 'sent', fields, {});
   const received = optional(statsz, 'received', fields, {});
   const fromClients = optional(statsz, 'received_from_clients', fields, null);

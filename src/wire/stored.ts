@@ -1,8 +1,8 @@
 import type { StoredData } from '../domain/config/stream/stored-data';
-import { counter, field, fields, optional, timeOrNull, type Fields } from './decode';
+import { counter, field, fields, optional, timeOrNull, type ReplyFields } from './decode';
 
 /** What a reply to `STREAM.INFO` says of the messages. */
-export function storedOf(reply: Fields): StoredData {
+export function storedOf(reply: ReplyFields): StoredData {
   const state = field(reply, 'state', fields);
   return {
     messages: field(state, 'messages', counter),

@@ -9,12 +9,12 @@ import {
   type ChosenFile,
 } from '../../domain/account/backup/backup';
 import { err, ok, type Result } from '../../lib/result';
-import { descriptionFamily, type Description } from '../../wire/ops/backup';
+import { descriptionFamily, type BackupDescription } from '../../wire/ops/backup';
 import { backupsAmong, partsOf } from './backup-folders';
 
 /** A backup as it was chosen, its description read. */
 export interface BackupFile {
-  readonly description: Description;
+  readonly description: BackupDescription;
   readonly data: Blob;
 }
 

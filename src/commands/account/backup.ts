@@ -17,7 +17,7 @@ import { err, ok, type Result } from '../../lib/result';
 import { receiveSnapshot, type SnapshotFault } from '../../transport/account-snapshot';
 import { isToken, subject as build, type Subject } from '../../transport/subject';
 import type { Transport } from '../../transport/transport';
-import { snapshotReply, type SnapshotBegun } from '../../wire/ops/backup';
+import { snapshotReply, type SnapshotResponse } from '../../wire/ops/backup';
 import type { PipelineDeps } from '../deps';
 import { failureOf, refusalOf } from './api-request';
 import type { JobStarter } from './jobs';
@@ -56,7 +56,7 @@ class Backup {
   readonly #parts: Blob[] = [];
   #part: Uint8Array<ArrayBuffer>[] = [];
   #partSize = 0;
-  #begun: SnapshotBegun | null = null;
+  #begun: SnapshotResponse | null = null;
   /** Why the answer was none. */
   #refusal: AccountQueryFailure | null = null;
 

@@ -3,7 +3,7 @@ import type { DeletedMap } from '../../domain/account/queries/messages';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
-import { deletedDetailsReply } from '../../wire/ops/stream-inside';
+import { deletedDetailsReply } from '../../wire/ops/stream-content';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 import { streamFacts } from './stream-facts';

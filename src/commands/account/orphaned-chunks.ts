@@ -16,7 +16,7 @@ import { err, ok, type Result } from '../../lib/result';
 import { chunksSubject } from '../../transport/account-objects';
 import { listEntries } from '../../transport/object-entries';
 import { objectInfo } from '../../wire/ops/object-info';
-import { storeSubjectsReply } from '../../wire/ops/stream-inside';
+import { storeSubjectsReply } from '../../wire/ops/stream-content';
 import { requestMessageHead } from '../asset-preflight';
 import type { PipelineDeps } from '../deps';
 import { serverTime } from '../preflight';
@@ -81,7 +81,7 @@ async function find(
   const body = JSON.stringify({ subjects_filter: chunksSubject(place.bucket, '*') });
   const there = await requestApi(deps, at, ['STREAM', 'INFO', at.name], body, storeSubjectsReply, listDeadline);
   if (!there.ok) return there;
-  const { subjects, total, created, isCopy } = there.value;
+  const { subjects, total, created, hasUpstream: isCopy } = there.value;
   // Nobody uploads into a copy: its pieces come with their old times, and the entries that name them later.
   if (subjects.length === 0 || isCopy) return ok({ old: [], young: [], isCut: false });
   const named = new Set<string>();

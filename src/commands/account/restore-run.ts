@@ -12,7 +12,7 @@ import { uploadRestoreData, type RestoreUploadFault } from '../../transport/acco
 import type { Transport } from '../../transport/transport';
 import { restoreReply } from '../../wire/ops/backup';
 import { streamReply } from '../../wire/ops/change';
-import { streamToldReply } from '../../wire/ops/stream-told';
+import { streamInfoReply } from '../../wire/ops/stream-info';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { serverTime } from '../preflight';
@@ -159,7 +159,7 @@ export class RestoreRun {
 
   async #found(): Promise<StreamTotals | null> {
     const place = streamPlace(this.#report.stream);
-    const info = await requestApi(this.deps, place, ['STREAM', 'INFO', place.name], '', streamToldReply);
+    const info = await requestApi(this.deps, place, ['STREAM', 'INFO', place.name], '', streamInfoReply);
     if (!info.ok) return null;
     const { messages, firstSeq, lastSeq, consumers } = info.value.content;
     return { messages, firstSeq, lastSeq, consumers, bytes: info.value.stored.bytes };

@@ -2,7 +2,7 @@ import type { StreamFacts } from '../../domain/account/queries/messages';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { StreamAddress } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
-import { streamFactsReply } from '../../wire/ops/stream-inside';
+import { streamFactsReply } from '../../wire/ops/stream-content';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 

@@ -11,7 +11,7 @@ import { streamPlace, type StreamAddress } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
-import { subjectsReply } from '../../wire/ops/stream-inside';
+import { subjectsReply } from '../../wire/ops/stream-content';
 import type { AccountConnections } from '../account-connections';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';

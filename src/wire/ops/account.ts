@@ -4,7 +4,7 @@ import { consumerName, streamName } from '../../domain/base/ids';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
 import type { AccountLimits, ExistingStream, Limits } from '../../domain/config/stream/context';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import { entries, field, fields, flag, limit, named, optional, rows, size, text, type Fields } from '../decode';
+import { entries, field, fields, flag, limit, named, optional, rows, size, text, type ReplyFields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
 
@@ -25,7 +25,7 @@ const listLimit = 256;
  * What has no server left is told by the meta leader and named in `missing` as well, what needs a newer server is in `missing`
  * and in `offline` (2.12+): https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L12434-L12483
  */
-function page<Item extends { readonly name: string }>(reply: Fields, items: readonly Item[]): Page<Item> {
+function page<Item extends { readonly name: string }>(reply: ReplyFields, items: readonly Item[]): Page<Item> {
   const named = new Set([
     ...rows(reply, 'missing', text),
     ...optional(
@@ -71,7 +71,7 @@ export const accountLimitsReply = apiFamily<Limits>('INFO', (reply) => {
 });
 
 /** Integers exact, as it came. */
-const wholeConfig = (value: unknown): Fields => fields(exact(fields(value)));
+const wholeConfig = (value: unknown): ReplyFields => fields(exact(fields(value)));
 
 function tierOf(name: string, value: unknown): readonly [number, AccountLimits] | null {
   const [, replicas] = /^R(\d{1,2})$/.exec(name) ?? [];
@@ -79,16 +79,16 @@ function tierOf(name: string, value: unknown): readonly [number, AccountLimits] 
 }
 
 function limitsOf(value: unknown): AccountLimits {
-  const told = fields(value);
-  const most = (name: string): Limit => optional(told, name, limit, 'unlimited');
+  const reported = fields(value);
+  const limitField = (name: string): Limit => optional(reported, name, limit, 'unlimited');
   return {
-    maxMemory: most('max_memory'),
-    maxStorage: most('max_storage'),
-    maxStreams: most('max_streams'),
-    maxConsumers: most('max_consumers'),
-    maxAckPending: most('max_ack_pending'),
-    memoryMaxStreamBytes: most('memory_max_stream_bytes'),
-    storageMaxStreamBytes: most('storage_max_stream_bytes'),
-    maxBytesRequired: optional(told, 'max_bytes_required', flag, false),
+    maxMemory: limitField('max_memory'),
+    maxStorage: limitField('max_storage'),
+    maxStreams: limitField('max_streams'),
+    maxConsumers: limitField('max_consumers'),
+    maxAckPending: limitField('max_ack_pending'),
+    memoryMaxStreamBytes: limitField('memory_max_stream_bytes'),
+    storageMaxStreamBytes: limitField('storage_max_stream_bytes'),
+    maxBytesRequired: optional(reported, 'max_bytes_required', flag, false),
   };
 }

@@ -3,7 +3,7 @@ import { bytes } from '../fixtures/fixtures';
 import { consumerInfoReply } from './consumer-info';
 import { messageHeadReply } from './message-head';
 import { streamDetailReply } from './stream-detail';
-import { matchingReply, streamToldReply } from './stream-told';
+import { matchingReply, streamInfoReply } from './stream-info';
 
 const state = '"messages":3,"bytes":90,"first_seq":5,"last_seq":9007199254740993,"num_deleted":2,"consumer_count":1';
 
@@ -11,7 +11,7 @@ describe('a stream as its leader tells it', () => {
   it('has its position, its protections and its configuration with each digit', () => {
     const long = 'x'.repeat(10_000);
     const text = `{"created":"2026-01-02T03:04:05.123456789Z","config":{"name":"S","num_replicas":3,"deny_delete":true,"max_bytes":9223372036854775807,"metadata":{"a":"${long}"}},"state":{${state}}}`;
-    const read = streamToldReply.read(bytes(text));
+    const read = streamInfoReply.read(bytes(text));
     expect(read).toMatchObject({
       ok: true,
       value: {
@@ -48,7 +48,7 @@ describe('a stream as its leader tells it', () => {
 
   it('is not read out of an error', () => {
     const error = '{"error":{"code":404,"err_code":10059,"description":"stream not found"}}';
-    for (const family of [streamToldReply, matchingReply, messageHeadReply, consumerInfoReply])
+    for (const family of [streamInfoReply, matchingReply, messageHeadReply, consumerInfoReply])
       expect(family.read(bytes(error))).toMatchObject({ error: { kind: 'refused', refusal: { errorCode: 10059 } } });
   });
 });

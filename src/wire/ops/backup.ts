@@ -1,28 +1,28 @@
 import type { BackupFacts } from '../../domain/account/backup/backup';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import { counter, field, fields, optional, size, text, timeOrNull, type Fields } from '../decode';
+import { counter, field, fields, optional, size, text, timeOrNull, type ReplyFields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily, family } from '../family';
 import { writeJson } from '../write-json';
 
 /** The first word of a server that is asked for a snapshot. */
-export interface SnapshotBegun {
+export interface SnapshotResponse {
   /** `backup.json`, as `nats stream backup` writes it: the configuration and the state, integers exact. */
   readonly description: string;
   readonly holding: StreamTotals;
 }
 
-export const snapshotReply = apiFamily<SnapshotBegun>('STREAM.SNAPSHOT', (reply) => {
+export const snapshotReply = apiFamily<SnapshotResponse>('STREAM.SNAPSHOT', (reply) => {
   const config = field(reply, 'config', fields);
   const state = field(reply, 'state', fields);
   return { description: writeJson({ config, state }), holding: holdingOf(state) };
 });
 
 /** What `backup.json` says. */
-export type Description = Omit<BackupFacts, 'format' | 'size'>;
+export type BackupDescription = Omit<BackupFacts, 'format' | 'size'>;
 
-export const descriptionFamily = family<Description>('backup.json', (value) => {
+export const descriptionFamily = family<BackupDescription>('backup.json', (value) => {
   const description = fields(value);
   const state = field(description, 'state', fields);
   const { config, unknown } = readStreamConfig(exact(field(description, 'config', fields)));
@@ -41,7 +41,7 @@ export const restoreReply = apiFamily<{ readonly deliverTo: string }>('STREAM.RE
   deliverTo: field(reply, 'deliver_subject', text),
 }));
 
-function holdingOf(state: Fields): StreamTotals {
+function holdingOf(state: ReplyFields): StreamTotals {
   return {
     messages: field(state, 'messages', counter),
     bytes: optional(state, 'bytes', counter, 0),

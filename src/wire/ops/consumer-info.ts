@@ -14,7 +14,7 @@ import {
   text,
   textOrNull,
   timeOrNull,
-  type Fields,
+  type ReplyFields,
 } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
@@ -25,15 +25,15 @@ export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', 
   return { facts: factsOf(reply, given), ...readConsumerConfig(exact(given)) };
 });
 
-function factsOf(reply: Fields, config: Fields): ConsumerFacts {
+function factsOf(reply: ReplyFields, config: ReplyFields): ConsumerFacts {
   const delivered = field(reply, 'delivered', fields);
   const ackFloor = field(reply, 'ack_floor', fields);
   const cluster = optional(reply, 'cluster', fields, {});
   return {
     created: optional(reply, 'created', text, ''),
     leader: optional(cluster, 'leader', nameOrNull(serverName), null),
-    delivered: spot(delivered),
-    ackFloor: spot(ackFloor),
+    delivered: sequencePair(delivered),
+    ackFloor: sequencePair(ackFloor),
     lastDelivered: optional(delivered, 'last_active', timeOrNull, null),
     lastAcknowledged: optional(ackFloor, 'last_active', timeOrNull, null),
     ackPending: optional(reply, 'num_ack_pending', counter, 0),
@@ -54,12 +54,12 @@ function factsOf(reply: Fields, config: Fields): ConsumerFacts {
   };
 }
 
-function spot(at: Fields) {
+function sequencePair(at: ReplyFields) {
   return { consumerSeq: field(at, 'consumer_seq', counter), streamSeq: field(at, 'stream_seq', counter) };
 }
 
 /** Those of the configuration; whom each is pinned to stands beside it. */
-function groupsOf(reply: Fields, config: Fields): readonly PriorityGroup[] {
+function groupsOf(reply: ReplyFields, config: ReplyFields): readonly PriorityGroup[] {
   const pinned = new Map(rows(reply, 'priority_groups', pinnedGroup).map((one) => [one.name, one]));
   return rows(config, 'priority_groups', text).map(
     (group) => pinned.get(group) ?? { name: group, client: null, since: null },

@@ -4,12 +4,12 @@ import { counter, field, fields, Mismatch, name, optional, text, type Decoder } 
 import { apiFamily } from '../family';
 
 /** A message of `STREAM.MSG.GET` without its body, and its sequence. */
-export interface MessageTold extends MessageSummary {
+export interface SequencedMessageHead extends MessageSummary {
   readonly sequence: Count;
 }
 
 /** Replies to `STREAM.MSG.GET`; error 10037: there is none. */
-export const messageHeadReply = apiFamily<MessageTold>('STREAM.MSG.GET', (reply) => {
+export const messageHeadReply = apiFamily<SequencedMessageHead>('STREAM.MSG.GET', (reply) => {
   const message = field(reply, 'message', fields);
   return {
     sequence: field(message, 'seq', counter),

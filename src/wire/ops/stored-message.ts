@@ -85,13 +85,13 @@ export function readHeaderBlock(block: Uint8Array): MessageHeaders {
   for (const line of lines) {
     const colon = line.indexOf(':');
     if (colon <= 0) return unreadable;
-    read.push([line.slice(0, colon), withoutBlanks(line.slice(colon + 1))]);
+    read.push([line.slice(0, colon), trimSpaces(line.slice(colon + 1))]);
   }
   return { kind: 'read', fields: read };
 }
 
 /** Blanks and tabs at both ends. No pattern: one for the end tries at every blank, which takes minutes in a long run of them. */
-function withoutBlanks(text: string): string {
+function trimSpaces(text: string): string {
   const isBlank = (at: number) => text[at] === ' ' || text[at] === '\t';
   let start = 0;
   let end = text.length;

@@ -1,6 +1,6 @@
 import type { PreflightResult } from '../../domain/actions/commands/preflight';
 import { isServerMetadata } from '../../domain/config/schema/server-metadata';
-import { field, fields, optional, size, type Fields } from '../decode';
+import { field, fields, optional, size, type ReplyFields } from '../decode';
 import { apiFamily } from '../family';
 import { writeJson } from '../write-json';
 
@@ -22,7 +22,7 @@ export const streamConfigReply = apiFamily<Extract<PreflightResult, { kind: 'str
 );
 
 /** From 2.11 on servers write what they need to know of a stream into its metadata, and refuse nobody who leaves it out. */
-function ownMetadata(metadata: Fields): Fields | null {
+function ownMetadata(metadata: ReplyFields): ReplyFields | null {
   const own = Object.entries(metadata).filter(([name]) => !isServerMetadata(name));
   return own.length === 0 ? null : Object.fromEntries(own);
 }

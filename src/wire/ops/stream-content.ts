@@ -13,7 +13,7 @@ import {
   size,
   text,
   time,
-  type Fields,
+  type ReplyFields,
 } from '../decode';
 import { apiFamily } from '../family';
 import { streamState } from '../stream';
@@ -55,7 +55,7 @@ export interface SubjectsReply {
   readonly subjects: readonly (readonly [subject: string, messages: Count])[];
 }
 
-const subjectsOf = (reply: Fields): SubjectsReply => ({
+const subjectsOf = (reply: ReplyFields): SubjectsReply => ({
   total: optional(reply, 'total', size, 0),
   subjects: field(reply, 'state', (state) => optional(fields(state), 'subjects', entries(subjectEntry), noSubjects)),
 });
@@ -66,13 +66,13 @@ export const subjectsReply = apiFamily('STREAM.INFO', subjectsOf);
 export interface StoreSubjects extends SubjectsReply {
   readonly created: ServerMs;
   /** It has a mirror or sources. */
-  readonly isCopy: boolean;
+  readonly hasUpstream: boolean;
 }
 
 export const storeSubjectsReply = apiFamily<StoreSubjects>('STREAM.INFO', (reply) => {
   const config = field(reply, 'config', fields);
   const isCopy = optional(config, 'mirror', fields, null) !== null || rows(config, 'sources', fields).length > 0;
-  return { ...subjectsOf(reply), created: field(reply, 'created', time), isCopy };
+  return { ...subjectsOf(reply), created: field(reply, 'created', time), hasUpstream: isCopy };
 });
 
 const noSubjects: readonly (readonly [string, Count])[] = [];
@@ -88,5 +88,5 @@ function sequences(value: unknown): readonly Count[] {
 }
 
 function mirrorName(value: unknown): string {
-  return field(fields(value) satisfies Fields, 'name', text);
+  return field(fields(value) satisfies ReplyFields, 'name', text);
 }

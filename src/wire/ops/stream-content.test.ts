@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { bytes } from '../fixtures/fixtures';
-import { deletedDetailsReply, storeSubjectsReply, streamFactsReply, subjectsReply } from './stream-inside';
+import { deletedDetailsReply, storeSubjectsReply, streamFactsReply, subjectsReply } from './stream-content';
 
 const info = (state: object, config: object = {}, more: object = {}) =>
   bytes(
@@ -57,7 +57,7 @@ describe('STREAM.INFO, for a look inside', () => {
     const isCopy = (config: object) => {
       const reply = storeSubjectsReply.read(info({ subjects: { a: 1 } }, config, { created }));
       expect(reply).toMatchObject({ value: { created: Date.parse(created), subjects: [['a', 1]] } });
-      return reply.ok && reply.value.isCopy;
+      return reply.ok && reply.value.hasUpstream;
     };
     expect([{}, { sources: null }, { sources: [] }].map(isCopy)).toEqual([false, false, false]);
     expect([{ mirror: { name: 'A' } }, { sources: [{ name: 'A' }] }].map(isCopy)).toEqual([true, true]);

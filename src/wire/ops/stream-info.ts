@@ -1,13 +1,13 @@
 import type { StreamContent } from '../../domain/actions/commands/preflight';
 import { add, type Count } from '../../domain/base/count';
 import type { StoredData } from '../../domain/config/stream/stored-data';
-import { counter, entries, field, fields, flag, optional, size, text, type Fields } from '../decode';
+import { counter, entries, field, fields, flag, optional, size, text, type ReplyFields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
 import { storedOf } from '../stored';
 
 /** A stream as `STREAM.INFO` tells it. */
-export interface StreamTold {
+export interface StreamInfoResponse {
   readonly created: string;
   /** As it came, integers exact: for `readStreamConfig`. */
   readonly config: unknown;
@@ -16,7 +16,7 @@ export interface StreamTold {
 }
 
 /** Replies to `STREAM.INFO`, with or without `subjects_filter`. */
-export const streamToldReply = apiFamily<StreamTold>('STREAM.INFO', (reply) => {
+export const streamInfoReply = apiFamily<StreamInfoResponse>('STREAM.INFO', (reply) => {
   const config = field(reply, 'config', fields);
   const state = field(reply, 'state', fields);
   const created = optional(reply, 'created', text, '');
@@ -52,6 +52,6 @@ export const matchingReply = apiFamily<Count | null>('STREAM.INFO', (reply) => {
 const subjectCounts = entries((_subject, value) => counter(value));
 
 /** `total` is told where the subjects are paged (2.9+); up to 100,000 of them are on a page. */
-function isWhole(reply: Fields, told: number): boolean {
-  return optional(reply, 'total', size, told) <= told;
+function isWhole(reply: ReplyFields, listed: number): boolean {
+  return optional(reply, 'total', size, listed) <= listed;
 }
