@@ -18,7 +18,7 @@ const budgets = {
   topology: 8,
   raftLog: 5,
   lag: 8,
-  recollection: 7,
+  clusterStorage: 7,
   commands: 24,
   evacuation: 4,
 };
@@ -51,7 +51,7 @@ budget('topology, both engines', startingWith('topology-view-'), budgets.topolog
 budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLog);
 // Loaded right after the first picture.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
-budget('recollection, both engines', startingWith('recollection-'), budgets.recollection);
+budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
 // Loaded by the full engine when the first plan is asked for.
 budget('commands', startingWith('create-commands-'), budgets.commands);
 // Loaded by the commands when the first server is evacuated.
@@ -114,7 +114,7 @@ function isCommands(file) {
 
 /** Loaded when somebody looks at what it draws, or after the first picture. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag)-view|seal|recollection)-/.test(file);
+  return /(^|\/)((topology|raft-log|lag)-view|seal|cluster-storage)-/.test(file);
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Observation } from '../domain/replies/observation';
 /** The accounts with JetStream, and how many copies of streams each has: what requests are divided by. */
 export class AccountIndex {
   readonly #names = new Map<AccountId, string>();
-  readonly #replicaCount = new Map<AccountId, Map<ServerName, number>>();
+  readonly #replicaCounts = new Map<AccountId, Map<ServerName, number>>();
   readonly #detailedStreams = new Map<AccountId, Map<ServerName, ReadonlySet<StreamName>>>();
   readonly #totals = new Map<ServerName, number>();
   #enabled = false;
@@ -41,11 +41,11 @@ export class AccountIndex {
   }
 
   replicaCountOf(account: AccountId): number {
-    return sum(this.#replicaCount.get(account)?.values() ?? []);
+    return sum(this.#replicaCounts.get(account)?.values() ?? []);
   }
 
   isRead(account: AccountId): boolean {
-    return this.#replicaCount.has(account);
+    return this.#replicaCounts.has(account);
   }
 
   /** Copies that its replies may hold: as many as it had, or as many as others have while it has not been read. */
@@ -61,8 +61,8 @@ export class AccountIndex {
 
   #count(server: ServerName, account: AccountDetail): void {
     this.#names.set(account.id, account.name);
-    const counts = this.#replicaCount.get(account.id) ?? new Map<ServerName, number>();
-    this.#replicaCount.set(account.id, counts.set(server, account.streams.length));
+    const counts = this.#replicaCounts.get(account.id) ?? new Map<ServerName, number>();
+    this.#replicaCounts.set(account.id, counts.set(server, account.streams.length));
     const detailedStreams = this.#detailedStreams.get(account.id) ?? new Map<ServerName, ReadonlySet<StreamName>>();
     const names = account.streams.filter((stream) => !isNameOnly(stream)).map(({ name }) => name);
     this.#detailedStreams.set(account.id, detailedStreams.set(server, new Set(names)));

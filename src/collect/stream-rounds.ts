@@ -8,7 +8,7 @@ import type { RoundResult, RoundSpec } from './round';
 
 export interface StreamRoundsDeps {
   readonly lane: HeavyRequestQueue;
-  readonly index: Pick<AccountIndex, 'accounts' | 'replicaCounts' | 'replicaCountOf' | 'expected' | 'isRead'>;
+  readonly index: Pick<AccountIndex, 'accounts' | 'replicaCount' | 'replicaCountOf' | 'expected' | 'isRead'>;
   /** Asks everybody who answers. */
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
   /** The session has ended: no further account is asked. */

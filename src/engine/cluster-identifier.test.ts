@@ -7,7 +7,7 @@ import { fakeClock } from '../testing/fakes/fake-clock';
 import { Replay } from '../testing/replay';
 import { Audit } from './audit';
 import { memoryAuditStore } from './audit-store';
-import { Recollection } from './cluster-storage';
+import { ClusterStorage } from './cluster-storage';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
 
@@ -34,7 +34,7 @@ function login(stores = browser()) {
   const onError = vi.fn<(error: unknown) => void>();
   const audit = new Audit({ store: stores.audit, shared: 'C1', onChange: () => undefined, onError });
   const replay = new Replay();
-  const recollection = new Recollection({
+  const recollection = new ClusterStorage({
     engine: { clock, ...stores },
     since: at(-1),
     shared: 'C1',

@@ -19,14 +19,14 @@ export interface ClusterStorageDeps {
   readonly audit: Pick<Audit, 'setCluster'>;
   /** Adds what an earlier visit knew to the picture. */
   readonly recall: (inventory: Inventory) => void;
-  /** {@link Recollection.store} or {@link Recollection.isUnread} changed. */
+  /** {@link ClusterStorage.store} or {@link ClusterStorage.isUnread} changed. */
   readonly onChange: () => void;
   readonly onOther: () => void;
   readonly onError: (error: unknown) => void;
 }
 
 /** What this browser keeps of the cluster that a login is connected with. Nothing is read or written before it is recognised. */
-export class Recollection {
+export class ClusterStorage {
   readonly #deps: ClusterStorageDeps;
   readonly #recognition: ClusterIdentifier;
   #store: string | null = null;

@@ -17,7 +17,7 @@ import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import { Activity } from './activity';
 import { Audit } from './audit';
-import type { Recollection } from './cluster-storage';
+import type { ClusterStorage } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
 import { exclusiveRunner } from './exclusive';
 import type { LagView } from './lag-view';
@@ -55,7 +55,7 @@ export class EngineSession {
   readonly #exclusively: CommandDeps['exclusively'];
   readonly #since: LocalMs;
   #audit: Audit | null = null;
-  #recollection: Lazy<Recollection> | null = null;
+  #storage: Lazy<ClusterStorage> | null = null;
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
@@ -293,8 +293,8 @@ export class EngineSession {
   }
 
   /** What this browser keeps of the cluster; `null` before the login is complete and the code for it is loaded. */
-  get #kept(): Recollection | null {
-    return this.#recollection?.get() ?? null;
+  get #kept(): ClusterStorage | null {
+    return this.#storage?.get() ?? null;
   }
 
   #recall(): void {
@@ -304,9 +304,9 @@ export class EngineSession {
     const audit = new Audit({ store: engine.audit, shared, onChange, onError });
     const recall = (inventory: Inventory) => this.#host.recall(inventory);
     this.#audit = audit;
-    this.#recollection = new Lazy(
+    this.#storage = new Lazy(
       async () => {
-        const { Recollection } = await import('./cluster-storage');
+        const { ClusterStorage } = await import('./cluster-storage');
         const onStorageChange = () => {
           onStatus();
           onChange();
