@@ -4,8 +4,8 @@ import { useEngineState } from '../state/use-engine-state';
 import { useCluster } from '../state/use-rows';
 
 /**
- * Shows the connect screen until there is a login, at whatever address: after it the address is still the one that was
- * asked for. A lost connection keeps the last picture.
+ * Shows the connect screen until the user has signed in, without changing the URL. If the connection is lost, the last
+ * model stays on screen.
  */
 export function Gate({ connect, children }: { readonly connect: ReactNode; readonly children: ReactNode }) {
   const { status } = useEngineState();

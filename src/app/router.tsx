@@ -43,10 +43,10 @@ const StreamContentPage = screen(async () => (await import('../pages/streams/str
 const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
 
-/** For screens that come from elsewhere. */
+/** Loads the screen translations for screens that flows provide. */
 const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
 
-/** A screen comes with its words. */
+/** Lazily loads a screen together with its translations. */
 function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
   return lazy(async () => {
     const [component] = await Promise.all([load(), loadScreenWords()]);
@@ -55,7 +55,7 @@ function screen<Props extends object>(load: () => Promise<(props: Props) => Reac
 }
 
 /**
- * The same addresses in all three documents. Search values stay plain texts, so that an address can be written by hand;
+ * All three documents share these routes. Search parameters stay plain strings so that URLs can be written by hand;
  * each screen validates its own.
  */
 export function makeRouter(root: () => ReactNode) {
@@ -103,7 +103,7 @@ export function makeRouter(root: () => ReactNode) {
   });
 }
 
-/** Values that are not texts, and empty ones, do not belong into an address. */
+/** Omits empty and non-string values from the query string. */
 function searchText(search: Readonly<Record<string, unknown>>): string {
   const values = Object.entries(search).filter(
     (entry): entry is [string, string] => typeof entry[1] === 'string' && entry[1] !== '',
@@ -112,7 +112,7 @@ function searchText(search: Readonly<Record<string, unknown>>): string {
   return text === '' ? '' : `?${text}`;
 }
 
-/** No place was asked for: the overview of the cluster that is there. */
+/** Default route: redirects to the overview of the connected cluster. */
 function Home() {
   const key = useCluster()?.key;
   useEffect(() => {
@@ -126,7 +126,7 @@ function Server() {
   return <ServerPage server={serverName(params['server'] ?? '')} />;
 }
 
-/** Only where a document changes anything. */
+/** Not available in read-only documents. */
 function Decommission() {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { DecommissionScreen: TakeOutScreen } = useFlows();
@@ -158,11 +158,11 @@ function Consumer() {
   const stream = useStreamKey();
   const { consumer = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const key = consumerKey(stream, consumerName(consumer));
-  // What was seen of one says nothing of another.
+  // The key resets the page state for each consumer.
   return <ConsumerPage key={key} consumer={key} />;
 }
 
-/** What changes something is drawn by the documents that hold code for it. */
+/** Screens that make changes render only in documents that bundle their code. */
 function Publish() {
   const stream = useStreamKey();
   const { StreamPublish } = useFlows();
@@ -185,7 +185,7 @@ function Objects() {
   return ObjectStore === undefined ? <NotFound /> : withTranslations(<ObjectStore key={stream} stream={stream} />);
 }
 
-/** The stream of the bucket that the address names. */
+/** Returns the backing stream of the bucket in the URL. */
 function useBucketKey(kind: BucketKind): StreamKey {
   const { bucket = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { domain, account } = streamPlace(useStreamKey());
@@ -200,7 +200,7 @@ function Fetch() {
   return withTranslations(<ConsumerFetchScreen consumer={consumerKey(stream, consumerName(consumer))} />);
 }
 
-/** What flows give comes without the words of the screens. */
+/** Screens provided by flows do not load the screen translations themselves. */
 function withTranslations(screen: ReactNode) {
   return <WithTranslations>{screen}</WithTranslations>;
 }
@@ -213,7 +213,7 @@ function Subjects() {
   return <StreamContentPage stream={useStreamKey()} part="StreamSubjects" />;
 }
 
-/** The stream that an address names. */
+/** Returns the stream in the URL. */
 function useStreamKey(): StreamKey {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
@@ -255,7 +255,7 @@ function EditConsumer() {
   return Flow === undefined ? <NoFlow /> : <Flow consumer={consumer} />;
 }
 
-/** An address of something that changes a cluster, in a document or for a login that only reads. */
+/** Shown for a route that changes the cluster when the document or the user is read-only. */
 function NoFlow() {
   const { t } = useTranslation();
   return (

@@ -20,8 +20,8 @@ import { Brand } from './shell/logo';
 declare const __BUILD__: string;
 
 /**
- * Puts a document together. The entry names the engine and the frame: what a read-only document does not name is not
- * in its code.
+ * Boots a document. The entry point supplies the engine and the shell, so a read-only document bundles only what it
+ * names.
  */
 export async function start(engineUrl: string, shell: ReactNode): Promise<void> {
   const root = document.getElementById('root');
@@ -44,7 +44,7 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   );
 }
 
-/** The connect screen of this installation. */
+/** The connect screen, configured for this installation. */
 function Connect({ offer }: { readonly offer: ReactNode }) {
   const { servers } = useInstallation().config;
   const { accountPrefix, audit = null, readOnly = false } = installationSettings();
@@ -64,7 +64,7 @@ function Connect({ offer }: { readonly offer: ReactNode }) {
   );
 }
 
-/** The demo's log-in exists in the demo's build alone: elsewhere the condition is false when it is built. */
+/** Demo sign-in exists only in the demo build. In other builds the condition is false at compile time. */
 async function loadDemo(client: EngineClient): Promise<ReactNode> {
   if (import.meta.env.MODE === 'demo') {
     const { prepareDemo } = await import('./demo/demo');

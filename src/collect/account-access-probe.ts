@@ -18,30 +18,35 @@ export interface AccessDeps {
   readonly signal: AbortSignal;
   /** For example `{account}.$JS.API`. */
   readonly pattern: string;
-  /** Which of the streams of an account no server has said more of than their name. */
+  /** Returns the account's streams for which no server has reported more than the name. */
   readonly untold: (account: AccountId, names: readonly StreamName[]) => readonly StreamName[];
 }
 
-/** In operator mode the id is a public key and the name a friendly one. */
+/** In operator mode, `id` is a public key and `name` is the friendly name. */
 export interface NamedAccount {
   readonly id: AccountId;
   readonly name: string;
 }
 
-/** Pages of one account, 1,024 names each: a limit against a server that never comes to an end. */
+/**
+ * Maximum pages per account, at 1,024 names each. Guards against a server that never stops paging.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L453
+ */
 const maxPages = 200;
 const deadlineMs = 2000;
-/** Streams of one account that are asked for by themselves: with a server down there may be many, and none has a reason to tell. */
+/**
+ * Maximum streams per account to query individually. With a server down there may be many, none with an offline reason.
+ */
 const maxInfoRequests = 50;
 
-/** Where the API of an account answered. */
+/** The connection and prefix on which an account's API responded. */
 interface ApiRoute {
   readonly transport: Requester;
   readonly prefix: readonly string[];
   readonly over: AccessProbe['over'];
 }
 
-/** Finds out how the API of each account is reached, and asks accounts with access for the names of their streams. */
+/** Determines how to reach each account's API, and lists the stream names of the accessible accounts. */
 export class AccountAccessProbe {
   readonly #deps: AccessDeps;
   readonly #own = new Map<AccountId, Requester>();
@@ -49,14 +54,14 @@ export class AccountAccessProbe {
   readonly #domains = new Map<AccountId, DomainName>();
   readonly #known = new Map<AccountId, AccountAccess>();
   readonly #probes = new Map<AccountId, readonly AccessProbe[]>();
-  /** Reached under a prefix because their own connection was slow to answer. */
+  /** Accounts reached under a prefix because their own connection was slow to respond. */
   readonly #makeshift = new Set<AccountId>();
 
   constructor(deps: AccessDeps) {
     this.#deps = deps;
   }
 
-  /** Where the API of an account is reached. Under a prefix, one of another domain than the one that answered is not. */
+  /** The prefix of an account's API. Under an import prefix, only the domain that responded is reachable. */
   prefix(account: AccountId, domain: DomainName): readonly string[] | null {
     const reach = this.#reaches.get(account);
     const home = this.#domains.get(account);
@@ -65,25 +70,25 @@ export class AccountAccessProbe {
     return home === domain ? reach.prefix : null;
   }
 
-  /** How an account was tried, and the domain of the API that answered. */
+  /** The probes made for an account, and the domain of the API that responded. */
   tried(account: AccountId): { readonly probes: readonly AccessProbe[]; readonly domain: DomainName | null } {
     return { probes: this.#probes.get(account) ?? [], domain: this.#domains.get(account) ?? null };
   }
 
-  /** Of an account nobody said whether it is reached, or in which domain: as while nobody leads the meta group. */
+  /** Whether some account's access or domain is still unknown, for example while there is no meta leader. */
   get isOpen(): boolean {
     const isUnknown = this.#makeshift.size > 0 || [...this.#known.values()].includes('unknown');
     return isUnknown || [...this.#reaches.keys()].some((account) => !this.#domains.has(account));
   }
 
-  /** A connection of the account itself is there, or gone (`null`): it is tried first from now on. */
+  /** Attaches or detaches (`null`) an account's own connection. An attached connection is tried first. */
   async attach(account: NamedAccount, transport: Requester | null): Promise<void> {
     if (transport === null) this.#own.delete(account.id);
     else this.#own.set(account.id, transport);
     await this.#find(account);
   }
 
-  /** Asks `<prefix>.INFO` of accounts whose access is not known; `again`: also of those that had none. */
+  /** Requests `<prefix>.INFO` for accounts with unknown access. With `again`, also for those that had no access. */
   async probe(accounts: readonly NamedAccount[], again: boolean): Promise<void> {
     for (const account of accounts) {
       const known = this.#known.get(account.id);
@@ -94,11 +99,11 @@ export class AccountAccessProbe {
     }
   }
 
-  /** Asks every account with access for all names of its streams. */
+  /** Lists all stream names of every accessible account. */
   async names(): Promise<void> {
     for (const [account, reach] of this.#reaches) {
       if (this.#deps.signal.aborted) return;
-      // Not known where the account was found while there was no meta leader.
+      // The domain is unknown if the account was found while there was no meta leader.
       if (!this.#domains.has(account)) await this.#readDomain(account, reach);
       const domain = this.#domains.get(account);
       const list = await this.#pages(reach);
@@ -109,7 +114,7 @@ export class AccountAccessProbe {
     }
   }
 
-  /** A server that does not run a stream, since it is older than what made it, says so to who asks for that one alone. */
+  /** A server that is too old to run a stream only reports the reason when that stream is queried individually. */
   async #askUntold(account: AccountId, reach: ApiRoute, streams: readonly StreamName[]): Promise<void> {
     const asked = streams.filter(isToken).slice(0, maxInfoRequests);
     if (asked.length === 0) return;
@@ -126,7 +131,7 @@ export class AccountAccessProbe {
   async #find(account: NamedAccount): Promise<void> {
     const own = this.#own.get(account.id);
     const access = await this.#accessOf(account, own);
-    // A connection came or went meanwhile, and the account is asked for again.
+    // A connection was attached or detached in the meantime, so the account is being probed again.
     if (this.#own.get(account.id) !== own || this.#known.get(account.id) === access) return;
     this.#known.set(account.id, access);
     this.#deps.take({ kind: 'access', at: this.#deps.clock.now(), account: account.id, access }, false);
@@ -134,7 +139,7 @@ export class AccountAccessProbe {
 
   async #accessOf(account: NamedAccount, own: Requester | undefined): Promise<AccountAccess> {
     const probes: AccessProbe[] = [];
-    // Under a prefix it is reached as long as nothing else is known.
+    // Access under a prefix stays valid until a probe shows otherwise.
     if (this.#reaches.get(account.id)?.over === 'connection') this.#forget(account.id);
     this.#probes.set(account.id, probes);
     for (const reach of this.#waysTo(account, own)) {
@@ -142,7 +147,7 @@ export class AccountAccessProbe {
       if (this.#own.get(account.id) !== own) return 'unknown';
       const subject = [...reach.prefix, 'INFO'].join('.');
       probes.push({ over: reach.over, subject, answer: answer.ok ? 'answered' : answerOf(answer.error) });
-      // Any reply, an error too, comes from the account's API; while there is no meta leader it is 503/10008.
+      // Any reply, even an error, comes from the account's API. Without a meta leader it is 503/10008.
       if (!answer.ok) continue;
       this.#forget(account.id);
       if (probes.some((probe) => probe.over === 'connection' && probe.answer === 'silent'))
@@ -161,7 +166,7 @@ export class AccountAccessProbe {
     this.#makeshift.delete(account);
   }
 
-  /** In operator mode the prefix carries the friendly name or the public key. */
+  /** In operator mode the prefix contains either the friendly name or the public key. */
   #waysTo({ id, name }: NamedAccount, own: Requester | undefined): readonly ApiRoute[] {
     const { pattern, transport } = this.#deps;
     const ways: ApiRoute[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
@@ -177,7 +182,7 @@ export class AccountAccessProbe {
     if (answer.ok) this.#noteDomain(account, answer.value.payload);
   }
 
-  /** Two domains may have the same account: the list of names is that of the one that answers. */
+  /** Two domains may have the same account. The list of names belongs to the domain that responds. */
   #noteDomain(account: AccountId, payload: Uint8Array): void {
     const info = apiInfoReply.read(payload);
     if (info.ok) this.#domains.set(account, info.value.domain);

@@ -3,7 +3,7 @@ import { isNameOnly } from '../domain/cluster/assembly/name-only';
 import type { AccountDetail } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 
-/** The accounts with JetStream, and how many copies of streams each has: what requests are divided by. */
+/** The JetStream accounts and the number of stream replicas in each. Used to split up requests. */
 export class AccountIndex {
   readonly #names = new Map<AccountId, string>();
   readonly #replicaCounts = new Map<AccountId, Map<ServerName, number>>();
@@ -21,7 +21,7 @@ export class AccountIndex {
     if (observation.kind === 'placement') for (const account of accounts) this.#count(server.name, account);
   }
 
-  /** Whether any server has said how much it holds, nothing included. */
+  /** Whether any server has reported its totals, even if they are zero. */
   hasReports(): boolean {
     return this.#totals.size > 0;
   }
@@ -35,7 +35,7 @@ export class AccountIndex {
     return [...this.#names].map(([id, name]) => ({ id, name })).sort((a, b) => (a.id < b.id ? -1 : 1));
   }
 
-  /** Copies of streams in the cluster, by the servers' own totals. */
+  /** Number of stream replicas in the cluster, from the servers' own totals. */
   replicaCount(): number {
     return sum(this.#totals.values());
   }
@@ -48,12 +48,14 @@ export class AccountIndex {
     return this.#replicaCounts.has(account);
   }
 
-  /** Copies that its replies may hold: as many as it had, or as many as others have while it has not been read. */
+  /**
+   * Replicas expected in the account's replies: the last count, or the average if the account has not been read yet.
+   */
   expected(account: AccountId): number {
     return this.isRead(account) ? this.replicaCountOf(account) : this.replicaCount() / Math.max(this.#names.size, 1);
   }
 
-  /** Which of the streams no server has said more of than their name. */
+  /** Returns the streams for which no server has reported more than the name. */
   untold(account: AccountId, names: readonly StreamName[]): readonly StreamName[] {
     const detailedStreams = [...(this.#detailedStreams.get(account)?.values() ?? [])];
     return names.filter((name) => !detailedStreams.some((streams) => streams.has(name)));

@@ -1,23 +1,25 @@
 import type { Cancel, Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 
-/** `again`: poll once more at once, as after one that brought nothing. A number: how long the cluster worked on it (ms). */
+/**
+ * `again`: poll again immediately, such as after an empty poll. A number: how long the cluster spent on the poll (ms).
+ */
 export type AfterPoll = 'again' | 'wait' | DurationMs;
 
 export interface CadenceOptions {
-  /** Read before each wait, so that it may follow the size of the cluster. `null`: pause until kicked. */
+  /** Read before each wait, so the period can follow the cluster's size. `null` pauses until the next `kick`. */
   readonly period: () => DurationMs | null;
   /** Resolves when the poll is over. */
   readonly run: () => Promise<AfterPoll>;
   readonly onError: (error: unknown) => void;
 }
 
-/** Share of its period that the cluster may work on a poll; above it the next one waits longer. */
+/** Fraction of the period that the cluster may spend on a poll. Above it, the next poll is delayed. */
 const maxWorkShare = 0.2;
 
 /**
- * Repeats a poll. The first wait is a random part of the period, so that many consoles do not poll in step. A poll on
- * which the cluster works for more than a fifth of its period is spaced out.
+ * Repeats a poll. The first wait is a random fraction of the period, so that many consoles do not poll in lockstep.
+ * Backs off if the cluster spends more than a fifth of the period on a poll.
  */
 export class Cadence {
   readonly #clock: Clock;
@@ -33,7 +35,7 @@ export class Cadence {
     this.#options = options;
   }
 
-  /** Polls now; while a poll runs, once more after it. */
+  /** Polls now or, if a poll is running, right after it. */
   kick(): void {
     if (this.#stopped) return;
     if (this.#running) {
@@ -63,7 +65,7 @@ export class Cadence {
     if (this.#stopped) return;
     if (after === 'again' || this.#kicked) {
       this.#kicked = false;
-      // Through the clock, so that a poll that fails at once cannot spin.
+      // Goes through the clock so that a poll that fails immediately cannot spin.
       this.#cancel = this.#clock.after(0, () => this.kick());
       return;
     }

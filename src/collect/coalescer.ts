@@ -2,8 +2,8 @@ import type { Cancel, Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 
 /**
- * Gathers what asks for a refresh: the first at once, what follows together, at most one flush per interval. A loss of
- * a server brings a burst of advisories.
+ * Coalesces refresh requests: flushes the first immediately and batches the rest, at most once per interval. Losing a
+ * server causes a burst of advisories.
  */
 export class Coalescer<T> {
   readonly #clock: Clock;

@@ -34,13 +34,13 @@ export interface CollectorDeps {
   readonly sink: ObservationSink;
   /** Prefix pattern of `$JS.API` imports, for example `{account}.$JS.API`. */
   readonly accountPrefix: string;
-  /** A subscription or request was refused; called with its short name, each once. */
+  /** Called once per denied subscription or request, with its short name. */
   readonly onMissing: (what: string) => void;
-  /** A bug in here: the polls go on. */
+  /** Reports a bug in the collector. Polling continues. */
   readonly onError: (error: unknown) => void;
 }
 
-/** Keeps the picture fresh: decides what is asked, when, and of whom. */
+/** Keeps the model fresh: decides what to poll, when, and from which servers. */
 export class Collector {
   readonly #deps: CollectorDeps;
   readonly #take: Ingest;
@@ -59,7 +59,7 @@ export class Collector {
   readonly #raft: RaftPoll;
   readonly #health: HealthPoll;
   readonly #unreadConfigurations: UnreadConfigurations;
-  /** Beside the tiers; in a hidden tab they rest. */
+  /** Polls outside the tiers. They pause in a hidden tab. */
   readonly #whenVisible: readonly Cadence[];
   readonly #tiers: Tiers;
   #endPush: Unsubscribe = () => undefined;
@@ -157,7 +157,7 @@ export class Collector {
     });
     this.#whenVisible = [this.#topology.cadence, this.#raft.cadence, this.#health.cadence];
     this.#link = new ConnectionMonitor(transport, clock, this.#take, () => {
-      // The address may lead to other servers by now, which their ids and times of start tell.
+      // The address may now lead to different servers, which their ids and start times reveal.
       if (this.#started) this.#rounds.ask(statsz()).catch(deps.onError);
       this.#kickAll();
     });
@@ -167,17 +167,17 @@ export class Collector {
     return this.#link.state;
   }
 
-  /** Replies and events that could not be read so far. */
+  /** Replies and events that could not be decoded so far. */
   get unread(): { readonly count: number; readonly latest: Undecodable | null } {
     return this.#unread;
   }
 
-  /** Short names of requests and subscriptions that were refused. */
+  /** Short names of the requests and subscriptions that were denied. */
   get missing(): readonly string[] {
     return [...this.#missing];
   }
 
-  /** Finds out who we are and whom there is to ask, and begins to poll. To be called once, on a live link. */
+  /** Identifies the user, discovers the servers and starts polling. Call once, on a live connection. */
   async start(): Promise<Result<Identity, DiscoveryProblem>> {
     this.#endPush = subscribeToEvents(this.#deps.transport, this.#take, (what) => this.#miss(what));
     const [self, found] = await Promise.all([
@@ -200,42 +200,42 @@ export class Collector {
     [...Object.values(this.#tiers), ...this.#whenVisible].forEach((cadence) => cadence.stop());
   }
 
-  /** In a hidden tab only events, liveness and a slow summary go on; and placement, while a connection is new. */
+  /** A hidden tab keeps only events, liveness and a slow summary poll, plus placement while the connection is new. */
   setVisible(visible: boolean): void {
     if (visible === this.#visible) return;
     this.#visible = visible;
     if (visible) this.#kickAll();
   }
 
-  /** Accounts whose streams are on screen with their consumers. */
+  /** Sets the accounts whose streams are on screen with their consumers. */
   setDetails(accounts: ReadonlySet<AccountId>): void {
     const added = [...accounts].some((account) => !this.#details.has(account));
     this.#details = accounts;
     if (added && this.#started) this.#tiers.details.kick();
   }
 
-  /** Streams of which nobody has told the configuration: new ones. */
+  /** Sets the new streams whose configuration has not been reported yet. */
   setUnread(streams: Iterable<UnreadStream>): void {
     if (this.#visible) this.#unreadConfigurations.seen(streams);
   }
 
-  /** Whether the links between servers are on screen: nobody else asks for them. */
+  /** Sets whether the topology is on screen. It is only polled while it is. */
   setTopology(watched: boolean): void {
     if (this.#topology.watch(watched) && this.#started) this.#topology.cadence.kick();
   }
 
-  /** Raft groups whose log is on screen: nobody else asks for them. */
+  /** Sets the Raft groups whose log is on screen. Only these are polled. */
   setRaftGroups(groups: readonly WatchedGroup[]): void {
     if (this.#raft.watch(groups) && this.#started) this.#raft.cadence.kick();
   }
 
-  /** Nothing is known to be fresh any more: ask for everything. */
+  /** Treats all data as stale and refetches it. */
   wake(): void {
     this.#link.markStale();
     this.#kickAll();
   }
 
-  /** Asks for everything now; resolves when liveness, summary and placement are in. */
+  /** Polls everything now. Resolves when liveness, summary and placement have arrived. */
   async refresh(): Promise<void> {
     await this.#liveness.run();
     await this.freshSummary();
@@ -244,27 +244,27 @@ export class Collector {
     this.#tiers.names.kick();
   }
 
-  /** A round of summaries, outside its turn. */
+  /** Runs an unscheduled summary round. */
   freshSummary(): Promise<RoundResult> {
     return this.#rounds.ask({ ...summary(), urgent: true });
   }
 
-  /** The streams of an account with consumers and configuration, outside their turn. Resolves with who answered. */
+  /** Polls an account's streams now, with consumers and configuration. Resolves with the servers that responded. */
   async freshAccount(account: AccountId): Promise<ReadonlySet<ServerName>> {
     return (await this.#streams.account(0, account, true, true)).answered;
   }
 
-  /** Tokens of the subject under which the API of an account is reached in a domain; `null`: it is not. */
+  /** Subject tokens of an account's API prefix in a domain, or `null` if the API is unreachable. */
   apiPrefix(account: AccountId, domain: DomainName): readonly string[] | null {
     return this.#access.prefix(account, domain);
   }
 
-  /** A connection of the account itself is there, or gone (`null`). */
+  /** Attaches or detaches (`null`) an account's own connection. */
   attachAccount(account: NamedAccount, own: Transport | null): Promise<void> {
     return this.#access.attach(this.#index.accounts().find(({ id }) => id === account.id) ?? account, own);
   }
 
-  /** How each account was tried: those with JetStream, and `others`. */
+  /** The probe results of every JetStream account and of `others`. */
   reaches(others: readonly { readonly account: AccountId; readonly name: string }[]) {
     const names = new Map(others.map(({ account, name }) => [account, name]));
     for (const { id, name } of this.#index.accounts()) names.set(id, name);
@@ -283,7 +283,7 @@ export class Collector {
     const before = this.#streamTotal;
     let { tookMs } = await this.#rounds.ask(summary());
     this.#streamTotal = this.#index.replicaCount();
-    // New streams may be of an account that is not known yet.
+    // New streams may belong to an account that is not known yet.
     if (!this.#streams.fitsOneRequest && before !== 0 && before !== this.#streamTotal) {
       tookMs += (await this.#rounds.ask(summary(true))).tookMs + (await this.#streams.unread());
     }
@@ -292,7 +292,7 @@ export class Collector {
 
   async #placement(): Promise<AfterPoll> {
     const tookMs = await this.#streams.placement();
-    // Rows first: the configuration is ten times as large.
+    // Placement comes first because the configuration is ten times as large.
     const isFirst = !this.#placed;
     this.#placed = true;
     if (isFirst) [this.#tiers.configuration, this.#tiers.names].forEach((tier) => tier.kick());
@@ -328,7 +328,7 @@ export class Collector {
       this.#index.note(observation);
       this.#health.observe(observation);
       if (this.#started) this.#targeted.observe(observation);
-      // Names are listed, and accounts answered for, by the meta leader: without one the last try brought nothing.
+      // The meta leader serves name lists and account info, so the last attempt returned nothing if there was none.
       const elected = observation.kind === 'advisory' && observation.advisory.kind === 'metaLeaderElected';
       if (elected && (this.#roster.hasUnresponsivePeer() || this.#access.isOpen)) this.#tiers.names.kick();
     }

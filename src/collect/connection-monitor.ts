@@ -6,10 +6,10 @@ import type { Ingest } from './ingest';
 import { newConnectionMs } from './periods';
 import type { RoundResult } from './round';
 
-/** Rounds without any reply after which another server is dialled: ours answers PING and nothing else, or is frozen. */
+/** Rounds without any reply before dialling another server. Ours is then frozen, or responds only to PING. */
 const maxEmptyRounds = 2;
 
-/** The state of the link as requests show it: an open socket whose requests nobody answers is `stale`. */
+/** Tracks the connection state as requests see it: an open socket whose requests get no response is `stale`. */
 export class ConnectionMonitor {
   readonly #transport: Transport;
   readonly #clock: Clock;
@@ -40,12 +40,12 @@ export class ConnectionMonitor {
     return this.#state;
   }
 
-  /** The address may have led to another cluster than before. */
+  /** Whether the connection is recent, so the address may have led to a different cluster than before. */
   get isNew(): boolean {
     return this.#clock.now() - this.#since < newConnectionMs;
   }
 
-  /** After a round of liveness. Returns whether to ask again at once. */
+  /** Call after each liveness round. Returns whether to poll again immediately. */
   round(result: RoundResult): 'again' | 'wait' {
     if (this.#transport.state !== 'live') return 'wait';
     if (result.replies > 0) {
@@ -62,7 +62,7 @@ export class ConnectionMonitor {
     return 'wait';
   }
 
-  /** Nothing is known to be fresh: this program was frozen, or the machine asleep. */
+  /** Marks the connection stale because the program was frozen or the machine was asleep. */
   markStale(): void {
     if (this.#state === 'live') this.#set('stale');
   }

@@ -7,7 +7,7 @@ import type { Decoded } from '../wire/decoded';
 import { departureEvent } from '../wire/events';
 import { statszReply } from '../wire/statsz';
 
-/** Reads an event by its subject. Never throws; a subject that is not ours brings nothing. */
+/** Decodes an event by its subject. Never throws. An unrelated subject yields no observations. */
 export function decodeEvent(subject: string, payload: Uint8Array, at: LocalMs): Decoded<readonly Observation[]> {
   if (subject.startsWith('$SYS.SERVER.')) return serverEvent(subject.slice(subject.lastIndexOf('.') + 1), payload, at);
   const advisory = /^(?:([^.]+)\.)?\$JS\.EVENT\.ADVISORY\./.exec(subject);
@@ -35,7 +35,7 @@ function serverEvent(what: string, payload: Uint8Array, at: LocalMs): Decoded<re
   }
 }
 
-/** An account's own advisories do not name it; the prefix under which they are imported does. */
+/** An account's own advisories do not name the account, but the prefix they are imported under does. */
 function withAccount(advisory: Advisory, prefix: string | undefined): Advisory {
   if (prefix === undefined || !('account' in advisory) || advisory.account !== null) return advisory;
   return { ...advisory, account: accountId(prefix) };

@@ -5,7 +5,7 @@ import type { Decoded } from '../wire/decoded';
 import { streamNamesPage } from '../wire/stream-names';
 import type { IntakeEntry } from './intake';
 
-/** Reads all pages of the stream names of one account. One page that cannot be read spoils the list. */
+/** Decodes all pages of an account's stream names. One undecodable page fails the whole list. */
 export function decodeNames({
   pages,
   ...rest

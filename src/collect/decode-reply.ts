@@ -14,13 +14,13 @@ import { routezReply } from '../wire/routez';
 import { statszReply } from '../wire/statsz';
 import type { ReplyFamily } from './intake';
 
-/** A reply of one server, read. */
+/** One server's decoded reply. */
 export interface ServerReply {
   readonly server: ServerName;
   readonly observations: readonly Observation[];
 }
 
-/** Reads a reply of a round. Never throws. */
+/** Decodes a reply in a round. Never throws. */
 export function decodeReply(family: ReplyFamily, payload: Uint8Array, at: LocalMs): Decoded<ServerReply> {
   switch (family) {
     case 'idz':

@@ -7,14 +7,14 @@ import type { RoundResult, RoundSpec } from './round';
 export interface DiscoverDeps {
   readonly round: (spec: RoundSpec) => Promise<RoundResult>;
   readonly index: Pick<AccountIndex, 'hasReports' | 'enabled'>;
-  /** Whether STATSZ was answered; told after each attempt. */
+  /** Called after each attempt with whether STATSZ got a response. */
   readonly onStatsz: (answered: boolean) => void;
 }
 
-/** Silence rule of the first rounds (ms): nobody knows yet how many servers there are. */
+/** The first rounds end after this long without a reply (ms), because the number of servers is still unknown. */
 const quietMs = 150;
 
-/** Finds out who is there, or why nobody can be seen. A cluster that is slow to answer is asked twice. */
+/** Discovers the servers, or returns why none are visible. Retries once if the cluster is slow to respond. */
 export async function discover({ round, index, onStatsz }: DiscoverDeps): Promise<Result<null, DiscoveryProblem>> {
   const noServers = new Set<never>();
   for (const attempt of [1, 2]) {

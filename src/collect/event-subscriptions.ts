@@ -2,7 +2,7 @@ import { anyTail, anyToken, subject, tokens, type Subject, type Wildcard } from 
 import type { Transport, Unsubscribe } from '../transport/transport';
 import type { Ingest } from './ingest';
 
-/** What an observer may be allowed where `$JS.EVENT.ADVISORY.>` is not. */
+/** Narrower subjects that an observer may be allowed when `$JS.EVENT.ADVISORY.>` is denied. */
 const fallbackSubjects: readonly Subject[] = [
   advisory('DOMAIN', 'LEADER_ELECTED'),
   advisory('STREAM', 'LEADER_ELECTED', anyTail),
@@ -12,7 +12,7 @@ const fallbackSubjects: readonly Subject[] = [
   advisory('SERVER', 'REMOVED'),
 ];
 
-/** Alarms of servers. Observers that were set up earlier may not have them: no loss to be told of. */
+/** Server alarms. Observers set up earlier may lack these permissions, which is not reported as missing. */
 const alarms: readonly Subject[] = [
   advisory('SERVER', 'OUT_OF_STORAGE'),
   advisory('SERVER', 'META_RESCUE'),
@@ -20,9 +20,9 @@ const alarms: readonly Subject[] = [
 ];
 
 /**
- * What happens to an account's own assets, where the account exports its advisories. Those that come with single messages
- * (`MSG_NAKED`, `MSG_TERMINATED`, `MAX_DELIVERIES`) are left out: servers send them only where somebody listens, and there may be
- * thousands a second.
+ * Advisories about an account's own assets, if the account exports them. Per-message advisories (`MSG_NAKED`,
+ * `MSG_TERMINATED`, `MAX_DELIVERIES`) are excluded: servers only send them if there is a subscriber, and there may be
+ * thousands per second.
  */
 const imported: readonly Subject[] = [
   ...[
@@ -39,7 +39,7 @@ const imported: readonly Subject[] = [
   ),
 ];
 
-/** Subscribes to everything that servers tell unasked. Refusals are reported, not fatal. */
+/** Subscribes to all events that servers publish on their own. Denied subscriptions are reported, not fatal. */
 export function subscribeToEvents(transport: Transport, take: Ingest, refused: (what: string) => void): Unsubscribe {
   const ends: Unsubscribe[] = [];
   const listen = (on: Subject, onRefused: () => void) => {
@@ -57,7 +57,7 @@ export function subscribeToEvents(transport: Transport, take: Ingest, refused: (
   }
   for (const on of imported) listen(on, () => undefined);
   listen(subject('$JS', 'EVENT', 'ADVISORY', anyTail), () => {
-    // Told again at every reconnect.
+    // The denial is reported again on every reconnect.
     if (narrowed) return;
     narrowed = true;
     for (const on of fallbackSubjects) listen(on, () => refused(on));

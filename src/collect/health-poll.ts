@@ -8,7 +8,7 @@ import { health } from './requests';
 import type { Roster } from './roster';
 import type { RoundResult, RoundSpec } from './round';
 
-/** Of the fix without which no server is asked. */
+/** HEALTHZ is only polled if every server has the fix from this version. */
 const minHealthzVersion: Version = { major: 2, minor: 11, patch: 6, pre: '' };
 
 export interface HealthPollDeps {
@@ -16,18 +16,18 @@ export interface HealthPollDeps {
   readonly lane: HeavyRequestQueue;
   readonly roster: Pick<Roster, 'allAtLeast'>;
   readonly isVisible: () => boolean;
-  /** Asks everybody who answers. */
+  /** Polls all responding servers. */
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
-  /** The login may not ask: it is not asked again. */
+  /** Called when the user is denied HEALTHZ. The request is not repeated. */
   readonly onDenied: () => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** Asks the servers how they are: seldom while they are well, and more often until those that are not are well again. */
+/** Polls server health: rarely while all servers are healthy, more often until the unhealthy ones recover. */
 export class HealthPoll {
   readonly cadence: Cadence;
   readonly #deps: HealthPollDeps;
-  /** All were asked, and nobody said that it is unwell. */
+  /** All servers were polled and none reported being unhealthy. */
   #isWell = false;
   #isDenied = false;
 

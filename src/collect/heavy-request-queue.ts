@@ -1,9 +1,9 @@
-/** Which of several waiting requests goes first: the lower number. */
+/** Queue priority. Lower numbers go first. */
 export type Priority = 0 | 1 | 2 | 3;
 
 /**
- * Lets one heavy request at a time through. Each server answers system requests one after another, so that two large
- * ones at once delay every other monitoring client and the API of users.
+ * Runs one heavy request at a time. Each server handles system requests serially, so two large ones at once delay every
+ * other monitoring client and the users' API calls.
  */
 export class HeavyRequestQueue {
   readonly #waiting: { readonly priority: Priority; readonly go: () => void }[] = [];
@@ -26,7 +26,7 @@ export class HeavyRequestQueue {
     });
   }
 
-  /** Hands the lane over without freeing it, so that nobody slips in between. */
+  /** Hands over to the next task without clearing `#busy`, so that no other task can jump the queue. */
   #next(): void {
     const next = this.#waiting.shift();
     if (next) next.go();

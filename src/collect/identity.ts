@@ -8,7 +8,7 @@ import type { Transport, TransportError } from '../transport/transport';
 import { accountzReply } from '../wire/accountz';
 import { requestOwnUser } from './own-user';
 
-/** Why nothing can be shown although the login was accepted; a part of the engine's `ConnectProblemCode`. */
+/** Why nothing can be shown although sign-in succeeded. A subset of the engine's `ConnectProblemCode`. */
 export type DiscoveryProblem =
   | 'notSystemAccount'
   | 'permissionsMissing'
@@ -17,7 +17,7 @@ export type DiscoveryProblem =
   | 'unreadable'
   | 'noReply';
 
-/** What the server that we are connected with says of our login. */
+/** What the connected server reports about our user. */
 export interface SelfInfo {
   readonly user: UserInfoReply | null;
   readonly at: LocalMs;
@@ -25,7 +25,7 @@ export interface SelfInfo {
   readonly missing: readonly string[];
 }
 
-/** Asks who we are. */
+/** Requests our own user and the system account. */
 export async function requestSelfInfo(
   transport: Transport,
   now: () => LocalMs,
@@ -62,7 +62,7 @@ export function toIdentity({ user, at, systemAccount, missing }: SelfInfo): Iden
   };
 }
 
-/** In operator mode alone they are others than what both are known by. */
+/** The names differ from the ids only in operator mode. */
 function namesOf({ user, userName, account, accountName }: UserInfoReply): Pick<Identity, 'userName' | 'accountName'> {
   return {
     ...(userName === null || userName === user ? {} : { userName }),
@@ -70,20 +70,20 @@ function namesOf({ user, userName, account, accountName }: UserInfoReply): Pick<
   };
 }
 
-/** Below 2.10 nobody tells the account; then the role stays unknown. */
+/** Servers before 2.10 do not report the account, so the role stays unknown. */
 function roleOf(account: AccountId | null, systemAccount: AccountId | null): Identity['role'] {
   if (account === null) return 'unknown';
   if (systemAccount !== null) return account === systemAccount ? 'system' : 'observer';
-  // ACCOUNTZ is not among what an observer imports; the name is the default one of configuration mode.
+  // Observers do not import ACCOUNTZ. `$SYS` is the default name in configuration mode.
   return account === '$SYS' ? 'system' : 'observer';
 }
 
-/** A request subscribes to the inbox of its replies and to nothing else. */
+/** A request subscribes only to its reply inbox, so a denied subscription means that the inbox was denied. */
 export function isInboxRefused(failure: TransportError | null): boolean {
   return failure?.code === 'denied' && failure.operation === 'subscribe';
 }
 
-/** Why neither STATSZ nor JSZ brought a reply. */
+/** Why neither STATSZ nor JSZ got a reply. */
 export function discoveryProblemOf(failures: readonly (TransportError | null)[]): DiscoveryProblem {
   if (failures.some(isInboxRefused)) return 'inboxRefused';
   const codes = failures.map((failure) => failure?.code);

@@ -3,13 +3,13 @@ import type { IntakeEntry } from './intake';
 import { IntakeDecoder, type DecodedEntry } from './intake-decoder';
 import type { IntakeRecording } from './recording';
 
-/** Takes one entry in. `urgent`: what it says should be on the screen at once. */
+/** Ingests one entry. `urgent`: the result should be on screen immediately. */
 export type Ingest = (entry: IntakeEntry, urgent: boolean) => DecodedEntry;
 
-/** Where observations go. */
+/** Receives observations. */
 export type ObservationSink = (observations: readonly Observation[], urgent: boolean) => void;
 
-/** The one way in: each entry is recorded, decoded and handed on. */
+/** The single entry point for input: records, decodes and forwards each entry. */
 export function createIngest(recording: IntakeRecording, sink: ObservationSink): Ingest {
   const decoder = new IntakeDecoder();
   return (entry, urgent) => {

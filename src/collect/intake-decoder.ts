@@ -9,10 +9,10 @@ import { decodeNames } from './decode-names';
 import { decodeReply } from './decode-reply';
 import type { IntakeEntry } from './intake';
 
-/** What one entry of the log says. */
+/** The decoded content of one intake entry. */
 export interface DecodedEntry {
   readonly observations: readonly Observation[];
-  /** Who sent it, where that can be told. */
+  /** The sender, if it can be determined. */
   readonly server: ServerName | null;
   readonly problem: ReplyProblem | null;
 }
@@ -26,10 +26,10 @@ interface OpenRound {
 
 const nothing: DecodedEntry = { observations: [], server: null, problem: null };
 
-/** Undecodable replies kept per round; the rest is only counted by being one more of them. */
+/** Maximum undecodable replies kept per round. Further ones are dropped. */
 const maxUndecodable = 100;
 
-/** Reads the log, entry by entry. The only way from what came in to observations, live and in a replay alike. */
+/** Decodes the intake log entry by entry. The only path from raw input to observations, both live and in a replay. */
 export class IntakeDecoder {
   readonly #open = new Map<number, OpenRound>();
 
@@ -72,12 +72,12 @@ export class IntakeDecoder {
     const problem = decoded.error;
     const server = problem.kind === 'refused' ? problem.refusal.server : problem.undecodable.server;
     if (server !== null) round?.answered.add(server);
-    // A refusal is a readable answer: it says no.
+    // A refusal is a valid response, not a decoding failure.
     if (problem.kind === 'undecodable') keep(round, problem.undecodable);
     return { observations: [], server, problem };
   }
 
-  /** A round whose beginning was not recorded is left out: who answered it is not known in full. */
+  /** Skips a round whose start was not recorded, because its list of responders is incomplete. */
   #end(entry: IntakeEntry & { kind: 'roundEnd' }): DecodedEntry {
     const round = this.#open.get(entry.round);
     if (!round) return nothing;

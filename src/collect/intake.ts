@@ -3,8 +3,8 @@ import type { LocalMs } from '../domain/base/time';
 import type { AccountAccess, ConnectionState, RequestKind } from '../domain/replies/observation';
 
 /**
- * One thing that came in. Everything the model ever learns passes as one of these, so that a recorded log gives the same
- * model again. Holds no login data: those never enter a reply or an event that is asked for here.
+ * One raw input. Everything the model learns passes through as an intake entry, so replaying a recorded log gives the
+ * same model. Contains no credentials: none of the replies or events collected here carry them.
  */
 export type IntakeEntry =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
@@ -28,7 +28,7 @@ export type IntakeEntry =
       readonly at: LocalMs;
       readonly round: number;
       readonly interrupted: boolean;
-      /** Replies that came but could not be unpacked. */
+      /** Replies that arrived but could not be decompressed. */
       readonly damaged: number;
     }
   | { readonly kind: 'event'; readonly at: LocalMs; readonly subject: string; readonly payload: Uint8Array }
@@ -38,11 +38,11 @@ export type IntakeEntry =
       readonly kind: 'names';
       readonly at: LocalMs;
       readonly account: AccountId;
-      /** Of the API that answered; left out while that is not known. */
+      /** Domain of the API that responded. Omitted while unknown. */
       readonly domain?: DomainName;
       readonly pages: readonly Uint8Array[];
     }
-  /** Answers to `STREAM.INFO` of streams that are named, and that no server tells more of. */
+  /** `STREAM.INFO` replies for streams that are listed by name but that no server reports details of. */
   | {
       readonly kind: 'untold';
       readonly at: LocalMs;
@@ -51,8 +51,7 @@ export type IntakeEntry =
     };
 
 /**
- * How the replies of a round are to be read. `placement`: JSZ that asked for the streams of every account; `accounts`: of
- * some of them.
+ * How to decode a round's replies. `placement`: JSZ with the streams of every account. `accounts`: of some accounts.
  */
 export type ReplyFamily =
   | 'idz'

@@ -10,14 +10,14 @@ export interface LivenessPollDeps {
   readonly roster: Roster;
   readonly rounds: Rounds;
   readonly isVisible: () => boolean;
-  /** Servers fell silent, or returned. */
+  /** Servers stopped responding or came back. */
   readonly onChange: () => void;
   /** A new server may be about to join a meta group. */
   readonly onJoining: () => void;
   readonly onRound: (result: RoundResult) => AfterPoll;
 }
 
-/** Asks which servers answer, by the lightest request that all of them know. */
+/** Polls which servers respond, using the lightest request that all of them support. */
 export class LivenessPoll {
   readonly #deps: LivenessPollDeps;
   #byStatsz = false;

@@ -11,12 +11,13 @@ export interface OwnUser {
   readonly at: LocalMs;
 }
 
-/** Until the word of our own server has come, if it comes (ms). */
+/** How long to wait for our own server's reply after another server's (ms). */
 const quietMs: DurationMs = 300;
 
 /**
- * Who a login is taken for, and what it may do; answered in every account from 2.10 on. A leaf node that binds the account may
- * answer beside our server or in its place: it knows who asks, and tells the rights of its own connection.
+ * Requests the authenticated user and its permissions. Works in every account from 2.10 on. A leaf node that binds the
+ * account may respond as well as, or instead of, our server: it reports the right user, but the permissions of its own
+ * connection.
  */
 export async function requestOwnUser(
   transport: Pick<Transport, 'gather' | 'server'>,

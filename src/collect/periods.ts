@@ -1,9 +1,9 @@
 import type { DurationMs } from '../domain/base/time';
 
-/** Above so many copies of streams (1,000 streams of three), the accounts are asked one by one. */
+/** Above this many stream replicas (1,000 R3 streams), accounts are polled one by one. */
 export const maxReplicasPerRequest = 3000;
 
-/** Times between two polls (ms). */
+/** Intervals between polls (ms). */
 export const periods = {
   liveness: 2000,
   summary: 5000,
@@ -15,15 +15,18 @@ export const periods = {
   healthWhileUnwell: 5000,
 } as const satisfies Record<string, DurationMs>;
 
-/** A connection is new for as long as its streams may have to tell which cluster it is with (ms). */
+/** How long a connection counts as new, because its streams may be needed to identify the cluster (ms). */
 export const newConnectionMs: DurationMs = 60_000;
 
-/** With consumers, some ten times as large as placement: in a small cluster often enough to see what is wrong with them. */
+/**
+ * This poll includes consumers and is about ten times as large as placement. In a small cluster it runs often enough to
+ * spot consumer problems.
+ */
 export function configurationPeriod(replicaCount: number): DurationMs {
   return replicaCount <= maxReplicasPerRequest / 10 ? 15_000 : 60_000;
 }
 
-/** By the number of copies: the cost of a poll grows with them. */
+/** Scales with the number of replicas, as the cost of a poll does. */
 export function placementPeriod(replicaCount: number): DurationMs {
   if (replicaCount <= maxReplicasPerRequest) return 5000;
   return replicaCount <= 5 * maxReplicasPerRequest ? 15_000 : 30_000;

@@ -15,14 +15,14 @@ export interface RaftPollDeps {
   readonly clock: Clock;
   readonly isVisible: () => boolean;
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
-  /** The login may not ask: it is not asked again. */
+  /** Called when the user is denied RAFTZ. The request is not repeated. */
   readonly onDenied: () => void;
   readonly onError: (error: unknown) => void;
 }
 
 const period: DurationMs = 2000;
 
-/** Asks for the Raft logs that somebody looks at, one light round for each, and for no others. */
+/** Polls only the Raft logs that are on screen, with one light round each. */
 export class RaftPoll {
   readonly cadence: Cadence;
   readonly #deps: RaftPollDeps;
@@ -36,7 +36,7 @@ export class RaftPoll {
     this.cadence = new Cadence(clock, { period: () => (wanted() ? period : null), run: () => this.#poll(), onError });
   }
 
-  /** The groups that somebody looks at. Returns true when one was added. */
+  /** Sets the watched groups. Returns true if one was added. */
   watch(groups: readonly WatchedGroup[]): boolean {
     const added = groups.some(({ account, group }) => !this.#has(account, group));
     this.#groups = groups;

@@ -1,15 +1,14 @@
 import type { IntakeEntry } from './intake';
 
-/** Bytes of payload kept; older entries are dropped first. */
+/** Maximum payload bytes kept. The oldest entries are dropped first. */
 const maxBytes = 16 * 1024 * 1024;
-/** Entries kept. */
 const maxEntries = 50_000;
-/** What an entry costs beyond its payload, roughly. */
+/** Approximate bytes per entry on top of its payload. */
 const overhead = 200;
 
-/** The latest part of all that was taken in, bounded in memory. */
+/** The most recent intake entries, bounded in memory. */
 export class IntakeRecording {
-  /** `null`: dropped, and let go of at once. */
+  /** Dropped entries are set to `null` to release their memory immediately. */
   #entries: (IntakeEntry | null)[] = [];
   #start = 0;
   #bytes = 0;
@@ -20,7 +19,7 @@ export class IntakeRecording {
     while (this.#bytes > maxBytes || this.#entries.length - this.#start > maxEntries) this.#drop();
   }
 
-  /** As JSON lines, oldest first. */
+  /** Exports the entries as JSON lines, oldest first. */
   export(): string {
     return this.#entries
       .slice(this.#start)
@@ -33,7 +32,7 @@ export class IntakeRecording {
     if (oldest) this.#bytes -= sizeOf(oldest);
     this.#entries[this.#start] = null;
     this.#start += 1;
-    // Shifting at each drop would copy the whole list.
+    // Shifting on every drop would copy the whole array.
     if (this.#start * 2 < this.#entries.length) return;
     this.#entries = this.#entries.slice(this.#start);
     this.#start = 0;
@@ -57,7 +56,7 @@ function sizeOf(entry: IntakeEntry): number {
   }
 }
 
-/** Payloads are kept as the text that they are, so that a line can be read by eye and no counter is rounded. */
+/** Writes payloads as their original text, so that lines are human-readable and no counter is rounded. */
 function writeBytes(_key: string, value: unknown): unknown {
   return value instanceof Uint8Array ? { text: new TextDecoder().decode(value) } : value;
 }

@@ -3,10 +3,10 @@ import { isToken, subject, tokens } from '../transport/subject';
 import { accountJszBody, healthzBody, jszBody, raftzBody } from '../wire/requests';
 import type { RoundSpec } from './round';
 
-/** A round spec without whom to wait for, which is decided at the time of sending. */
+/** A round spec without the expected servers, which are determined when it is sent. */
 type Spec = Omit<RoundSpec, 'expected'>;
 
-/** A round of liveness ends when all known servers have answered, or then (ms). */
+/** A liveness round ends when all known servers have responded, or after this long (ms). */
 const livenessDeadline = 1000;
 
 const heavyDeadline = 10_000;
@@ -15,7 +15,7 @@ function ping(what: string) {
   return subject('$SYS', 'REQ', 'SERVER', 'PING', what);
 }
 
-/** `byStatsz`: for clusters with servers before 2.10, which do not know IDZ. */
+/** `byStatsz`: for clusters with servers before 2.10, which do not support IDZ. */
 export function liveness(byStatsz: boolean): Spec {
   const request = 'liveness';
   const common = { request, body: '', deadlineMs: livenessDeadline, urgent: true } as const;
@@ -28,13 +28,13 @@ export function statsz(): Spec {
   return { request: 'statsz', family: 'statsz', subject: ping('STATSZ'), body: '', deadlineMs: 1000 };
 }
 
-/** Totals and meta group. `withAccounts`: the list of accounts, too. */
+/** Totals and meta group. `withAccounts` adds the list of accounts. */
 export function summary(withAccounts = false): Spec {
   const body = jszBody(withAccounts ? { accounts: true } : {});
   return { request: 'summary', family: 'summary', subject: ping('JSZ'), body, deadlineMs: 2000, gzip: withAccounts };
 }
 
-/** All copies of every stream. */
+/** All replicas of every stream. */
 export function placement(): Spec {
   const body = jszBody({ streams: true });
   return {
@@ -47,18 +47,18 @@ export function placement(): Spec {
   };
 }
 
-/** All copies, with consumers and configuration. */
+/** All replicas, with consumers and configuration. */
 export function configuration(): Spec {
   const body = jszBody({ streams: true, consumers: true, config: true, raft: true });
   const common = { subject: ping('JSZ'), body, deadlineMs: heavyDeadline, gzip: true } as const;
   return { request: 'configuration', family: 'placement', ...common };
 }
 
-/** The streams of one account; `full`: with consumers and configuration. */
+/** The streams of one account. `full` adds consumers and configuration. */
 export function accountStreams(account: AccountId, full: boolean): Spec {
   const options = full ? { streams: true, consumers: true, config: true, raft: true } : { streams: true };
   const common = { request: 'account', deadlineMs: heavyDeadline / 2, gzip: true } as const;
-  // A name with a dot or a blank cannot stand in a subject.
+  // A name with a dot or a space cannot be a subject token.
   return isToken(account)
     ? {
         ...common,
@@ -69,7 +69,7 @@ export function accountStreams(account: AccountId, full: boolean): Spec {
     : { ...common, family: 'accounts', subject: ping('JSZ'), body: jszBody({ ...options, account }) };
 }
 
-/** What each server says of its own health, and of that of its streams and consumers. */
+/** Each server's own health, and that of its streams and consumers. */
 export function health(): Spec {
   const common = { subject: ping('HEALTHZ'), body: healthzBody(), deadlineMs: 2000, gzip: true } as const;
   return { request: 'health', family: 'health', ...common };
@@ -82,18 +82,18 @@ export const topologyRounds: readonly Spec[] = [
   { request: 'leafs', family: 'leafs', subject: ping('LEAFZ'), body: '', deadlineMs: 2000, gzip: true },
 ];
 
-/** What every member of a Raft group says of its log. 2.10.26+; who is no member answers with nothing. */
+/** The log state of every peer in a Raft group (2.10.26+). Servers that are not peers send an empty response. */
 export function raftGroup(account: AccountId, group: string): Spec {
   const body = raftzBody({ account, group });
   return { request: 'raft', family: 'raft', subject: ping('RAFTZ'), body, deadlineMs: 1000 };
 }
 
-/** The prefix of an account's `$JS.API`, as its pattern says. `null` where the name is no token of a subject. */
+/** Builds an account's `$JS.API` prefix from the pattern. `null` if the name is not a valid subject token. */
 export function accountPrefix(pattern: string, account: string): readonly string[] | null {
   return isToken(account) ? tokens(pattern.replaceAll('{account}', account)) : null;
 }
 
-/** A spec with whom to wait for. */
+/** Adds the servers to wait for to a spec. */
 export function withExpected(expected: ReadonlySet<ServerName>, spec: Spec): RoundSpec {
   return { ...spec, expected };
 }

@@ -11,29 +11,32 @@ export interface RosterChange {
   readonly returned: readonly ServerName[];
 }
 
-/** Rounds in which a server that runs JetStream is expected to join a meta group: seconds after its start it has. */
+/** Rounds in which a new JetStream server is expected to join a meta group. It joins within seconds of starting. */
 const joiningRounds = 3;
 
-/** Servers broadcast their load every 10 s; after so long (ms) one is missing. */
+/**
+ * Servers broadcast their load every 10 s. After this long (ms), a broadcast has been missed.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L101
+ */
 const loadMaxAge: DurationMs = 15_000;
 
-/** Servers that have answered or spoken since this connection began, and which of them answered the latest round. */
+/** The servers seen since this connection began, and which of them responded in the latest round. */
 export class Roster {
-  /** Members of the meta groups, by their leaders: also those that never spoke. */
+  /** Peers of each meta group as listed by its leader, including those never seen. */
   readonly #members = new Map<DomainName, ReadonlySet<ServerName>>();
   readonly #known = new Map<ServerName, { version: string | null; answering: boolean }>();
-  /** Rounds left in which a new server may still join. */
+  /** Remaining rounds in which each new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
   readonly #onUnresponsive = new Set<(server: ServerName) => void>();
 
-  /** Tells of each server that falls silent; returns the end of it. */
+  /** Calls `listener` for each server that stops responding. Returns an unsubscribe function. */
   onUnresponsive(listener: (server: ServerName) => void): () => void {
     this.#onUnresponsive.add(listener);
     return () => this.#onUnresponsive.delete(listener);
   }
 
-  /** Takes note of a server that spoke; a departure is not a sign of life. */
+  /** Records the server that sent an observation. A departure event is not a sign of life. */
   observe(observation: Observation): void {
     const info = senderOf(observation);
     if (!info) return;
@@ -45,7 +48,7 @@ export class Roster {
     if (!known && info.jetstream) this.#joining.set(info.name, joiningRounds);
   }
 
-  /** Whether a server that runs JetStream came and no leader lists it yet; asked once a round. */
+  /** Whether a new JetStream server has appeared that no meta leader lists yet. Call once per round. */
   isJoining(): boolean {
     const listedPeers = new Set(this.#named());
     for (const [name, left] of this.#joining) {
@@ -56,8 +59,8 @@ export class Roster {
   }
 
   /**
-   * Whether a server that answers has not told its load for long: in lame duck mode it broadcasts no more, and a page that has
-   * just come may have missed the answer. Then all are to be asked, and this is not so again before that has had its time.
+   * Whether a responding server's load is overdue: it stops broadcasting in lame duck mode, and a freshly opened page
+   * may have missed the response. If so, the caller should poll all servers. Resets the timer to give that poll time.
    */
   lacksLoad(now: LocalMs): boolean {
     const late = [...this.answering()].filter((name) => now - (this.#loads.get(name) ?? 0) > loadMaxAge);
@@ -79,18 +82,18 @@ export class Roster {
     return { missing, returned };
   }
 
-  /** The server was removed from the cluster: it is no longer waited for. */
+  /** Stops waiting for a server that was removed from the cluster. */
   forget(name: ServerName): void {
     this.#known.delete(name);
     this.#joining.delete(name);
   }
 
-  /** Everybody that a round may hear from. */
+  /** All servers that may respond in a round. */
   known(): ReadonlySet<ServerName> {
     return new Set([...this.#known.keys(), ...this.#named()]);
   }
 
-  /** Whether a member of a meta group does not answer: what its streams are, only the accounts can tell. */
+  /** Whether a meta group peer is not responding. Only the accounts can then list its streams. */
   hasUnresponsivePeer(): boolean {
     return this.#named().some((name) => !this.#known.get(name)?.answering);
   }
@@ -99,7 +102,7 @@ export class Roster {
     return new Set([...this.#known].filter(([, { answering }]) => answering).map(([name]) => name));
   }
 
-  /** Only the leader's list of peers means anything. */
+  /** Only the leader's list of peers is reliable. */
   #noteMembers({ server, meta }: JszReply): void {
     if (!meta?.replicas || meta.leader !== server.name) return;
     const names = meta.replicas.flatMap(({ name }) => (name === null ? [] : [name]));
@@ -110,12 +113,12 @@ export class Roster {
     return [...this.#members.values()].flatMap((names) => [...names]);
   }
 
-  /** Whether every server that answers is known to be at least so new. */
+  /** Whether every responding server is known to run at least this version. */
   allAtLeast(since: Version): boolean {
     return [...this.#known.values()].every(({ answering, version }) => !answering || isAtLeast(version, since));
   }
 
-  /** Whether some server is older than 2.10 and so does not know IDZ. */
+  /** Whether any server is older than 2.10 and therefore does not support IDZ. */
   hasOld(): boolean {
     return [...this.#known.values()].some(({ version }) => version !== null && /^[01]\.|^2\.[0-9]\./.test(version));
   }

@@ -7,30 +7,33 @@ import type { Transport, TransportError } from '../transport/transport';
 import type { Ingest } from './ingest';
 import type { ReplyFamily } from './intake';
 
-/** One scatter/gather: what to ask and whose answers to wait for. */
+/** One scatter-gather request: what to send and which servers to wait for. */
 export interface RoundSpec {
   readonly request: RequestKind;
   readonly family: ReplyFamily;
   readonly subject: Subject;
   readonly body: string;
   readonly deadlineMs: DurationMs;
-  /** Servers that are waited for. */
+  /** The servers to wait for. */
   readonly expected: ReadonlySet<ServerName>;
-  /** Ends the round that long after the latest reply: for first discovery, when nobody is known yet. */
+  /** Ends the round this long after the latest reply. For initial discovery, when no servers are known yet. */
   readonly quietMs?: DurationMs;
   readonly gzip?: boolean;
-  /** What it brings goes to the screen without waiting for more. */
+  /** Shows the results immediately instead of batching them. */
   readonly urgent?: boolean;
 }
 
 export interface RoundResult {
   readonly answered: ReadonlySet<ServerName>;
   readonly replies: number;
-  /** How long those worked on it who were waited for to the end: no time is lost on who fell silent. */
+  /** Time taken by the servers that were awaited to the end. Excludes waiting for those that stopped responding. */
   readonly tookMs: DurationMs;
-  /** Why there was no reply; `null` when there was one. */
+  /** Why there was no reply, or `null` if there was one. */
   readonly failure: TransportError | null;
-  /** The link was not live from beginning to end, or nobody answered: says nothing about single servers. */
+  /**
+   * The connection was not live throughout, or no server responded. The round then proves nothing about individual
+   * servers.
+   */
   readonly interrupted: boolean;
 }
 
@@ -39,14 +42,14 @@ export interface RoundDeps {
   readonly clock: Clock;
   readonly take: Ingest;
   readonly signal: AbortSignal;
-  /** Tells of servers that fall silent meanwhile, who are waited for no longer. */
+  /** Reports servers that stop responding during the round, which are then no longer awaited. */
   readonly onUnresponsive?: (listener: (server: ServerName) => void) => () => void;
 }
 
-/** Numbers rounds; unique in the life of the engine. */
+/** Round counter, unique for the lifetime of the engine. */
 let rounds = 0;
 
-/** Runs a round. Every reply is taken in as it arrives, so that one slow server delays no other. */
+/** Runs a round. Each reply is ingested as it arrives, so a slow server does not delay the others. */
 export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundResult> {
   const { clock, take } = deps;
   rounds += 1;

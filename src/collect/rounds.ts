@@ -2,19 +2,22 @@ import { withExpected } from './requests';
 import type { Roster } from './roster';
 import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round';
 
-/** The rounds of a session. */
+/** Runs the polling rounds of a session. */
 export class Rounds {
   constructor(
     private readonly deps: Omit<RoundDeps, 'onUnresponsive'>,
     private readonly roster: Roster,
   ) {}
 
-  /** Asks everybody, and waits to the end for whom the spec names. */
+  /** Polls all servers, and waits until the deadline for those that the spec names. */
   run(spec: RoundSpec): Promise<RoundResult> {
     return runRound(this.deps, spec);
   }
 
-  /** Asks everybody, and waits for those who answer for as long as they do: who falls silent holds nobody up. */
+  /**
+   * Polls all servers, and waits only for those that keep responding, so an unresponsive one does not hold up the
+   * round.
+   */
   ask(spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
     const onUnresponsive: RoundDeps['onUnresponsive'] = (listener) => this.roster.onUnresponsive(listener);
     return runRound({ ...this.deps, onUnresponsive }, withExpected(this.roster.answering(), spec));

@@ -9,18 +9,20 @@ import type { RoundResult, RoundSpec } from './round';
 export interface StreamRoundsDeps {
   readonly lane: HeavyRequestQueue;
   readonly index: Pick<AccountIndex, 'accounts' | 'replicaCount' | 'replicaCountOf' | 'expected' | 'isRead'>;
-  /** Asks everybody who answers. */
+  /** Polls all responding servers. */
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
-  /** The session has ended: no further account is asked. */
+  /** Whether the session has ended, in which case no more accounts are polled. */
   readonly ended: () => boolean;
 }
 
-/** A copy of a stream takes some 0.5 KB: below so many, an account's reply is no heavy one. */
+/** A stream replica takes about 0.5 KB. Below this many, an account's reply does not count as heavy. */
 const lightReplicaLimit = 150;
-/** Heavy requests in a row that ended with the connection: the server may have cut us off for the size of the reply. */
+/**
+ * Limit on consecutive heavy requests that ended in a disconnect. The server may have dropped us over the reply size.
+ */
 const maxInterrupted = 2;
 
-/** Asks for streams: all at once while they are few, else account by account, one heavy request at a time. */
+/** Polls streams: all at once while there are few, otherwise account by account, one heavy request at a time. */
 export class StreamRounds {
   readonly #deps: StreamRoundsDeps;
   #broken = 0;
@@ -29,17 +31,19 @@ export class StreamRounds {
     this.#deps = deps;
   }
 
-  /** Whether one request for all streams is small enough. */
+  /** Whether a single request for all streams is small enough. */
   get fitsOneRequest(): boolean {
     return this.#broken < maxInterrupted && this.#deps.index.replicaCount() <= maxReplicasPerRequest;
   }
 
-  /** Like the others resolves with how long the cluster worked on it (ms). */
+  /** Like the other polls, resolves with how long the cluster spent on it (ms). */
   placement(): Promise<DurationMs> {
     return this.fitsOneRequest ? this.#all(1, placement()) : this.#each(2, this.#deps.index.accounts(), false);
   }
 
-  /** All at once if that is small enough. Returns false where it is not: the turn of the polls has to do. */
+  /**
+   * Polls all streams at once if that is small enough. Otherwise returns false and leaves it to the scheduled polls.
+   */
   async everything(): Promise<boolean> {
     if (!this.fitsOneRequest) return false;
     await this.#all(0, { ...placement(), urgent: true });
@@ -52,21 +56,21 @@ export class StreamRounds {
     return tookMs + (await this.#each(3, this.#deps.index.accounts(), true));
   }
 
-  /** Accounts that somebody looks at, with consumers and configuration. */
+  /** Polls the accounts that are on screen, with consumers and configuration. */
   async details(accounts: Iterable<AccountId>): Promise<DurationMs> {
     let took = 0;
     for (const account of accounts) took += (await this.account(1, account, true)).tookMs;
     return took;
   }
 
-  /** Accounts that servers list and nobody has asked for: new ones. */
+  /** Polls new accounts: those that servers list but that have not been read yet. */
   async unread(): Promise<DurationMs> {
     const { index } = this.#deps;
     const fresh = index.accounts().filter(({ id }) => !index.isRead(id));
     return this.#each(1, fresh, false);
   }
 
-  /** `full`: with consumers and configuration. `urgent`: it goes on screen without waiting for more. */
+  /** `full` adds consumers and configuration. `urgent` shows the result without batching. */
   async account(
     priority: Priority,
     account: AccountId,
@@ -79,7 +83,7 @@ export class StreamRounds {
     return light ? ask() : this.#deps.lane.run(priority, ask);
   }
 
-  /** So many accounts at a time as together are no larger than a request for all streams may be. */
+  /** Polls accounts in batches, each no larger than a request for all streams may be. */
   async #each(priority: Priority, accounts: readonly { readonly id: AccountId }[], full: boolean): Promise<DurationMs> {
     const { index, lane, round, ended } = this.#deps;
     let took = 0;
@@ -99,10 +103,10 @@ export class StreamRounds {
   }
 }
 
-/** Requests at a time, however little each brings: every server answers all of them. */
+/** Maximum concurrent requests, however small: every server responds to all of them. */
 const batchLimit = 64;
 
-/** In order; what is larger than a whole batch makes one of its own. */
+/** Keeps the order. An item larger than a whole batch gets a batch of its own. */
 function batches<T>(all: readonly T[], sizeOf: (one: T) => number): readonly (readonly T[])[] {
   const made: T[][] = [];
   let room = 0;

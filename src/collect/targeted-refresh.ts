@@ -4,18 +4,18 @@ import type { AccountDetail, JszReply } from '../domain/replies/jsz';
 import type { Advisory, Observation } from '../domain/replies/observation';
 import { Coalescer } from './coalescer';
 
-/** Refreshes that are asked for outside their turn. */
+/** Refreshes that run outside the polling schedule. */
 export interface TargetedPolls {
   meta(): Promise<unknown>;
   accounts(accounts: ReadonlySet<AccountId>): Promise<unknown>;
-  /** All placement, as cheaply as the size of the cluster allows. */
+  /** Refreshes all placement, as cheaply as the cluster's size allows. */
   everything(): Promise<unknown>;
-  /** Whether the consumers of the account are on screen. */
+  /** Whether the account's consumers are on screen. */
   isWatched(account: AccountId): boolean;
   onError(error: unknown): void;
 }
 
-/** A leader that an advisory named and that has not yet been seen to claim itself. */
+/** A leader that an advisory named but that has not yet reported itself as leader. */
 interface UnconfirmedElection {
   readonly account: AccountId;
   readonly stream: StreamName;
@@ -23,21 +23,21 @@ interface UnconfirmedElection {
   left: number;
 }
 
-/** Stands for all accounts; no account has an empty name. */
+/** Stands for all accounts. No account has an empty name. */
 const everything = accountId('');
 
-/** Four a second: a loss of a server brings a burst of advisories. */
+/** At most four refreshes per second, because losing a server causes a burst of advisories. */
 const interval = 250;
-/** The elected one may take a moment to say so itself; after so many tries the ordinary polls have it. */
+/** A new leader may take a moment to report itself. After this many attempts, the regular polls take over. */
 const maxAttempts = 8;
-/** Of a meta leader one reply tells, so that it can be asked for soon again (ms after each try). */
+/** Delay after each attempt (ms). One reply is enough to confirm a meta leader, so retries can be quick. */
 const metaRetryDelays = [15, 30, 60, 120, interval, interval, interval];
 
-/** Turns events into one refresh of what they are about, at once. */
+/** Responds to events with one immediate refresh of what they affect. */
 export class TargetedRefresh {
   readonly #polls: TargetedPolls;
   readonly #meta: Coalescer<'meta'>;
-  /** Apart from the others: a refresh that was sent just before an election cannot know of it. */
+  /** Separate from `#meta`, because a refresh sent just before an election cannot reflect it. */
   readonly #metaElection: Coalescer<'meta'>;
   readonly #accounts: Coalescer<AccountId>;
   readonly #elections = new Map<string, UnconfirmedElection>();
@@ -53,13 +53,13 @@ export class TargetedRefresh {
     this.#accounts = new Coalescer(clock, interval, (items) => this.#run(this.#refreshAccounts(items)));
   }
 
-  /** A server left, fell silent or returned. */
+  /** A server left, stopped responding or came back. */
   membershipChanged(): void {
     this.#meta.add('meta');
     this.#accounts.add(everything);
   }
 
-  /** A server came that may be about to join the meta group. */
+  /** A new server may be about to join the meta group. */
   peerExpected(): void {
     this.#meta.add('meta');
   }
@@ -126,7 +126,7 @@ export class TargetedRefresh {
     }
   }
 
-  /** Consumers are only polled where somebody looks at them. */
+  /** Consumers are only polled while they are on screen. */
   #consumer(account: AccountId): void {
     if (this.#polls.isWatched(account)) this.#accounts.add(account);
   }

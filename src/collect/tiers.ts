@@ -6,23 +6,23 @@ import { configurationPeriod, periods, placementPeriod } from './periods';
 export type Tier = 'liveness' | 'summary' | 'placement' | 'configuration' | 'details' | 'names';
 export type Tiers = Readonly<Record<Tier, Cadence>>;
 
-/** What decides how often is asked. */
+/** The inputs that determine the polling periods. */
 export interface TierFacts {
   readonly clock: Clock;
   readonly onError: (error: unknown) => void;
   readonly isVisible: () => boolean;
-  /** The streams have to tell which cluster the connection is with. */
+  /** The streams are needed to identify the connected cluster. */
   readonly isNew: () => boolean;
-  /** Copies of streams that are known. */
+  /** Number of known stream replicas. */
   readonly replicaCount: () => number;
-  /** Somebody looks at consumers. */
+  /** Consumers are on screen. */
   readonly hasDetails: () => boolean;
   readonly hasUnresponsivePeer: () => boolean;
-  /** Of an account it is not known how it is reached. */
+  /** It is still unknown how to reach some account. */
   readonly isAccessOpen: () => boolean;
 }
 
-/** The polls that come in turn, each with its period; in a hidden tab only liveness and a slow summary go on for long. */
+/** The scheduled polls, each with its period. In a hidden tab, only liveness and a slow summary keep running. */
 export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => Promise<AfterPoll>>>): Tiers {
   const { clock, onError, isVisible } = facts;
   const whileVisible = (period: DurationMs) => (isVisible() ? period : null);

@@ -6,9 +6,9 @@ import type { HeavyRequestQueue } from './heavy-request-queue';
 import { topologyRounds } from './requests';
 import type { RoundResult, RoundSpec } from './round';
 
-/** After a server came or went, links are made and given up for that long (ms). */
+/** How long links keep changing after a server joins or leaves (ms). */
 const settling: DurationMs = 5000;
-/** Meanwhile they are asked for that often (ms). */
+/** Polling period during that time (ms). */
 const settlingPeriod: DurationMs = 1000;
 
 export interface TopologyPollDeps {
@@ -16,12 +16,12 @@ export interface TopologyPollDeps {
   readonly lane: HeavyRequestQueue;
   readonly servers: () => number;
   readonly isVisible: () => boolean;
-  /** Asks everybody who answers. */
+  /** Polls all responding servers. */
   readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
   readonly onError: (error: unknown) => void;
 }
 
-/** Asks for the links between servers: only while somebody looks, and more often while servers come and go. */
+/** Polls the links between servers: only while they are on screen, and more often while servers join or leave. */
 export class TopologyPoll {
   readonly cadence: Cadence;
   readonly #deps: TopologyPollDeps;
@@ -37,20 +37,20 @@ export class TopologyPoll {
     });
   }
 
-  /** Whether somebody looks. Returns true when that begins. */
+  /** Sets whether the topology is on screen. Returns true if it just appeared. */
   watch(watched: boolean): boolean {
     const begins = watched && !this.#watched;
     this.#watched = watched;
     return begins;
   }
 
-  /** A server came, went, fell silent or returned. */
+  /** A server joined, left, stopped responding or came back. */
   membershipChanged(): void {
     this.#unsettledUntil = localMs(this.#deps.clock.now() + settling);
     this.cadence.kick();
   }
 
-  /** The routes of many servers are a heavy reply: their rounds take turns with others. */
+  /** With many servers the route replies are heavy, so these rounds queue with other heavy requests. */
   async #poll(): Promise<AfterPoll> {
     const { lane, round, servers } = this.#deps;
     if (!this.#watched) return 'wait';

@@ -3,20 +3,20 @@ import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { Coalescer } from './coalescer';
 
-/** Between two requests (ms). */
+/** Minimum time between requests (ms). */
 const interval: DurationMs = 2000;
-/** A stream of which nobody tells it in so many tries has its turn with the ordinary polls. */
+/** After this many failed attempts, a stream is left to the regular polls. */
 const maxTries = 3;
 
-/** A stream that is told of, but whose configuration was not read. */
+/** A stream that has been reported but whose configuration has not been read. */
 export interface UnreadStream {
   readonly key: StreamKey;
   readonly account: AccountId;
 }
 
-/** Asks for the configuration of streams that came since it was read: ordinary polls bring it once a minute. */
+/** Fetches the configuration of streams created since the last read. The regular polls fetch it only once a minute. */
 export class UnreadConfigurations {
-  /** Of each stream, so that one that never answers, or many that came before, keep nobody from being asked for. */
+  /** Counted per stream, so that one that never responds, or many earlier ones, cannot starve the others. */
   readonly #tries = new Map<StreamKey, number>();
   readonly #waiting = new Map<StreamKey, AccountId>();
   readonly #wanted: Coalescer<AccountId>;
@@ -33,14 +33,14 @@ export class UnreadConfigurations {
     });
   }
 
-  /** Such streams, by the present picture. */
+  /** Takes the streams without a configuration in the current model. */
   seen(streams: Iterable<UnreadStream>): void {
     if (!this.#begun) return;
     for (const { key, account } of streams) if ((this.#tries.get(key) ?? 0) < maxTries) this.#waiting.set(key, account);
     for (const account of new Set(this.#waiting.values())) this.#wanted.add(account);
   }
 
-  /** All configurations have just been asked for. */
+  /** Call when all configurations have just been polled. */
   asked(): void {
     this.#begun = true;
     this.#tries.clear();

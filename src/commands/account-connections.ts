@@ -14,14 +14,14 @@ import type { ChangeOptions, GatherOptions, Reply, Transport } from '../transpor
 import { isDecision } from '../wire/ops/change';
 import type { CommandDeps } from './deps';
 
-/** After the word of a server that hears no leader, one that leads has this long to say otherwise (ms). */
+/** After a response from a server that sees no leader, the actual leader has this long to respond (ms). */
 const awaitLeaderReply = { expect: ({ payload }: Reply) => isDecision(payload), quietMs: 500 };
 
-/** A connection over which changes are sent, with what its login may do. */
+/** A connection that actions are sent over, with its user's permissions. */
 interface Sender {
   readonly transport: Transport;
   readonly permissions: () => UserPermissions | null;
-  /** Subjects that the server refused to this login. */
+  /** Subjects that the server denied to this user. */
   readonly refused: Set<string>;
 }
 
@@ -30,7 +30,7 @@ interface AccountSender extends Sender {
   readonly anonymous: boolean;
 }
 
-/** The connections of a session: that of its login, and those of accounts that were added. Their logins stay in here. */
+/** A session's connections: the main one and those added for accounts. Their credentials never leave this class. */
 export class AccountConnections {
   readonly #deps: CommandDeps;
   readonly #login: Sender;
@@ -42,12 +42,12 @@ export class AccountConnections {
     this.#login = senderOf(deps.transport, deps.permissions);
   }
 
-  /** The account over whose own connection a request has to go; `null`: over that of the login. */
+  /** The account whose own connection a request must use, or `null` for the main connection. */
   over(account: AccountId | null, { subject: tokens }: ChangeRequest): AccountId | null {
     return account !== null && this.#own.has(account) && isAccountApi(tokens) ? account : null;
   }
 
-  /** What keeps the login from sending this; `null`: nothing that is known. */
+  /** Why the user cannot send this request, or `null` if no obstacle is known. */
   refusal({ over, subject: tokens }: ChangeRequest): RefusalReason | null {
     const sender = this.#sender(over);
     if (sender === undefined || (over !== undefined && sender.transport.state !== 'live')) return 'accountNotLive';
@@ -56,7 +56,7 @@ export class AccountConnections {
   }
 
   /**
-   * Sends a change once, over the connection that it is for. The reply is that of the server that decided; `answers` is for
+   * Sends a change once, over its designated connection. Returns the reply of the server that decided. `answers` is for
    * requests that several servers decide on.
    */
   async change(
@@ -71,26 +71,28 @@ export class AccountConnections {
     return answer;
   }
 
-  /** Asks something that changes nothing, over the connection on which a change of that account would go. */
+  /** Sends a read-only request over the connection that the account's changes would use. */
   async ask(account: AccountId | null, request: ChangeRequest, replyMs: number) {
     const sender = this.#sender(this.over(account, request) ?? undefined);
     if (sender === undefined) return err({ code: 'closed' } as const);
     return sender.transport.request(subject(...request.subject), request.body, { deadlineMs: replyMs });
   }
 
-  /** The connection of the account itself; `null`: none was added. */
+  /** The account's own connection, or `null` if none was added. */
   own(account: AccountId): Transport | null {
     return this.#own.get(account)?.transport ?? null;
   }
 
-  /** The same for several replies, which come to an inbox of this one request. */
+  /** Like `ask`, but collects several replies on an inbox of its own. */
   async gather(account: AccountId | null, request: ChangeRequest, options: GatherOptions) {
     const sender = this.#sender(this.over(account, request) ?? undefined);
     if (sender === undefined) return err({ code: 'closed' } as const);
     return sender.transport.gather(subject(...request.subject), request.body, options);
   }
 
-  /** Is this one of our connections? One that does not tell its number may be any of its server. */
+  /**
+   * Whether a client is one of our connections. A connection without a known `cid` matches any client of its server.
+   */
   isOwn(server: ServerId, cid: number): boolean {
     return [this.#login, ...this.#own.values()].some(({ transport }) => {
       const connected = transport.server;
@@ -98,7 +100,7 @@ export class AccountConnections {
     });
   }
 
-  /** Connects with a login of an account, and finds out by the server's word that it is of that account. */
+  /** Connects with an account's credentials, and confirms with the server that they belong to that account. */
   async connect(signIn: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>> {
     const dialled = await this.#deps.dial(signIn, signal);
     if (!dialled.ok) return err({ code: 'connect', problem: dialled.error });
@@ -131,7 +133,7 @@ export class AccountConnections {
     return [...this.#own.values()].map(describe);
   }
 
-  /** The session has ended, and with it every login of it. */
+  /** Closes all account connections when the session ends. */
   stop(): void {
     this.#closed = true;
     for (const { transport } of this.#own.values()) transport.close();
@@ -152,7 +154,7 @@ export class AccountConnections {
 
 function senderOf(transport: Transport, permissions: () => UserPermissions | null): Sender {
   const refused = new Set<string>();
-  // Another configuration ends the connections of the users whose rights it changes.
+  // A configuration reload disconnects the users whose permissions it changes.
   transport.onState((state) => state === 'live' && refused.clear());
   return { transport, permissions, refused };
 }

@@ -33,11 +33,14 @@ import { requestApi } from './account/api-request';
 import { consumerNotFound, requestConsumerInfo } from './account/consumer';
 import type { PipelineDeps } from './deps';
 
-/** `JSStreamNotFoundErr`, `JSNoMessageFoundErr` */
+/**
+ * `JSStreamNotFoundErr`, `JSNoMessageFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
+ */
 const streamNotFound = 10059;
 const noMessage = 10037;
 
-/** Reads a stream, a consumer or a message, and holds what is asked for against it. What is not answered is `nothing`. */
+/** Reads a stream, consumer or message and compares the requested change with it. No response yields `nothing`. */
 export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPreflight): Promise<PreflightResult> {
   switch (preflight.kind) {
     case 'streamAgainst':
@@ -81,7 +84,7 @@ async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: str
   const place = streamPlace(key);
   const info = await requestStreamInfo(deps, place);
   const model = deps.model();
-  // A name that no subject can hold is none of a stream that is there: what is wrong with it is told by its own rule.
+  // A name that is invalid in a subject cannot belong to an existing stream. A validation rule reports it separately.
   const isNew = !info.ok && (isRefusal(info.error, streamNotFound) || info.error.kind === 'unsendable');
   if (model === null || (!info.ok && !isNew)) return noPreflightResult;
   const present = info.ok ? { ...info.value, stored: await withExpiredCount(deps, place, info.value, config) } : null;
@@ -90,8 +93,8 @@ async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: str
 }
 
 /**
- * With the number of messages beyond an age limit that is asked for, where their first and last time leave it open: one
- * question, which servers refuse before 2.11.
+ * Adds the number of messages older than the requested age limit, if the first and last timestamps do not settle it.
+ * Takes one request, which servers before 2.11 reject.
  */
 async function withExpiredCount(
   deps: PipelineDeps,
@@ -101,7 +104,7 @@ async function withExpiredCount(
 ): Promise<StoredData> {
   const config = readRequestedConfig(asked, readStreamConfig).reading?.config;
   const oldest = config === undefined ? null : oldestKept(config, stored.at);
-  // Sequences without a message would be counted as well.
+  // Deleted sequences would be counted too.
   if (config === undefined || oldest === null || content.deleted !== 0) return stored;
   if (messagesDeletedBy('maxAge', config, stored) !== null) return stored;
   const kept = await requestMessageHead(deps, place, JSON.stringify({ start_time: new Date(oldest).toISOString() }));
@@ -138,7 +141,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
   return { kind: 'consumerAgainst', comparison, facts: own.ok ? own.value.facts : null };
 }
 
-/** The other consumers of a stream that the picture has, in what decides who gets a message of a work queue. */
+/** The stream's other consumers in the model, reduced to the fields that decide which one gets a work queue message. */
 function otherConsumers({ consumers }: ClusterModel, key: ConsumerKey) {
   const { stream } = consumerPlace(key);
   return [...consumers.values()].flatMap(({ key: other, stream: of, name, config }) => {
@@ -147,7 +150,7 @@ function otherConsumers({ consumers }: ClusterModel, key: ConsumerKey) {
   });
 }
 
-/** With a filter also how many messages match it, and the first of them. */
+/** With a filter, also returns how many messages match and the first match. */
 async function contentOf(
   deps: PipelineDeps,
   place: StreamAddress,
@@ -171,7 +174,7 @@ function requestStreamInfo(
   return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamInfoReply);
 }
 
-/** One message without its body, as `STREAM.MSG.GET` is asked for it. */
+/** Fetches one message, without its body, using `STREAM.MSG.GET`. */
 export function requestMessageHead(
   deps: PipelineDeps,
   place: StreamAddress,

@@ -9,12 +9,12 @@ import { pubAckReply } from '../wire/ops/pub-ack';
 import type { PipelineDeps } from './deps';
 import { planNow } from './run';
 
-/** A stream's leader acknowledges within some 10 ms, after an election it may be a second (ms). */
+/** A stream leader acknowledges within about 10 ms, or up to a second after an election (ms). */
 const ackDeadline = 3000;
 
 type RunPlan = () => Promise<Result<Outcome, RefusalReason>>;
 
-/** Runs a plan between two entries: in this browser, and in the audit stream where the installation names one. */
+/** Runs a plan with an audit entry before and after: in this browser, and in the audit stream if one is configured. */
 export async function runAudited(
   deps: PipelineDeps,
   plan: Plan,
@@ -41,7 +41,7 @@ export async function runAudited(
   return ran;
 }
 
-/** Whether a stream has it: only its acknowledgement says so. */
+/** Returns whether a stream stored the entry, which only its acknowledgement proves. */
 async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<boolean> {
   const { audit, senders } = deps;
   const subject = audit.target === null ? [] : auditSubject(audit.target, audit.actor().user);
@@ -50,7 +50,7 @@ async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<boolean> 
   return answer.ok && pubAckReply.read(answer.value.payload).ok;
 }
 
-/** By time, and told apart from those of other pages. Web Crypto gives random UUIDs in secure contexts only. */
+/** Sorts by time, with a random suffix to tell pages apart. `crypto.randomUUID` only exists in secure contexts. */
 function newId(now: number): string {
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
   return `${String(now).padStart(14, '0')}-${random.toString(16).padStart(8, '0')}`;

@@ -13,7 +13,7 @@ import { clientsOf } from './preflight';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
 
-/** Connections of accounts, beside that of the login. */
+/** Account connections, in addition to the main connection. */
 type AccountPort = {
   readonly connectAccount: AccountConnections['connect'];
   readonly disconnectAccount: AccountConnections['disconnect'];
@@ -21,12 +21,12 @@ type AccountPort = {
   readonly inside: (request: AccountQueryRequest, signal: AbortSignal) => Promise<Result<unknown, AccountQueryFailure>>;
 } & Pick<AccountConnections, 'connections' | 'stop'>;
 
-/** Told when the request of a plan goes out. */
+/** Notifies when a plan's request is sent. */
 interface Sending {
   readonly onSent: (plan: Plan, listener: () => void) => void;
 }
 
-/** The sequence of changes that empties a server. */
+/** The sequence of actions that evacuates a server. */
 interface Evacuations {
   readonly evacuate: EvacuationDriver['ask'];
   readonly evacuation: () => ReadonlyMap<string, EvacuationRun>;
@@ -34,7 +34,7 @@ interface Evacuations {
 
 const none: ReadonlyMap<string, EvacuationRun> = new Map();
 
-/** Everything that changes a cluster goes through here. Only the full engine holds this code. */
+/** The entry point for everything that changes a cluster. Only the full engine includes this code. */
 export function createCommands(given: CommandDeps): CommandPort & Sending & AccountPort & Evacuations {
   const senders = new AccountConnections(given);
   const deps = { ...given, senders };
@@ -45,7 +45,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     disconnectAccount: (account) => senders.disconnect(account),
     connections: () => senders.connections(),
     clients: (server) => clientsOf(deps, server),
-    // Loaded by the first question: most sessions look at the picture alone.
+    // Loaded on the first query, because most sessions only view the model.
     inside: async (request, signal) => (await import('./account/run-query')).runAccountQuery(deps, request, signal),
     stop: () => {
       state.stopped = true;
@@ -54,19 +54,19 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     },
     plan: (command) => planNow(deps, command),
     onSent: (plan, listener) => void listeners.set(plan, listener),
-    // Loaded by the first evacuation: few sessions have one.
+    // Loaded on the first evacuation, because few sessions run one.
     evacuate: async (request) => {
       const loaded = await import('./evacuation-driver');
       if (state.stopped) return { kind: 'linkNotLive' };
       state.driver ??= new loaded.EvacuationDriver(deps);
       const refusal = await state.driver.ask(request);
-      // The page sees at once what became of it: with this word the model is drawn anew.
+      // This read rebuilds the model, so the page sees the result immediately.
       void deps.read({ kind: 'meta' });
       return refusal;
     },
     evacuation: () => state.driver?.rows ?? none,
     run: async (plan, signal) => {
-      // What was accepted cannot be taken back: only before sending does an abort mean anything.
+      // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
       const sending = () => listeners.get(plan)?.();
       const deliver: Deliver = (fresh) => {

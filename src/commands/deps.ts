@@ -8,36 +8,39 @@ import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
 import type { AccountConnections } from './account-connections';
 
-/** What is to be read again for a command. */
+/** Which data to re-read for a command. */
 export type RereadScope = { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId };
 
-/** What commands need of the running session. */
+/** What commands need from the running session. */
 export interface CommandDeps {
   readonly transport: Transport;
   readonly clock: Pick<Clock, 'now' | 'after'>;
-  /** `null` until anything is known of the cluster. */
+  /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
-  /** The login is an observer's: its requests are answered through imports, and none of them changes anything. */
+  /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
-  /** What the login may do, as USER.INFO told it; `null`: everything. */
+  /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */
   readonly permissions: () => UserPermissions | null;
-  /** The account of the login; `null`: not told. */
+  /** The user's account, or `null` if it was not reported. */
   readonly account: () => string | null;
-  /** Connects beside the login in use. */
+  /** Opens a connection in addition to the main one. */
   readonly dial: (login: AccountSignIn, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
-  /** Where changes are written down. */
+  /** Where actions are recorded. */
   readonly audit: AuditLog;
-  /** An account's own connection is there, or gone (`null`). Resolves when the account was tried over it. */
+  /** Attaches or detaches (`null`) an account's own connection. Resolves once the account has been probed over it. */
   readonly attach: (account: { readonly id: AccountId; readonly name: string }, own: Transport | null) => Promise<void>;
-  /** Tokens of the subject under which the API of an account is reached in a domain; `null`: it is not. */
+  /** Subject tokens of an account's API prefix in a domain, or `null` if the API is unreachable. */
   readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
-  /** Reads again, now; resolves with who answered, when the model has what it brought. */
+  /** Re-reads now. Resolves with the servers that responded, once the model includes their responses. */
   readonly read: (reading: RereadScope) => Promise<ReadonlySet<ServerName>>;
-  /** Runs while nothing else does that asked for the same; `null`: something does. Among all pages of the browser, where it can tell. */
+  /**
+   * Runs a task under an exclusive lock, or returns `null` if the lock is taken. The lock spans all pages of the
+   * browser where supported.
+   */
   readonly exclusively: <T>(run: () => Promise<T>) => Promise<T | null>;
 }
 
-/** The same, with the connections over which changes are sent. */
+/** {@link CommandDeps} plus the connections that actions are sent over. */
 export interface PipelineDeps extends CommandDeps {
   readonly senders: AccountConnections;
 }

@@ -16,42 +16,42 @@ import { invariant } from '../lib/invariant';
 import type { PipelineDeps } from './deps';
 import { isFailure, nothingToCancel, readAgain, runWithLockHeld } from './evacuation-send';
 
-/** Between two looks at the model (ms). */
+/** Interval between checks of the model (ms). */
 const tick: DurationMs = 500;
-/** A hidden page polls no streams: those that move are read by the driver itself (ms). */
+/** A hidden page does not poll streams, so the driver re-reads moving streams itself at this interval (ms). */
 const rereadAfter: DurationMs = 2500;
-/** Nothing was sent, because something had moved in between: tried again so often. */
+/** Maximum attempts at a step that was aborted before sending because the state had changed. */
 const maxAborts = 5;
-/** Placement is polled every 5 to 15 s while the page is visible (ms). */
+/** Placement is polled every 5 to 15 s while the page is visible. After this long (ms), polling has stopped. */
 const pollingStoppedAfter: DurationMs = 16_000;
 /**
- * An alarm stops an evacuation for good when it has held for that long (ms): a slow server, an election or a connection that
- * is dialled anew are over before. Nothing is begun meanwhile.
+ * An alarm that lasts this long (ms) stops the evacuation for good. A slow server, an election or a reconnect is over
+ * sooner. No new step starts in the meantime.
  */
 const alarmGracePeriod: DurationMs = 20_000;
 
 type EvacuationTarget = Pick<EvacuationRun, 'server' | 'domain'>;
 
 /**
- * Drives the evacuation of one server: single moves, each through the whole pipe. It holds the lock on changes of members
- * from the first move until all are done, paused, or stopped by an alarm.
+ * Drives the evacuation of one server as individual moves, each through the full action pipeline. Holds the peer-change
+ * lock from the first move until the evacuation is done, paused or stopped by an alarm.
  */
 export class EvacuationDriver {
   readonly #deps: PipelineDeps;
-  /** By stream, or by what is asked for the whole server. */
+  /** Abort counts by stream, or by server-wide request. */
   readonly #aborts = new Map<StreamKey | 'evacuate' | 'stepDown', number>();
   readonly #readAt = new Map<AccountId, LocalMs>();
-  /** Nobody waits for them any more. */
+  /** Moves that are no longer awaited. */
   readonly #calledOff = new Set<StreamKey>();
-  /** Asked to be taken back: once, unless nothing was sent. */
+  /** Moves whose cancellation was requested. It is only repeated if nothing was sent. */
   readonly #cancelRequested = new Set<StreamKey>();
-  /** Read again since nothing moves any more. */
+  /** The streams have been re-read since the last move stopped. */
   #confirmed = false;
   #run: EvacuationRun | null = null;
   #rows: ReadonlyMap<string, EvacuationRun> = new Map();
   #driving = false;
   #ended = false;
-  /** A request that is about no single stream is under way. */
+  /** A request that is not about a single stream is in flight. */
   #single = false;
   #alarmedAt: LocalMs | null = null;
   #wake: () => void = () => undefined;
@@ -60,7 +60,7 @@ export class EvacuationDriver {
     this.#deps = deps;
   }
 
-  /** One at most; the same map while nothing changed. */
+  /** At most one row. The map keeps its identity while nothing changes. */
   get rows(): ReadonlyMap<string, EvacuationRun> {
     return this.#rows;
   }
@@ -90,7 +90,7 @@ export class EvacuationDriver {
     const isOver = known === null || known.state.kind === 'ended' || known.state.kind === 'cancelled';
     this.#aborts.clear();
     this.#alarmedAt = null;
-    // Leaderships wander: what was asked for before a pause does not count against what comes after it.
+    // Leaders move around, so step-downs before a pause do not count against those after it.
     const run = { ...(isOver ? this.#newRun(request) : known), pace: request.pace, stepDowns: 0 };
     return this.#begin({ ...run, state: { kind: 'running' } });
   }
@@ -110,7 +110,7 @@ export class EvacuationDriver {
     return { server, domain, pace: 'paced', state: { kind: 'running' }, startedAt, ...nothing };
   }
 
-  /** Takes the lock, unless it holds it. */
+  /** Takes the lock unless it is already held. */
   async #begin(run: EvacuationRun): Promise<EvacuationRefusal | null> {
     if (this.#driving) {
       this.#set(run);
@@ -143,7 +143,7 @@ export class EvacuationDriver {
     }
   }
 
-  /** Also after a pause, until what was sent has come to its end. */
+  /** Stays true after a pause until all sent requests have finished. */
   #isBusy(): boolean {
     const { state, sent } = this.#run ?? { state: { kind: 'ended' }, sent: [] };
     return state.kind === 'running' || state.kind === 'cancelling' || sent.length > 0 || this.#single;
@@ -207,8 +207,8 @@ export class EvacuationDriver {
   }
 
   /**
-   * On busy servers the move of an only copy now and then ends without a leader (2.11, 2.14). Taken back, the stream has one again,
-   * as if nothing had been sent.
+   * On busy servers, moving an R1 stream occasionally leaves it without a leader (2.11, 2.14). Cancelling the move
+   * restores the leader, as if nothing had been sent.
    */
   async #cancelIfLeaderless(stream: StreamKey, outcome: Outcome): Promise<Outcome> {
     if (outcome.kind !== 'notVerified' || outcome.reason !== 'leaderless') return outcome;
@@ -227,7 +227,7 @@ export class EvacuationDriver {
     else if (isFailure(outcome)) this.#requestFailed(outcome);
   }
 
-  /** What came of it the model tells: who leads is looked at before each step. */
+  /** The model shows the result: the leader is checked before each step. */
   async #stepDown(): Promise<void> {
     this.#single = true;
     this.#change({ stepDowns: this.#known.stepDowns + 1 });
@@ -247,7 +247,7 @@ export class EvacuationDriver {
       this.#become({ kind: 'stopped', alarm: { kind: 'requestFailed', outcome } });
   }
 
-  /** Nothing was sent: a moment later the next step is decided by what is seen then. */
+  /** If nothing was sent, waits a moment so that the next step is decided from fresh state. */
   async #shouldRetry(what: StreamKey | 'evacuate' | 'stepDown', { kind }: Outcome): Promise<boolean> {
     if (kind !== 'aborted') return false;
     const aborts = (this.#aborts.get(what) ?? 0) + 1;
@@ -271,11 +271,11 @@ export class EvacuationDriver {
   async #cancel(stream: StreamKey): Promise<void> {
     this.#cancelRequested.add(stream);
     const command = { kind: 'streamCancelMove', stream } as const;
-    // What was sent a moment ago is not seen yet.
+    // The model does not show a request that was just sent.
     await readAgain(this.#deps, command);
     const outcome = await runWithLockHeld(this.#deps, command);
     if (nothingToCancel(outcome)) {
-      // Without a connection the answer comes at once: the next try must not.
+      // Without a connection the attempt fails immediately, so wait before the next one.
       await this.#later();
       this.#cancelRequested.delete(stream);
     } else if (isFailure(outcome) && this.#isLeaving(stream)) this.#fail(stream, outcome);
@@ -286,7 +286,7 @@ export class EvacuationDriver {
     return row !== undefined && isMovingOff(row, this.#known.server);
   }
 
-  /** What was sent last may have been carried out since it was looked at. */
+  /** The last request may have taken effect since the last read. */
   async #confirm(): Promise<void> {
     this.#single = true;
     const accounts = new Set(this.#known.streams.map((key) => streamPlace(key).account));
@@ -300,7 +300,10 @@ export class EvacuationDriver {
     this.#become({ kind: 'stopped', alarm: { kind: 'moveFailed', stream } });
   }
 
-  /** Accounts of streams that move and that no command reads; of all that are left, where nobody polls. */
+  /**
+   * Re-reads the accounts of moving streams that no command is reading, or of all remaining streams if polling has
+   * stopped.
+   */
   async #reread(): Promise<void> {
     const now = this.#deps.clock.now();
     const model = this.#deps.model();

@@ -6,10 +6,13 @@ import { runAudited } from './audited';
 import type { PipelineDeps } from './deps';
 import { planNow, runCommand } from './run';
 
-/** Error code of a cancellation where no change is under way. */
+/**
+ * Error code for cancelling a move when none is in progress.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L868
+ */
 const moveNotInProgress = 10_129;
 
-/** The whole pipe, except for the lock on changes of members, which whoever drives an evacuation holds already. */
+/** Runs the full action pipeline except for the peer-change lock, which the evacuation driver already holds. */
 export async function runWithLockHeld(
   deps: PipelineDeps,
   command: Command,
@@ -23,19 +26,21 @@ export async function runWithLockHeld(
   return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
 }
 
-/** The rows that a command is decided by. */
+/** Re-reads the rows that a command's plan depends on. */
 export async function readAgain({ read }: PipelineDeps, command: Command): Promise<void> {
   if ('stream' in command) await read({ kind: 'account', account: streamPlace(command.stream).account });
   else await read({ kind: 'meta' });
 }
 
-/** Not sent, or done a moment before, which the leader's own row tells later (2.15.1). */
+/**
+ * The cancellation was not sent, or the move had just finished, which the leader's own row only shows later (2.15.1).
+ */
 export function nothingToCancel(outcome: Outcome): boolean {
   if (outcome.kind === 'failed') return outcome.code === moveNotInProgress;
   return outcome.kind === 'aborted' || (outcome.kind === 'notVerified' && outcome.reason === 'refusedYetChanged');
 }
 
-/** Copying that takes longer than anybody waits for it is none. */
+/** Replication that outlasts the verification deadline is not a failure. */
 export function isFailure(outcome: Outcome): boolean {
   return outcome.kind !== 'verified' && !(outcome.kind === 'notVerified' && outcome.reason === 'running');
 }

@@ -9,16 +9,19 @@ import { streamConfigReply } from '../wire/ops/stream-config';
 import { varzReply } from '../wire/varz';
 import type { PipelineDeps } from './deps';
 
-/** Leaders answer within 10 ms; one that does not is silent (ms). */
+/** Leaders respond within 10 ms, so one that misses this deadline is not responding (ms). */
 const preflightDeadline: DurationMs = 2000;
 
-/** `JSStreamNotFoundErr` */
+/**
+ * `JSStreamNotFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
+ */
 const streamNotFound = 10059;
 
-/** Rows of one list: a page of CONNZ, some 100 kB. */
+/** Maximum clients per list: one CONNZ page, about 100 kB. */
 const maxClients = 256;
 
-/** Asks what only one command needs. Reads; what is not answered or not understood is `nothing`. */
+/** Reads the data that a command's pre-flight check needs. A missing or undecodable response yields `nothing`. */
 export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Promise<PreflightResult> {
   switch (preflight.kind) {
     case 'nothing':
@@ -50,19 +53,19 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
     case 'consumer':
     case 'streamContent':
     case 'message':
-      // Knows every field of every configuration: loaded by the first of these commands.
+      // Includes every field of every configuration, so it is loaded by the first of these commands.
       return (await import('./asset-preflight')).runAssetPreflight(deps, preflight);
   }
 }
 
-/** The time by the server that this console talks to; `null`: it does not tell. */
+/** The connected server's current time, or `null` if it does not report it. */
 export async function serverTime(deps: PipelineDeps): Promise<ServerMs | null> {
   const id = deps.transport.server?.id;
   const reply = id === undefined ? null : varzReply.read(await system(deps, serverId(id), 'VARZ', ''));
   return reply?.ok === true ? reply.value.server.time : null;
 }
 
-/** A page of the clients of a server, those first that have most waiting to be sent. `null`: it does not answer. */
+/** A page of a server's clients, most pending bytes first. `null`: the server did not respond. */
 export async function clientsOf(deps: PipelineDeps, server: ServerId): Promise<ClientList | null> {
   const page = { offset: 0, limit: maxClients, sort: 'pending' } as const;
   const reply = connzReply.read(await system(deps, server, 'CONNZ', connzBody(page)));
@@ -72,7 +75,7 @@ export async function clientsOf(deps: PipelineDeps, server: ServerId): Promise<C
   return { total: reply.value.total, clients, own };
 }
 
-/** Nothing at all where no answer came: what cannot be decoded. */
+/** Returns an empty payload, which fails to decode, if there is no response. */
 async function system({ senders }: PipelineDeps, server: ServerId, what: string, body: string): Promise<Uint8Array> {
   if (!isToken(server)) return new Uint8Array();
   const answer = await senders.ask(null, { subject: ['$SYS', 'REQ', 'SERVER', server, what], body }, preflightDeadline);

@@ -8,9 +8,9 @@ import type { PipelineDeps } from './deps';
 import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run';
 
 /**
- * Every member that answers is told to lower its quorum, and each decides for itself. One that does is enough: then there may
- * be a leader, and five minutes to remove the dead ones. So all of them are listened to before anything is said.
- * `sending` is told when the request goes.
+ * Asks every responding peer to lower its quorum, and each decides for itself. One is enough: a leader can then be
+ * elected, with five minutes to remove the dead peers. All responses are therefore collected before an outcome is
+ * reported. `sending` is called when the request goes out.
  */
 export async function runRescue(deps: PipelineDeps, plan: Plan, sending: () => void): Promise<Outcome> {
   const responses = new Map<ServerName, Refusal | null>();

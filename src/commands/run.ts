@@ -22,19 +22,19 @@ import { changeReplies } from '../wire/ops/change';
 import type { PipelineDeps, RereadScope } from './deps';
 import { runPreflight } from './preflight';
 
-/** Leaders answer in 2 to 9 ms; one that does not is silent, not slow (ms). */
+/** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 export const replyDeadline: DurationMs = 5000;
-/** Right before sending, liveness may be one round old, and everything else is read anew (ms). */
+/** Maximum data age right before sending (ms). Liveness may be one round old; everything else is re-read. */
 const freshAge: DurationMs = 4000;
-/** A server that misses one round is heard again with the next, 2 s later: until then it is waited for before sending (ms). */
+/** How long to wait for a server before sending (ms). One that misses a round is seen again in the next, 2 s later. */
 const recheckTimeout: DurationMs = 5000;
-/** Between two looks before sending (ms). */
+/** Pause between checks before sending (ms). */
 const recheckPause: DurationMs = 500;
-/** Between two looks while verifying: short at first, then sparing (ms). */
+/** Pause between checks while verifying: short at first, then backing off (ms). */
 const firstPause: DurationMs = 40;
 const longestPause: DurationMs = 500;
 
-/** What would happen, by what is known now. */
+/** Plans a command from the current state. */
 export async function planNow(deps: PipelineDeps, command: Command, maxAge = defaultMaxAge): Promise<Plan> {
   const { isReadOnly, apiPrefix } = deps;
   const preflight = await runCommandPreflight(deps, command);
@@ -45,7 +45,7 @@ export async function planNow(deps: PipelineDeps, command: Command, maxAge = def
   return withConnection(deps, plan);
 }
 
-/** With the connection that its request goes over, and refused where that one cannot send it. */
+/** Adds the connection that the request goes over, and refuses the plan if that connection cannot send it. */
 function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
   const { request } = plan;
   const over = request && senders.over(accountOf(plan.command), request);
@@ -55,7 +55,10 @@ function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
   return reason === null ? sent : { ...sent, permit: { kind: 'refused', reason } };
 }
 
-/** Re-reads, compares, waits a little for what one slow round may have made so, sends once, and finds out by reading what came of it, unless it is called off meanwhile. */
+/**
+ * Re-reads and rechecks the plan, briefly waits out refusals that one slow round may have caused, sends once, and
+ * verifies the result by reading, unless it is cancelled in the meantime.
+ */
 export async function runCommand(
   deps: PipelineDeps,
   plan: Plan,
@@ -80,7 +83,7 @@ export async function runCommand(
   const fresh = checked.value;
   const sentAt = deps.clock.now();
   const refused = await (deliver === null ? send(deps, fresh) : deliver(fresh));
-  // A reply may come late, and what takes as long as its data do is looked for when they are there.
+  // The verification deadline starts now, because the reply may be late and a data transfer has to finish first.
   const since = deps.clock.now();
   if (refused === null) return verify(deps, fresh, scope, { sentAt, since }, isCancelled);
   return refused.kind === 'failed' && changesPeers(plan.command, fresh.effect)
@@ -88,7 +91,7 @@ export async function runCommand(
     : refused;
 }
 
-/** What was planned, made again of what is read now; or why it is not to be sent. */
+/** Replans from fresh data. Returns the new plan, or why it must not be sent. */
 async function check(
   deps: PipelineDeps,
   plan: Plan,
@@ -102,7 +105,7 @@ async function check(
   return leader !== null && !answered.has(leader) ? err('leaderSilent') : ok(fresh);
 }
 
-/** An error is no proof that nothing happened: up to 2.10 a peer is removed although the answer is error 10075. */
+/** An error does not prove that nothing happened: up to 2.10, a peer is removed despite error 10075. */
 async function verifyAfterError(
   deps: PipelineDeps,
   plan: Plan,
@@ -120,12 +123,12 @@ async function runCommandPreflight(deps: PipelineDeps, command: Command): Promis
   return model ? runPreflight(deps, preflightOf(model, command)) : noPreflightResult;
 }
 
-/** Sends a plan that is more than one request. `null`: accepted, or nothing known of it. Then only reading tells. */
+/** Sends a plan that takes more than one request. `null`: accepted or unknown, so only reading can show the outcome. */
 export type Deliver = (plan: Plan) => Promise<Outcome | null>;
 
-/** Sends the one request of a plan. `null`: as above. */
+/** Sends a plan's single request. `null` means the same as in {@link Deliver}. */
 export async function send(deps: PipelineDeps, { command, request }: Plan): Promise<Outcome | null> {
-  // A restore without its data would only keep the name from others for a while.
+  // A restore without its data would only block the name for a while.
   if (request === null || command.kind === 'streamRestore') return { kind: 'aborted', reason: 'unsendable' };
   const answer = await deps.senders.change(request, replyDeadline);
   if (answer.ok) {
@@ -136,12 +139,12 @@ export async function send(deps: PipelineDeps, { command, request }: Plan): Prom
   return outcomeIfUnsent(answer.error);
 }
 
-/** The server's refusal. */
+/** Converts a server's refusal to an outcome. */
 export function failed({ errorCode, code, description }: Refusal): Outcome {
   return { kind: 'failed', code: errorCode ?? code, description: withoutPaths(description) };
 }
 
-/** `null`: it may have been sent. */
+/** `null`: the request may have been sent. */
 export function outcomeIfUnsent(error: TransportError): Outcome | null {
   switch (error.code) {
     case 'notLive':
@@ -162,7 +165,7 @@ export function outcomeIfUnsent(error: TransportError): Outcome | null {
   }
 }
 
-/** Reads until what was planned is seen, or the time is up. */
+/** Polls until the planned effect is visible or the deadline passes. */
 async function verify(
   deps: PipelineDeps,
   plan: Plan,
@@ -187,12 +190,12 @@ async function verify(
   }
 }
 
-/** Whatever is stopped meanwhile. */
+/** Waits for the full time, even if the command is stopped in the meantime. */
 export function pause({ clock }: PipelineDeps, ms: DurationMs): Promise<void> {
   return new Promise((resolve) => void clock.after(ms, resolve));
 }
 
-/** Without a verdict nothing could be read. */
+/** A missing verdict means that nothing could be read. */
 function stillOpen(verdict: Extract<Verification, { kind: 'open' }> | null): Outcome {
   const { reason, fields } = verdict ?? { reason: 'connectionLost' };
   return { kind: 'notVerified', reason, ...(fields === undefined ? {} : { fields }) };

@@ -6,13 +6,13 @@ import type { ClusterModel, Presence } from '../domain/cluster/model/cluster-mod
 import type { Leadership } from '../domain/cluster/raft/leadership';
 import type { Advisory, Observation } from '../domain/replies/observation';
 
-/** Entries kept of the time line. */
+/** Maximum entries in the timeline. */
 export const maxEntries = 500;
 
 type ActivityEntryKind = ActivityRow['kind'];
 type ActivityTarget = ActivityRow['place'];
 
-/** What is said again and again is one entry, until the subject says another thing of the same row. */
+/** Repeated events collapse into one entry, until the same subject has a different event from the same group. */
 const relatedKinds: readonly (readonly ActivityEntryKind[])[] = [
   ['quorumLost', 'streamElection', 'consumerElection'],
   ['backupBegun', 'backupEnded', 'backupFailed'],
@@ -30,15 +30,15 @@ const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ActivityEntryKin
   ended: 'evacuationEnded',
 };
 
-/** The time line: what changed from one model to the next, and what servers announced. */
+/** The timeline: changes from one model to the next, and the servers' advisories. */
 export class Activity {
   #rows: ReadonlyMap<string, ActivityRow> = new Map();
-  /** The last claimant of each group, so that an election names both even after a leaderless time. */
+  /** The last leader of each group, so that an election names both leaders even after a leaderless period. */
   readonly #leaders = new Map<string, string>();
   readonly #seen = new Set<string>();
-  /** What was last said of an evacuation. */
+  /** The last recorded evacuation state. */
   #evacuation: Pick<EvacuationRun, 'server' | 'state'> | null = null;
-  /** What accounts are called: in operator mode advisories name keys. */
+  /** For account names: in operator mode, advisories contain keys. */
   #accounts: ClusterModel['accounts'] = new Map();
   #next = 0;
 
@@ -46,7 +46,7 @@ export class Activity {
     return this.#rows;
   }
 
-  /** An entry of our own, such as a command. */
+  /** Adds an entry of our own, such as a command. */
   add(
     kind: ActivityEntryKind,
     at: LocalMs,
@@ -58,7 +58,7 @@ export class Activity {
     this.#append([this.#row(kind, at, subject, from, to, place)]);
   }
 
-  /** The evacuation that this engine drives: that it has begun, and each state that it comes to. */
+  /** Records the start and every state change of the evacuation that this engine drives. */
   evacuation(run: EvacuationRun | undefined, at: LocalMs): void {
     if (run === undefined) return;
     const { server, state } = run;
@@ -125,7 +125,7 @@ export class Activity {
     }
   }
 
-  /** Elections of streams and of the meta group come from the models, which name both leaders. */
+  /** Stream and meta group elections are taken from the models instead, which name both leaders. */
   #advisory(advisory: Advisory, at: LocalMs): void {
     if (this.#seen.has(advisory.id)) return;
     this.#seen.add(advisory.id);
@@ -165,7 +165,10 @@ export class Activity {
     return [name, stream, ...(consumer === null ? [] : [consumer])].join('/');
   }
 
-  /** Each member of a group without a quorum says so every 20 s, and a message that is refused comes again: one entry. */
+  /**
+   * Collapses repeats into one entry: each peer reports a lost quorum every 20 s, and a rejected message is
+   * redelivered.
+   */
   #again(
     kind: ActivityEntryKind,
     at: LocalMs,

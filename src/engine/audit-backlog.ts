@@ -4,7 +4,7 @@ import type { DurationMs } from '../domain/base/time';
 import type { AuditStore } from './audit-store';
 import { withStorageTimeout } from './storage-timeout';
 
-/** Until the store is asked again after it failed (ms). */
+/** Delay before retrying after the store failed (ms). */
 const retryAfter: DurationMs = 10_000;
 
 interface BacklogEntry {
@@ -20,30 +20,30 @@ export interface AuditBacklogDeps {
   readonly onError: (error: unknown) => void;
 }
 
-/** The store of the audit, as changes may wait for it: not long. What it is late to take, or refuses, it gets later. */
+/** Wraps the audit store so that actions wait for it only briefly. Slow or failed writes are completed later. */
 export class AuditBacklog implements AuditStore {
   readonly #deps: AuditBacklogDeps;
-  /** Entries that the store does not have as they are now, by their ids. */
+  /** Entries whose current state is not in the store yet, by id. */
   readonly #missing = new Map<string, BacklogEntry>();
   #isRetrying = false;
-  /** Readings that are late. */
+  /** Number of overdue loads. */
   #unread = 0;
 
   constructor(deps: AuditBacklogDeps) {
     this.#deps = deps;
   }
 
-  /** Changes that are gone with this engine, unless the store takes them before. */
+  /** Number of entries that will be lost with this engine unless the store accepts them first. */
   get size(): number {
     return this.#missing.size;
   }
 
-  /** What was changed earlier is not known yet. */
+  /** Whether earlier entries have not been loaded yet. */
   get isUnread(): boolean {
     return this.#unread > 0;
   }
 
-  /** Takes as long as the store does not answer, or fails. */
+  /** Stays pending for as long as the store fails or does not respond. */
   async load(cluster: string): Promise<readonly AuditEntry[]> {
     const reading = this.#read(cluster);
     const soon = await withStorageTimeout(this.#deps.clock, reading);
@@ -56,7 +56,7 @@ export class AuditBacklog implements AuditStore {
     return entries;
   }
 
-  /** Never fails. While the store owes an answer, nobody waits for the next one. */
+  /** Never rejects. Does not wait while an earlier write is outstanding. */
   async put(cluster: string, entry: AuditEntry): Promise<void> {
     const row = { cluster, entry };
     const written = this.#write(row);
@@ -87,7 +87,7 @@ export class AuditBacklog implements AuditStore {
       this.#retryLater();
       return false;
     }
-    // Not when a newer state of it waits.
+    // Not if a newer state of the entry is waiting.
     if (this.#missing.get(id) === row) {
       this.#missing.delete(id);
       this.#deps.onChange();

@@ -1,14 +1,14 @@
 import { auditIdsToEvict, type AuditEntry } from '../domain/actions/audit/entry';
 import { deleteMany, openDatabase, putMany, readRange } from './indexed-db';
 
-/** Where the audit of a cluster outlives the page. */
+/** Persists a cluster's audit log beyond the page's lifetime. */
 export interface AuditStore {
   load(cluster: string): Promise<readonly AuditEntry[]>;
-  /** Resolves when it is written: a change is sent only then. */
+  /** Resolves once the entry is written. Only then is the action sent. */
   put(cluster: string, entry: AuditEntry): Promise<void>;
 }
 
-/** For Node, and where a browser has no IndexedDB. */
+/** For Node, and for browsers without IndexedDB. */
 export function memoryAuditStore(): AuditStore {
   const clusters = new Map<string, Map<string, AuditEntry>>();
   return {
@@ -21,7 +21,7 @@ export function memoryAuditStore(): AuditStore {
   };
 }
 
-/** Raised when what is stored changes its shape; older entries are then left alone. */
+/** Increment when the stored format changes. Older entries are then left alone. */
 const version = 1;
 const table = 'audit';
 
@@ -44,7 +44,7 @@ export function indexedDbAuditStore(): AuditStore {
   };
 }
 
-/** A stored row: written by this app, of this version. */
+/** A shallow check is enough: the row was written by this app, in this format version. */
 function isEntry(value: unknown): value is AuditEntry {
   return typeof value === 'object' && value !== null && 'id' in value && 'command' in value && 'end' in value;
 }

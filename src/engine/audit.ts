@@ -3,19 +3,22 @@ import type { AuditStore } from './audit-store';
 
 export interface AuditDeps {
   readonly store: AuditStore;
-  /** Key under which earlier builds kept entries of every cluster of this name. */
+  /** Key under which earlier builds stored the entries of all clusters with this name. */
   readonly shared: string;
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** Keeps what was written down of changes: each before it is sent, and what came of it. */
+/** The audit log: records each action before it is sent, and then its outcome. */
 export class Audit {
   readonly #deps: AuditDeps;
   #entries: ReadonlyMap<string, AuditEntry> = new Map();
-  /** Ids of entries that wait until it is certain which cluster they are of. */
+  /** Ids of the entries that are held back until the cluster is identified. */
   readonly #waiting = new Set<string>();
-  /** Where each entry of this login is written: its end belongs to its beginning, though the connection is lost by then. */
+  /**
+   * The cluster that each of this session's entries is stored under. An outcome goes with its start, even after a
+   * disconnect.
+   */
   readonly #places = new Map<string, string>();
   #cluster: string | null = null;
   #isLoaded = false;
@@ -24,7 +27,7 @@ export class Audit {
     this.#deps = deps;
   }
 
-  /** Changes that are in no store yet. */
+  /** Number of entries that are not in any store yet. */
   get waiting(): number {
     return this.#waiting.size;
   }
@@ -33,7 +36,7 @@ export class Audit {
     return this.#entries;
   }
 
-  /** Entries are of this cluster from now on, those that waited included. `null`: nobody knows of which. */
+  /** Assigns new and held-back entries to this cluster. `null`: the cluster is unknown. */
   setCluster(cluster: string | null): void {
     this.#cluster = cluster;
     if (cluster === null) return;
@@ -44,7 +47,10 @@ export class Audit {
     this.#isLoaded = true;
   }
 
-  /** A store that fails is told of and keeps nobody from acting: it may be full. Resolves when it is written, or was not. */
+  /**
+   * Resolves when the write has succeeded or failed. A failure is reported but does not block actions, as the store may
+   * be full.
+   */
   async keep(entry: AuditEntry): Promise<void> {
     this.#entries = new Map(this.#entries).set(entry.id, entry);
     this.#deps.onChange();

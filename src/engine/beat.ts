@@ -1,12 +1,12 @@
 import type { Cancel, Clock } from '../domain/base/clock';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 
-/** Between two beats (ms). */
+/** Interval between beats (ms). */
 const beatPeriod: DurationMs = 1000;
-/** Longer since the last beat: this program was frozen, or the machine asleep (ms). */
+/** A longer gap between beats means that the program was frozen or the machine was asleep (ms). */
 const timeJumpThreshold: DurationMs = 3 * beatPeriod;
 
-/** The regular sign of life. Tells when time has jumped: a page that is frozen stops its worker, too. */
+/** The engine's heartbeat. Also detects time jumps, since freezing a page stops its worker too. */
 export class Beat {
   readonly #clock: Clock;
   readonly #onBeat: (seq: number, at: LocalMs) => void;

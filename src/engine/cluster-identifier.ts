@@ -13,30 +13,30 @@ import type { InventoryStore } from './inventory-store';
 import type { KnownClusterStore } from './known-cluster-store';
 import { withStorageTimeout } from './storage-timeout';
 
-/** Until the database is asked again after it failed (ms). */
+/** Delay before retrying after the database failed (ms). */
 const retryAfter: DurationMs = 10_000;
 
 export interface ClusterIdentifierDeps {
   readonly clock: Clock;
   readonly clusters: KnownClusterStore;
   readonly inventory: Pick<InventoryStore, 'load'>;
-  /** It is certain which cluster this is: for the first time, or again on another connection. */
+  /** The cluster has been identified, for the first time or again on a new connection. */
   readonly onKnown: (cluster: KnownCluster) => void;
-  /** The database of the browser does not tell, or not soon. What the page keeps for its tab needs a key all the same: this. */
+  /** The browser's database failed or is slow. The page still needs a key for its per-tab data, and gets this one. */
   readonly onLookupFailed: (store: string) => void;
-  /** The address leads to this cluster now, and to another one before. */
+  /** The address now leads to this cluster, which is not the one it led to before. */
   readonly onOther: (cluster: KnownCluster) => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** Finds out which of the clusters that this browser was shown a login is connected with, and whether it stays that one. */
+/** Determines which of the browser's known clusters a session is connected to, and notices if that changes. */
 export class ClusterIdentifier {
   readonly #deps: ClusterIdentifierDeps;
   readonly #inventories = new Map<string, Inventory>();
   #connection: ConnectionEpoch;
   #known: KnownCluster | null = null;
   #isCertain = false;
-  /** The one that the database is asked about. */
+  /** The connection for which a database lookup is in progress. */
   #asked: ConnectionEpoch | null = null;
   #isStopped = false;
 
@@ -45,19 +45,19 @@ export class ClusterIdentifier {
     this.#connection = { since, first: true };
   }
 
-  /** Whether the picture is of the cluster that was known last. */
+  /** Whether the model is of the most recently identified cluster. */
   get isCertain(): boolean {
     return this.#isCertain;
   }
 
-  /** The next connection may be with another cluster. */
+  /** The next connection may be to a different cluster. */
   disconnected(at: LocalMs): void {
     this.#connection = { since: at, first: false };
     this.#isCertain = false;
     this.#inventories.clear();
   }
 
-  /** The servers have the time to tell of themselves from now on: during an outage nobody asked them. */
+  /** Restarts the time that servers get to respond, since they were not polled during the outage. */
   connected(at: LocalMs): void {
     if (!this.#isCertain && !this.#connection.first) this.#connection = { since: at, first: false };
   }

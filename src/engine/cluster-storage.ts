@@ -12,12 +12,12 @@ import { InventorySaver } from './inventory-saver';
 
 export interface ClusterStorageDeps {
   readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory'>;
-  /** Begin of the login. */
+  /** When the session started. */
   readonly since: LocalMs;
-  /** Key under which earlier builds kept what they knew of every cluster of this name. */
+  /** Key under which earlier builds stored the data of all clusters with this name. */
   readonly shared: string;
   readonly audit: Pick<Audit, 'setCluster'>;
-  /** Adds what an earlier visit knew to the picture. */
+  /** Merges the inventory of an earlier visit into the model. */
   readonly recall: (inventory: Inventory) => void;
   /** {@link ClusterStorage.store} or {@link ClusterStorage.isUnread} changed. */
   readonly onChange: () => void;
@@ -25,16 +25,18 @@ export interface ClusterStorageDeps {
   readonly onError: (error: unknown) => void;
 }
 
-/** What this browser keeps of the cluster that a login is connected with. Nothing is read or written before it is recognised. */
+/** The browser's stored data for the connected cluster. Nothing is read or written until the cluster is identified. */
 export class ClusterStorage {
   readonly #deps: ClusterStorageDeps;
   readonly #recognition: ClusterIdentifier;
   #store: string | null = null;
-  /** Key of the journal and the inventory: the same, unless the database of the browser told of it too late. */
+  /** Key of the audit log and the inventory. The same as `#store`, unless the browser's database responded too late. */
   #cluster: string | null = null;
   #keeper: InventorySaver | null = null;
   #latest: Inventory | null = null;
-  /** Kept by name alone; `null`: there is none, or what is of this cluster was taken over. */
+  /**
+   * The legacy inventory, stored by cluster name only. `null`: there is none, or this cluster's part has been migrated.
+   */
   #old: Inventory | null = null;
 
   constructor(deps: ClusterStorageDeps) {
@@ -43,19 +45,21 @@ export class ClusterStorage {
     const onKnown = (cluster: KnownCluster) => this.#known(cluster);
     const onLookupFailed = (store: string) => this.#named(store);
     const onOther = ({ store }: KnownCluster) => {
-      // What was changed on this connection was changed there.
+      // Actions sent on this connection went to that cluster.
       audit.setCluster(store);
       deps.onOther();
     };
     this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, since);
   }
 
-  /** Key of what the page keeps of this cluster; `null` while it is not known which one it is. Stays what it is. */
+  /**
+   * Key of the page's stored data for this cluster. `null` until the cluster is identified; never changes afterwards.
+   */
   get store(): string | null {
     return this.#store;
   }
 
-  /** The page has its key, but nobody knows where the journal is. */
+  /** The page has its key, but the audit log's key is unknown. */
   get isUnread(): boolean {
     return this.#store !== null && this.#cluster === null;
   }

@@ -16,7 +16,9 @@ import type { KeyStore } from './key-store';
 import type { KnownClusterStore } from './known-cluster-store';
 import type { EngineEntry, FromEngine, ToEngine } from './protocol';
 
-/** What the engine needs of its surroundings. It knows no worker and no page: it runs in plain Node as well. */
+/**
+ * What the engine needs from its environment. It does not depend on a worker or a page, and also runs in plain Node.
+ */
 export interface EngineDeps {
   readonly entry: EngineEntry;
   readonly build: string;
@@ -29,30 +31,30 @@ export interface EngineDeps {
   readonly clusters: KnownClusterStore;
   readonly inventory: InventoryStore;
   readonly audit: AuditStore;
-  /** `null` where the browser has none: then no login can be sealed. */
+  /** `null` if the browser has no key store, in which case credentials cannot be sealed. */
   readonly keys: KeyStore | null;
-  /** Web Locks, which all pages of the browser share; `null` where it has none. */
+  /** Web Locks, shared by all pages of the browser. `null` if unsupported. */
   readonly locks: Pick<LockManager, 'request'> | null;
-  /** `null` in the read-only engine, which holds no code that changes anything. */
+  /** `null` in the read-only engine, which contains no code that changes anything. */
   readonly commands: (() => Promise<CommandFactory>) | null;
 }
 
 export type CommandFactory = (deps: CommandDeps) => Commands;
 
-/** What `commands/` offers: the port of changes, and the connections of accounts that they may need. */
+/** What `commands/` provides: the command port, and the account connections that commands may need. */
 export interface Commands extends CommandPort {
-  /** Calls back when the request of a plan goes out, which is run after this. */
+  /** Registers a listener for when the plan's request is sent. Call before running the plan. */
   onSent(plan: Plan, listener: () => void): void;
   connectAccount(login: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>>;
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly AccountConnectionInfo[];
   clients(server: ServerId): Promise<ClientList | null>;
   inside(request: AccountQueryRequest, signal: AbortSignal): Promise<Result<unknown, AccountQueryFailure>>;
-  /** Ends those connections. */
+  /** Closes the account connections. */
   stop(): void;
-  /** Steers the evacuation of a server; resolves with why it does not begin, `null`: as asked. */
+  /** Controls a server's evacuation. Resolves with the reason for a refusal, or `null` on success. */
   evacuate(request: EvacuationRequest): Promise<EvacuationRefusal | null>;
-  /** One row at most. */
+  /** At most one row. */
   evacuation(): ReadonlyMap<string, EvacuationRun>;
 }
 
@@ -61,6 +63,6 @@ export interface WorkerPort {
   postMessage(message: FromEngine): void;
   addEventListener(type: 'message', listener: (event: { readonly data: ToEngine }) => void): void;
   removeEventListener(type: 'message', listener: (event: { readonly data: ToEngine }) => void): void;
-  /** Of a `MessagePort` only. */
+  /** Only on a `MessagePort`. */
   start?(): void;
 }

@@ -33,16 +33,16 @@ export interface SessionDeps {
   readonly transport: Transport;
   readonly request: ConnectRequest;
   readonly onView: (view: EngineView) => void;
-  /** Something of {@link EngineSession.status} changed. */
+  /** Part of {@link EngineSession.status} changed. */
   readonly onStatus: () => void;
-  /** The address leads to another cluster than before: this login shows the wrong picture. */
+  /** The address now leads to a different cluster, so this session's model is wrong. */
   readonly onOther: () => void;
   readonly onError: (error: unknown) => void;
 }
 
 const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 
-/** One login to one cluster: its transport, its polls, its model, its time line. */
+/** One session with one cluster: its transport, polls, model and timeline. */
 export class EngineSession {
   readonly #deps: SessionDeps;
   readonly #recording = new IntakeRecording();
@@ -59,7 +59,7 @@ export class EngineSession {
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
-  /** Comes right after the first picture, which does not wait for it. */
+  /** Loaded right after the first model, which does not wait for it. */
   readonly #lag: Lazy<LagView>;
   #watched: WatchedData = { streams: [], consumers: false, raftLogs: [], topology: false };
 
@@ -118,12 +118,12 @@ export class EngineSession {
     };
   }
 
-  /** Changes that wait to be written down until it is known which cluster they were made in. */
+  /** Number of audit entries held back until the cluster is identified. */
   get waitingChanges(): number {
     return this.#audit?.waiting ?? 0;
   }
 
-  /** Which changes were made earlier in this cluster is not known, nor soon. */
+  /** Whether this cluster's earlier audit entries are unavailable, and will not arrive soon. */
   get isAuditLogUnread(): boolean {
     return this.#kept?.isUnread ?? false;
   }
@@ -139,7 +139,7 @@ export class EngineSession {
     }
     this.#identity = this.request.readOnly === true ? { ...greeted.value, readOnly: true } : greeted.value;
     this.#host.flush();
-    // Not before: who has not answered yet would be missing in it. From now on it is fixed for the session.
+    // Not earlier, or servers that have not responded yet would be left out. The name is now fixed for the session.
     this.#name = deploymentName(this.#host.model?.servers.values() ?? []);
     this.#recall();
     this.#deps.onStatus();
@@ -159,7 +159,7 @@ export class EngineSession {
     this.#collector.setVisible(visible);
   }
 
-  /** What is on screen, and so has to be asked for. */
+  /** Sets what is on screen and therefore has to be polled. */
   setWatched(watched: WatchedData): void {
     this.#watched = watched;
     this.#collector.setTopology(watched.topology);
@@ -170,7 +170,7 @@ export class EngineSession {
     return this.#collector.refresh();
   }
 
-  /** This program did not run for a while. */
+  /** Call after the program has been suspended for a while. */
   wake(): void {
     this.#collector.wake();
   }
@@ -179,7 +179,7 @@ export class EngineSession {
     return this.#recording.export();
   }
 
-  /** Loaded when it is first asked for. `null`: this engine, or this login, changes nothing. */
+  /** Loaded on first use. `null`: this engine or this user is read-only. */
   async commands(): Promise<Commands | null> {
     const load = this.#deps.engine.commands;
     if (load === null || this.#identity?.role === 'observer' || this.request.readOnly === true) return null;
@@ -189,7 +189,7 @@ export class EngineSession {
     return this.#commands;
   }
 
-  /** How the API of each account is reached. */
+  /** How each account's API is reached. */
   accountAccess(): AccessReport {
     const connections = this.#commands?.connections() ?? [];
     const accounts = this.#collector.reaches(connections).map((reach) => ({
@@ -237,7 +237,7 @@ export class EngineSession {
     };
   }
 
-  /** Runs a plan, written down before and after. `null`: this engine changes nothing. */
+  /** Runs a plan, audited before and after. `null`: this engine is read-only. */
   async run(plan: Plan, signal: AbortSignal): Promise<Result<Outcome, RefusalReason> | null> {
     const commands = await this.commands();
     if (!commands || !this.#audit) return null;
@@ -246,7 +246,7 @@ export class EngineSession {
     return ran;
   }
 
-  /** Writes the end of a command into the time line. */
+  /** Adds a command's outcome to the timeline. */
   #acted(plan: Plan, outcome: Outcome): void {
     const to = outcome.kind === 'verified' && outcome.result.kind === 'leads' ? outcome.result.leader : outcome.kind;
     this.#activity.add('action', this.#deps.engine.clock.now(), plan.command.kind, plan.basis.leader, to);
@@ -265,7 +265,7 @@ export class EngineSession {
     this.#collector.setUnread(unreadStreams(next));
     const lag = this.#lag.get();
     lag?.observe(next);
-    // Before the log-in is complete not even the name is known: whoever asks for the picture would be led astray.
+    // Until sign-in completes, not even the cluster name is known, so the view would be misleading.
     if (this.#identity === null) return;
     this.#deps.onView({
       model: next,
@@ -285,14 +285,14 @@ export class EngineSession {
     const rowsOf = (keys: readonly StreamKey[]) => keys.flatMap((key) => model?.streams.get(key) ?? []);
     const detailed = this.#watched.consumers ? [...(model?.streams.values() ?? [])] : rowsOf(this.#watched.streams);
     this.#collector.setDetails(new Set(detailed.map(({ account }) => account)));
-    // A server that does not know RAFTZ would leave the question unanswered.
+    // A server that does not support RAFTZ would not respond.
     const rows = model && supportsRaftz(model) ? rowsOf(this.#watched.raftLogs) : [];
     this.#collector.setRaftGroups(
       rows.flatMap(({ account, group }) => (group.name === null ? [] : [{ account, group: group.name }])),
     );
   }
 
-  /** What this browser keeps of the cluster; `null` before the login is complete and the code for it is loaded. */
+  /** The browser's stored data for this cluster. `null` until sign-in completes and the code is loaded. */
   get #kept(): ClusterStorage | null {
     return this.#storage?.get() ?? null;
   }
@@ -338,12 +338,12 @@ function detailOf(problem: ConnectProblem['code'], { missing, unread }: Collecto
   return missing.length === 0 ? null : missing.join(', ');
 }
 
-/** Names in it are a cluster's. */
+/** The text contains names from the cluster, which may be long. */
 function shorten(text: string): string {
   return text.length > 200 ? `${text.slice(0, 200)}…` : text;
 }
 
-/** Streams that are told of, but whose configuration was not read: they came since. */
+/** Streams that have been reported but were created after the last configuration read. */
 function* unreadStreams({ streams }: ClusterModel): Generator<UnreadStream> {
   for (const stream of streams.values()) if (stream.config === null && stream.source === 'reported') yield stream;
 }

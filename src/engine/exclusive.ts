@@ -1,8 +1,8 @@
 import { withWebLock } from '../lib/web-lock';
 
 /**
- * Runs one task at a time among all pages of the browser that use the same name; `null` where another one runs. Without
- * Web Locks only within this engine. `ifAvailable` is answered at once.
+ * Runs one task at a time across all pages of the browser that use the same name. Returns `null` if another task is
+ * running. Without Web Locks, only covers this engine. `ifAvailable` responds immediately.
  */
 export function exclusiveRunner(
   locks: Pick<LockManager, 'request'> | null,

@@ -1,10 +1,12 @@
 import type { LocalMs } from '../domain/base/time';
 
-/** Milliseconds between two faults told to the page: a throw in a short timer comes hundreds of times a second. */
+/**
+ * Minimum milliseconds between fault reports to the page. A throw in a short timer repeats hundreds of times a second.
+ */
 const interval = 1000;
 const maxText = 300;
 
-/** Tells the page of bugs in the engine, at most one a second. */
+/** Reports engine bugs to the page, at most one per second. */
 export class FaultReporter {
   readonly #now: () => LocalMs;
   readonly #post: (what: string) => void;
@@ -23,7 +25,7 @@ export class FaultReporter {
   }
 }
 
-/** Name, message and place of an error; cut, since it may hold text of the cluster. */
+/** An error's name, message and location. Truncated, because it may contain text from the cluster. */
 export function describe(error: unknown): string {
   if (!(error instanceof Error)) return typeof error === 'string' ? error.slice(0, maxText) : 'not an error';
   const place = error.stack?.split('\n')[1]?.trim() ?? '';

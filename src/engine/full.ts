@@ -1,4 +1,4 @@
 import { runInWorker } from './worker-entry';
 
-/** The engine of administrators. What changes a cluster is loaded when the first plan is asked for. */
+/** The engine for administrators. The code that changes a cluster is loaded when the first plan is requested. */
 runInWorker(self, 'full', async () => (await import('../commands/create-commands')).createCommands);

@@ -1,19 +1,19 @@
 /**
- * Tables of the one database of this app. There will be no others, and its version stays 2: pages of the first release
- * never close the database, so that a higher version would wait until the last of them is gone, and every newer page
- * with it. A new kind of data goes into `inventory`, under keys that begin with its name and the version of its shape,
- * `[kind, version, …]`: what was there before has keys that begin with a number, and nobody reads or deletes others.
+ * The tables of this app's only database. Never add a table or raise the version above 2: pages of the first release
+ * never close the database, so an upgrade, and every newer page with it, would block until the last of them is closed.
+ * Store a new kind of data in `inventory`, under keys that start with its name and format version:
+ * `[kind, version, …]`. The original keys start with a number, and existing code neither reads nor deletes other keys.
  */
 export type Table = 'inventory' | 'keys' | 'audit';
 
 const tables: readonly Table[] = ['inventory', 'keys', 'audit'];
 
-/** The one connection of this engine, open or on its way; `null`: the next who needs it opens it. */
+/** The engine's only connection, open or opening. `null`: the next caller opens it. */
 let connection: Promise<IDBDatabase> | null = null;
 
 /**
- * The database of this origin, with its tables. Another page may block it for as long as that page is open, and then this
- * stays pending: nobody may wait for it without a limit (`in-time.ts`).
+ * Opens this origin's database and creates its tables. Another page may block it for as long as that page is open, so
+ * always wait with a timeout (`storage-timeout.ts`).
  */
 export function openDatabase(): Promise<IDBDatabase> {
   connection ??= connect().catch((error: unknown) => {
@@ -30,7 +30,7 @@ async function connect(): Promise<IDBDatabase> {
     for (const table of tables) if (!known.contains(table)) opening.result.createObjectStore(table);
   };
   const database = await done(opening);
-  // Another page wants to delete the database, or the browser took it away: it must not wait for this one.
+  // Another page wants to delete the database, or the browser evicted it. Close so that we do not block that.
   database.onversionchange = () => {
     database.close();
     connection = null;
@@ -39,9 +39,9 @@ async function connect(): Promise<IDBDatabase> {
   return database;
 }
 
-/** Array keys that begin with `prefix`. */
+/** The range of array keys that start with `prefix`. */
 export function keysFrom(prefix: readonly (string | number)[]): IDBKeyRange {
-  // An array sorts after every string, so this is the end of the keys with that prefix.
+  // An array sorts after every string, so this is the upper bound of the keys with that prefix.
   return IDBKeyRange.bound(prefix, [...prefix, []]);
 }
 

@@ -3,12 +3,12 @@ import type { DurationMs } from '../domain/base/time';
 import type { BlockKey, Inventory } from '../domain/cluster/inventory/inventory';
 import type { InventoryStore } from './inventory-store';
 
-/** Changes are gathered that long (ms). */
+/** Changes are batched for this long (ms). */
 const debounce: DurationMs = 2000;
-/** Positions move with every poll: what is only newer is not written more often than that (ms). */
+/** Minimum time between writes (ms), because stream positions change with every poll. */
 const spacing: DurationMs = 10_000;
 
-/** Writes down what changed of the inventory of one cluster, in the background. */
+/** Saves the changes to one cluster's inventory in the background. */
 export class InventorySaver {
   readonly #clock: Clock;
   readonly #store: InventoryStore;
@@ -40,7 +40,7 @@ export class InventorySaver {
     this.#cancel = this.#clock.after(delay, () => this.#save());
   }
 
-  /** Writes what is not yet written. */
+  /** Flushes unsaved changes. */
   stop(): void {
     if (this.#cancel) this.#save();
   }

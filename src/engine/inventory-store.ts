@@ -4,13 +4,16 @@ import { deleteMany, keysFrom, openDatabase, putMany, readRange } from './indexe
 
 type StoredBlock = ReadonlyMap<StreamName, RememberedStream>;
 
-/** Where the inventory of a cluster outlives the page. Block by block, since most of a large one does not change. */
+/**
+ * Persists a cluster's inventory beyond the page's lifetime. Saved in blocks, because most of a large one does not
+ * change.
+ */
 export interface InventoryStore {
   load(cluster: string): Promise<Inventory>;
   save(cluster: string, changed: ReadonlyMap<BlockKey, StoredBlock>, gone: readonly BlockKey[]): Promise<void>;
 }
 
-/** For Node, and where a browser has no IndexedDB. */
+/** For Node, and for browsers without IndexedDB. */
 export function memoryInventoryStore(): InventoryStore {
   const clusters = new Map<string, Map<BlockKey, StoredBlock>>();
   return {
@@ -25,13 +28,13 @@ export function memoryInventoryStore(): InventoryStore {
   };
 }
 
-/** Raised when what is stored changes its shape; older entries are then left alone. */
+/** Increment when the stored format changes. Older entries are then left alone. */
 const version = 1;
 const table = 'inventory';
 
 const prefix = (cluster: string) => [version, cluster];
 
-/** Keys of all that the inventory of a cluster is made of. */
+/** The key range of a cluster's entire inventory. */
 export function inventoryRange(cluster: string): IDBKeyRange {
   return keysFrom(prefix(cluster));
 }
@@ -55,7 +58,7 @@ export function indexedDbInventoryStore(): InventoryStore {
   };
 }
 
-/** A stored row: written by this app, of this version; so its blocks are what they were. */
+/** A shallow check is enough: the row was written by this app, in this format version. */
 function isRow(value: unknown): value is { readonly key: BlockKey; readonly block: StoredBlock } {
   return (
     typeof value === 'object' && value !== null && 'key' in value && 'block' in value && value.block instanceof Map

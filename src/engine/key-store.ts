@@ -1,6 +1,6 @@
 import { deleteMany, keysOf, openDatabase, putMany, readOne } from './indexed-db';
 
-/** Where the keys of sealed logins are kept, one for each page: usable by this origin, and never readable as bytes. */
+/** Stores the keys that seal credentials, one per page. This origin can use them, but they cannot be exported. */
 export interface KeyStore {
   load(name: string): Promise<CryptoKey | null>;
   /** Names sort by age. */
@@ -9,10 +9,10 @@ export interface KeyStore {
 }
 
 const table = 'keys';
-/** A page that is closed leaves its key behind, with nothing to open. The oldest make room. */
+/** A closed page leaves its key behind, with nothing to decrypt. The oldest keys are evicted. */
 const maxKeys = 1000;
 
-/** `null` where there is no IndexedDB or no WebCrypto, as on plain http. */
+/** `null` without IndexedDB or WebCrypto, for example over plain HTTP. */
 export function indexedDbKeyStore(): KeyStore | null {
   if (typeof indexedDB === 'undefined' || typeof crypto === 'undefined' || !('subtle' in crypto)) return null;
   return {

@@ -2,16 +2,16 @@ import { clustersToEvict, type KnownCluster } from '../domain/cluster/known-clus
 import { keysFrom, openDatabase } from './indexed-db';
 import { inventoryRange } from './inventory-store';
 
-/** Where it is written down which clusters this browser was shown, for all of its pages. */
+/** Stores the clusters that this browser has seen, shared by all its pages. */
 export interface KnownClusterStore {
   /**
-   * Gives `choose` what is written down, and writes down what it returns, `null` for nothing. In one step: of two pages that ask
-   * at the same moment, the second is given what the first chose.
+   * Passes the stored clusters to `choose` and stores its result, unless that is `null`. Atomic: if two pages call it
+   * at once, the second sees what the first chose.
    */
   settle(choose: (known: readonly KnownCluster[]) => KnownCluster | null): Promise<KnownCluster | null>;
 }
 
-/** For Node, and where a browser has no IndexedDB. */
+/** For Node, and for browsers without IndexedDB. */
 export function memoryKnownClusterStore(): KnownClusterStore {
   const clusters = new Map<string, KnownCluster>();
   return {
@@ -24,7 +24,7 @@ export function memoryKnownClusterStore(): KnownClusterStore {
 }
 
 const table = 'inventory';
-/** The kind of these rows, and the version of their shape. */
+/** The kind and format version of these rows. */
 const prefix = ['clusters', 1];
 
 export function indexedDbKnownClusterStore(): KnownClusterStore {
@@ -40,7 +40,7 @@ export function indexedDbKnownClusterStore(): KnownClusterStore {
           chosen = choose(known);
           if (!chosen) return;
           rows.put(chosen, [...prefix, chosen.store]);
-          // The journal stays: it is what people did.
+          // The audit log is kept, because it records what people did.
           for (const { store } of clustersToEvict(known, chosen)) {
             rows.delete([...prefix, store]);
             rows.delete(inventoryRange(store));
@@ -53,7 +53,7 @@ export function indexedDbKnownClusterStore(): KnownClusterStore {
   };
 }
 
-/** A stored row: written by this app, of this version. */
+/** A shallow check is enough: the row was written by this app, in this format version. */
 function isKnownCluster(value: unknown): value is KnownCluster {
   return typeof value === 'object' && value !== null && 'store' in value && 'runs' in value && 'clusters' in value;
 }

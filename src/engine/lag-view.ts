@@ -6,10 +6,10 @@ import type { LagBoard, LagRow, LagSeries } from '../domain/cluster/lag/lag-mode
 import { readSeries, seriesVersion } from '../domain/cluster/lag/read';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 
-/** Copies whose history is drawn at once. */
+/** Number of replicas whose history is charted at once. */
 const maxChartedReplicas = 5;
 
-/** Replica lag of the cluster: its history, and what of it is looked at. */
+/** The cluster's replica lag: its history, and the parts that are on screen. */
 export class LagView {
   readonly #history = new LagHistory();
   readonly #read = new Map<string, { readonly version: string; readonly series: LagSeries }>();
@@ -19,7 +19,7 @@ export class LagView {
     this.#history.observe(model);
   }
 
-  /** Made when it is asked for, once for each model. */
+  /** Computed on demand, once per model. */
   board(model: ClusterModel): LagBoard {
     if (this.#board?.model === model) return this.#board.board;
     const fresh = lagBoard(model, this.#history);
@@ -30,7 +30,7 @@ export class LagView {
     return board;
   }
 
-  /** The history of the copies of one stream, or of the worst of the board. */
+  /** The lag history of one stream's replicas, or of the worst replicas on the board. */
   series(model: ClusterModel, stream: StreamKey | undefined): ReadonlyMap<string, LagSeries> {
     const wanted = stream === undefined ? this.#worst(model) : replicasOf(model.streams.get(stream));
     const rows = new Map<string, LagSeries>();
@@ -47,7 +47,7 @@ export class LagView {
     });
   }
 
-  /** The same object while nothing changed. */
+  /** Returns the same object while nothing has changed. */
   #seriesOf(stream: StreamModel, server: ServerName): LagSeries {
     const key = `${stream.key}\n${server}`;
     const version = seriesVersion(this.#history, stream, server);
@@ -60,7 +60,7 @@ export class LagView {
   }
 }
 
-/** The most that a copy is, or was, behind. */
+/** The larger of a replica's current and peak lag. */
 function weightOf(row: LagRow): number {
   return Math.max(messageLagOf(row) ?? 0, row.peak?.messages ?? 0);
 }

@@ -1,4 +1,4 @@
-/** Something that is loaded when somebody asks for it for the first time. */
+/** A value that is loaded on first use. */
 export class Lazy<T> {
   readonly #load: () => Promise<T>;
   readonly #loaded: () => void;
@@ -6,14 +6,14 @@ export class Lazy<T> {
   #value: T | null = null;
   #loading = false;
 
-  /** `loaded` is called once it is there. What could not be loaded is tried again by the next who asks. */
+  /** `loaded` is called once the value is available. A failed load is retried on the next `get`. */
   constructor(load: () => Promise<T>, loaded: () => void, onError: (error: unknown) => void) {
     this.#load = load;
     this.#loaded = loaded;
     this.#onError = onError;
   }
 
-  /** `null`: not yet. */
+  /** `null`: not loaded yet. */
   get(): T | null {
     if (this.#value === null && !this.#loading) void this.#begin();
     return this.#value;

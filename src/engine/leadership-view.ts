@@ -6,23 +6,23 @@ import { spansOf, type LeaderHistory } from '../domain/cluster/meta/leader-histo
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 
-/** Models come at least once a second: after so long (ms) without one this program did not run. */
+/** Models arrive at least once a second. A gap this long (ms) means that the program was suspended. */
 const suspendThreshold: DurationMs = 15_000;
-/** Elections kept until somebody names the peer. */
+/** Maximum elections kept until their peer appears in a meta group. */
 const maxWaitingElections = 64;
 
 type ElectionEvidence = Extract<LeaderEvidence, { kind: 'elected' }>;
 
-/** Who led the meta groups since this engine looks, from advisories and polls. */
+/** The leader history of the meta groups since this engine started, from advisories and polls. */
 export class LeadershipView {
   readonly #evidence = new Map<DomainName, readonly LeaderEvidence[]>();
   readonly #names = new Map<PeerId, ServerName>();
-  /** An advisory does not tell the group: it is the one that has the peer. */
+  /** An advisory does not name the group, so elections wait here until a group lists the peer. */
   #waiting: readonly ElectionEvidence[] = [];
   #rows: ReadonlyMap<DomainName, LeaderHistory> = new Map();
   #lastModel: LocalMs | null = null;
 
-  /** By domain; rows that did not change are identical from one model to the next. */
+  /** By domain. Unchanged rows keep their identity from one model to the next. */
   get rows(): ReadonlyMap<DomainName, LeaderHistory> {
     return this.#rows;
   }

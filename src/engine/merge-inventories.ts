@@ -3,7 +3,7 @@ import type { BlockKey, Inventory, RememberedStream } from '../domain/cluster/in
 
 type MergedBlock = ReadonlyMap<StreamName, RememberedStream>;
 
-/** Both inventories as one; of a stream that both know, what was seen later. */
+/** Merges two inventories. For a stream in both, the more recently seen entry wins. */
 export function mergeInventories(one: Inventory, other: Inventory): Inventory {
   const blocks = new Map<BlockKey, MergedBlock>(one.blocks);
   for (const [key, block] of other.blocks) blocks.set(key, mergeBlocks(blocks.get(key), block));

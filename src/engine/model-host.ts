@@ -14,11 +14,11 @@ import { mergeInventories } from './merge-inventories';
 import type { RaftLogView } from './raft-log-view';
 import type { TopologyView } from './topology-view';
 
-/** What came in together is assembled together (ms). */
+/** Observations that arrive within this window are assembled together (ms). */
 const batch: DurationMs = 100;
-/** What should be seen at once waits only for what comes in the same few milliseconds (ms). */
+/** The much shorter window for urgent observations (ms). */
 const urgentBatch: DurationMs = 4;
-/** Ages and presence move on without any news (ms). */
+/** Ages and presence change even without new observations (ms). */
 const idle: DurationMs = 1000;
 
 export interface ModelHostDeps {
@@ -28,7 +28,7 @@ export interface ModelHostDeps {
   readonly onError: (error: unknown) => void;
 }
 
-/** Folds observations and assembles the model: soon after what is urgent, and at least once a second. */
+/** Folds observations into facts and assembles the model: promptly after urgent ones, and at least once a second. */
 export class ModelHost {
   readonly #deps: ModelHostDeps;
   readonly #topology: Lazy<TopologyView>;
@@ -50,12 +50,12 @@ export class ModelHost {
     return this.#state.model;
   }
 
-  /** How the servers are joined, as of a model; `null` until what draws it is loaded. */
+  /** The topology as of a model. `null` until the code that builds it is loaded. */
   topology(model: ClusterModel): TopologyModel | null {
     return this.#topology.get()?.of(this.#facts, model) ?? null;
   }
 
-  /** Where the copies of a stream are in their Raft log, as of a model. */
+  /** The Raft log positions of a stream's replicas, as of a model. */
   raftLog(model: ClusterModel, stream: StreamKey): RaftLog | null {
     return this.#raftLog.get()?.of(this.#facts, model, stream) ?? null;
   }
@@ -65,7 +65,9 @@ export class ModelHost {
     this.#schedule(urgent ? urgentBatch : batch);
   }
 
-  /** Adds what an earlier visit remembered, and tells of the whole: it may not change for long. */
+  /**
+   * Merges in the inventory of an earlier visit and emits the result, since it may not change again for a long time.
+   */
   recall(remembered: Inventory): void {
     const inventory = mergeInventories(this.#state.inventory, remembered);
     this.#state = { ...this.#state, inventory };
@@ -73,7 +75,7 @@ export class ModelHost {
     this.#schedule(batch);
   }
 
-  /** The model as of now, without waiting. */
+  /** Assembles the model immediately. */
   flush(): void {
     if (this.#stopped) return;
     this.#cancel?.();
@@ -100,7 +102,7 @@ export class ModelHost {
     this.#deps.onModel(next.model, previous.model);
   }
 
-  /** The earliest wish counts. */
+  /** The earliest requested time wins. */
   #schedule(delay: DurationMs): void {
     const due = this.#deps.clock.now() + delay;
     if (this.#stopped || due >= this.#due) return;

@@ -26,18 +26,18 @@ type OpHandlers = {
   ) => Promise<Result<Ops[Name]['value'], OpError>>;
 };
 
-/** Answers the requests of the page, and holds the session that they are about. */
+/** Handles the page's requests and owns the session that they apply to. */
 export class OpServer {
   readonly #engine: EngineDeps;
   readonly #deps: OpServerDeps;
   readonly #running = new Map<number, AbortController>();
   readonly #handlers: OpHandlers;
   #session: EngineSession | null = null;
-  /** Those of the login in use. */
+  /** The settings of the current session. */
   #settings: InstallationSettings = { accountPrefix: '' };
   #connecting: AbortController | null = null;
   #problem: ConnectProblem | null = null;
-  /** Of the key that seals the login of this page. An engine that follows a lost one takes it over. */
+  /** Name of the key that seals this page's credentials. An engine that replaces a lost one inherits it. */
   #keyName: string;
 
   constructor(engine: EngineDeps, deps: OpServerDeps) {
@@ -55,13 +55,13 @@ export class OpServer {
       seal: async () => {
         const session = this.#session;
         if (!session || !engine.keys) return ok(null);
-        // Nobody waits for it: it comes after the first picture.
+        // Nothing waits for this, so it is loaded after the first model.
         const { seal } = await import('./seal');
         return ok(await seal(engine.keys, this.#keyName, session.request));
       },
       disconnect: async () => {
         this.#close();
-        // Logged out is who asked for it, even where the browser is late to forget the key, or fails.
+        // Sign-out succeeds even if the browser is slow to delete the key, or fails to.
         if (engine.keys) await withStorageTimeout(engine.clock, engine.keys.clear(this.#keyName)).catch(deps.fault);
         return ok(null);
       },
@@ -115,20 +115,22 @@ export class OpServer {
     return this.#session;
   }
 
-  /** Nothing is to be changed from this page, as its installation says now. */
+  /** Whether the current installation settings make this page read-only. */
   get isReadOnly(): boolean {
     return this.#settings.readOnly === true;
   }
 
-  /** Why there is no login any more, though nobody logged out; `null`: nothing of the kind. */
+  /** Why the session ended without a sign-out, or `null` if it did not. */
   get problem(): ConnectProblem | null {
     return this.#problem;
   }
 
-  /** The same login from the beginning, at what answers now. Nothing of the picture so far is kept. */
+  /**
+   * Starts a new session with the same credentials, with whichever cluster responds now. Discards the current model.
+   */
   signInAgain(): void {
     if (!this.#session) return;
-    // A copy with the settings of this moment: the request itself follows those of the login in use.
+    // Snapshots the settings, because the request's getters follow those of the current session.
     const request = { ...this.#session.request };
     this.#connect(request, new AbortController().signal)
       .then((again) => {
@@ -165,7 +167,7 @@ export class OpServer {
 
   async #handle(op: OpName, args: unknown, signal: AbortSignal, sent: () => void): Promise<Result<unknown, OpError>> {
     if (!Object.hasOwn(this.#handlers, op)) return err({ code: 'notAvailable' });
-    // Both ends are of one build, which `hello` proves: the arguments are of the type that the table of ops gives them.
+    // Both ends are from the same build, as `hello` proves, so the arguments have the type given in the table of ops.
     // oxlint-disable-next-line typescript/consistent-type-assertions
     const handler = this.#handlers[op] as (
       args: unknown,
@@ -199,7 +201,7 @@ export class OpServer {
     return started.ok ? err({ code: 'aborted' }) : err({ code: 'connect', problem: started.error });
   }
 
-  /** The request with the settings of the moment at which they are asked for. */
+  /** Returns the request with getters that always read the current settings. */
   #following(request: ConnectRequest): ConnectRequest {
     const now = () => this.#settings;
     return {
@@ -230,7 +232,7 @@ export class OpServer {
   }
 }
 
-/** Not narrowed by an earlier look: time has passed. */
+/** A separate function, so that TypeScript does not narrow the state from an earlier check. */
 function isAborted(controller: AbortController): boolean {
   return controller.signal.aborted;
 }

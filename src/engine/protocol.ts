@@ -28,25 +28,25 @@ import type { AccountSignIn, Identity } from '../domain/session/access/identity'
 import type { AuditTarget } from '../domain/session/installation/audit-target';
 import type { Result } from '../lib/result';
 
-/** Raised with every incompatible change; a page and an engine of different builds must not talk. */
+/** Increment on every incompatible change. A page and an engine from different builds must not communicate. */
 export const protocolVersion = 1;
 
-/** Messages of the page. Everything is structured-clonable. */
+/** Messages from the page. All are structured-clonable. */
 export type ToEngine =
   | { readonly type: 'req'; readonly id: number; readonly op: OpName; readonly args: unknown }
   | { readonly type: 'abort'; readonly id: number }
   | { readonly type: 'watch'; readonly id: number; readonly topic: TopicName; readonly filter: TopicFilter }
   | { readonly type: 'unwatch'; readonly id: number }
   | { readonly type: 'visible'; readonly on: boolean }
-  /** The page has applied that many patches. At most two are ever unacknowledged. */
+  /** The page has applied `n` patches. At most two are ever unacknowledged. */
   | { readonly type: 'credit'; readonly n: number };
 
-/** Messages of the engine. Any message counts as a sign of life. */
+/** Messages from the engine. Any message counts as a sign of life. */
 export type FromEngine =
   | { readonly type: 'hello'; readonly protocol: number; readonly build: string; readonly entry: EngineEntry }
   | { readonly type: 'res'; readonly id: number; readonly ok: true; readonly value: unknown }
   | { readonly type: 'res'; readonly id: number; readonly ok: false; readonly error: OpError }
-  /** The change of that request is on its way to the servers; what came of it follows with `res`. */
+  /** The request's action has been sent to the servers. The outcome follows in `res`. */
   | { readonly type: 'sent'; readonly id: number }
   | PatchMessage
   | { readonly type: 'beat'; readonly seq: number; readonly at: LocalMs; readonly link: ConnectionState }
@@ -62,7 +62,7 @@ export interface PatchMessage {
   readonly topic: TopicName;
   readonly epoch: number;
   readonly seq: number;
-  /** Rows that the whole topic has once all batches of this change have arrived. */
+  /** Total rows in the topic once all batches of this change have arrived. */
   readonly count: number;
   readonly rows: readonly { readonly handle: number; readonly row: unknown }[];
   readonly gone: readonly number[];
@@ -75,22 +75,25 @@ export interface Topics {
   readonly cluster: ClusterRow;
   readonly servers: ServerModel;
   readonly streams: StreamModel;
-  /** Of the stream in the filter, else of all; the engine polls the details of their accounts while watched. */
+  /**
+   * The consumers of the stream in the filter, or of all streams. While watched, the engine polls their accounts'
+   * details.
+   */
   readonly consumers: ConsumerModel;
   readonly activity: ActivityRow;
-  /** Changes that were asked for from this browser, and what came of them. */
+  /** Actions requested from this browser, and their outcomes. */
   readonly audit: AuditEntry;
-  /** Who led each meta group since the engine looks. */
+  /** The leader history of each meta group since the engine started. */
   readonly leaderships: LeaderHistory;
-  /** One row at most: the evacuation that this engine drives, or drove last. */
+  /** At most one row: this engine's current or most recent evacuation. */
   readonly evacuation: EvacuationRun;
-  /** One row. Needs a stream in the filter; the engine asks its group for its log while watched. */
+  /** One row. Requires a stream in the filter. While watched, the engine polls the log of its Raft group. */
   readonly raftLog: RaftLog;
-  /** One row: copies that are behind, the worst first. */
+  /** One row: the lagging replicas, worst first. */
   readonly lag: LagBoard;
-  /** How far behind over time: the copies of the stream in the filter, else the worst of the board. */
+  /** Lag over time, for the replicas of the stream in the filter or else the worst on the board. */
   readonly lagHistory: LagSeries;
-  /** The engine asks for the links between servers only while this is watched. */
+  /** The engine polls the links between servers only while this is watched. */
   readonly topology: TopologyModel;
 }
 export type TopicName = keyof Topics;
@@ -98,11 +101,13 @@ export interface TopicFilter {
   readonly stream?: StreamKey;
 }
 
-/** What every screen needs: small, sent whole when any of it changed. */
+/** What every screen needs. It is small, and sent in full when any part changes. */
 export interface ClusterRow {
-  /** The cluster in addresses: its name, made safe. Two clusters may share it. */
+  /** The cluster's name, made safe for URLs. Two clusters may share it. */
   readonly key: string;
-  /** What the page keeps for its tab of this very cluster is kept under this key. `null`: not yet known which one it is. */
+  /**
+   * Key of the per-tab data that the page stores for this specific cluster. `null`: the cluster is not identified yet.
+   */
   readonly store: string | null;
   readonly name: string;
   readonly now: LocalMs;
@@ -116,28 +121,28 @@ export interface ClusterRow {
 
 export interface EngineStatus {
   readonly link: ConnectionState;
-  /** Server the connection is with, by name; `null` while none. */
+  /** Name of the connected server, or `null` if there is none. */
   readonly connectedTo: string | null;
   readonly identity: Identity | null;
   readonly problem: ConnectProblem | null;
   readonly nextAttemptIn: DurationMs | null;
   readonly traffic: { readonly requests: number; readonly bytesIn: number; readonly undecodable: number };
-  /** What the journal of this browser lacks; `null`, or left out: nothing. */
+  /** What is missing from this browser's audit log. `null` or omitted: nothing. */
   readonly auditLog?: {
-    /** Changes made here that it does not have. */
+    /** Number of actions from this page that are not stored yet. */
     readonly unwritten: number;
-    /** Those made earlier are not known yet. */
+    /** Earlier actions have not been loaded yet. */
     readonly isUnread: boolean;
   } | null;
 }
 
-/** What the installation of the page says of every login. */
+/** The installation's settings, which apply to every session. */
 export interface InstallationSettings {
   /** Account prefix pattern for `$JS.API` imports. */
   readonly accountPrefix: string;
-  /** Where changes are written down beside this browser; none unless told. */
+  /** Where actions are recorded besides this browser. Default: nowhere. */
   readonly audit?: AuditTarget | null;
-  /** Nothing is to be changed from this page, whatever the login may: see `Identity.readOnly`. */
+  /** Makes this page read-only regardless of the user's permissions. See `Identity.readOnly`. */
   readonly readOnly?: boolean;
 }
 
@@ -148,37 +153,39 @@ export interface ConnectRequest extends InstallationSettings {
   readonly inboxPrefix: string | null;
 }
 
-/** Request operations: name to arguments and value. Both sides take their types from here. */
+/** Maps each operation to its arguments and result. Both sides take their types from here. */
 export interface Ops {
   readonly connect: { readonly args: ConnectRequest; readonly value: Identity };
-  /** Log in again after an engine crash with the copy that only an engine can open. */
+  /** Signs in again after an engine crash, with the sealed credentials that only an engine can decrypt. */
   readonly reconnectSealed: { readonly args: SealedCredentials; readonly value: Identity };
-  /** A sealed copy of the login in use; `null` where the browser offers no key store. */
+  /** Returns the current credentials, sealed. `null` if the browser has no key store. */
   readonly seal: { readonly args: null; readonly value: SealedCredentials | null };
   readonly disconnect: { readonly args: null; readonly value: null };
-  /** What the installation says now. Another way to accounts needs another login: then nothing is taken over. */
+  /**
+   * Updates the installation settings. A different account prefix needs a new sign-in, so the update is then ignored.
+   */
   readonly settings: { readonly args: InstallationSettings; readonly value: null };
   readonly refresh: { readonly args: null; readonly value: null };
-  /** The log of everything taken in, as JSON lines without credentials. */
+  /** The intake log, as JSON lines without credentials. */
   readonly recording: { readonly args: null; readonly value: string };
   readonly planCommand: { readonly args: Command; readonly value: Plan };
   readonly runCommand: { readonly args: Plan; readonly value: Outcome };
-  /** How the API of each account is reached. */
+  /** How each account's API is reached. */
   readonly accountAccess: { readonly args: null; readonly value: AccessReport };
-  /** Logs in to an account of its own, beside the login in use. Kept in memory until that ends. */
+  /** Opens a connection for an account, in addition to the main one. It is kept in memory until the session ends. */
   readonly connectAccount: { readonly args: AccountSignIn; readonly value: AccountConnectionInfo };
   readonly disconnectAccount: { readonly args: AccountId; readonly value: null };
-  /** Clients of a server, asked for at each call; `null`: it does not answer. */
+  /** A server's clients, fetched on each call. `null`: the server did not respond. */
   readonly clients: { readonly args: ServerId; readonly value: ClientList | null };
-  /** What is in an account's streams: the questions of `InsideOps`, with values of theirs. */
+  /** Runs one of the `AccountQueries`, which read the content of an account's streams. */
   readonly inside: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
-  /** `null`: done as asked. */
+  /** `null`: success. */
   readonly evacuate: { readonly args: EvacuationRequest; readonly value: EvacuationRefusal | null };
 }
 export type OpName = keyof Ops;
 
 export interface SealedCredentials {
-  /** In the key store. */
+  /** Name of the key in the key store. */
   readonly keyName: string;
   readonly iv: Uint8Array;
   readonly data: Uint8Array;

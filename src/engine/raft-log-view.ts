@@ -5,7 +5,9 @@ import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { assembleRaftLog } from '../domain/cluster/raft-log/assemble';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 
-/** Where the copies of a stream are in their Raft log, when somebody looks; the known object while nothing changed. */
+/**
+ * Computes the Raft log positions of a stream's replicas on demand. Returns the same object while nothing has changed.
+ */
 export class RaftLogView {
   #last: RaftLog | undefined;
 

@@ -1,4 +1,4 @@
 import { runInWorker } from './worker-entry';
 
-/** The engine that cannot change anything: it holds no code that could. */
+/** The read-only engine. It contains no code that can change anything. */
 runInWorker(self, 'read', null);

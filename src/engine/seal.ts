@@ -2,10 +2,10 @@ import type { KeyStore } from './key-store';
 import type { ConnectRequest, SealedCredentials } from './protocol';
 
 const algorithm = 'AES-GCM';
-/** Bytes; never used twice with one key, being random at each sealing. */
+/** Bytes. The IV is random for each seal, so it is never reused with a key. */
 const ivLength = 12;
 
-/** Encrypts a login so that only an engine of this origin can open it. */
+/** Encrypts a connect request so that only an engine of this origin can decrypt it. */
 export async function seal(keys: KeyStore, keyName: string, request: ConnectRequest): Promise<SealedCredentials> {
   const key = (await keys.load(keyName)) ?? (await newKey(keys, keyName));
   const iv = crypto.getRandomValues(new Uint8Array(ivLength));
@@ -13,7 +13,7 @@ export async function seal(keys: KeyStore, keyName: string, request: ConnectRequ
   return { keyName, iv, data: new Uint8Array(await crypto.subtle.encrypt({ name: algorithm, iv }, key, plain)) };
 }
 
-/** `null`: the key is gone, or this was not sealed with it. */
+/** `null`: the key is gone, or the data was not sealed with it. */
 export async function unseal(keys: KeyStore, sealed: SealedCredentials): Promise<ConnectRequest | null> {
   const key = await keys.load(sealed.keyName);
   if (!key) return null;
@@ -27,7 +27,10 @@ export async function unseal(keys: KeyStore, sealed: SealedCredentials): Promise
   }
 }
 
-/** The encryption is authenticated: what opens is what `seal` made, perhaps in another version of this app. */
+/**
+ * The encryption is authenticated, so whatever decrypts was produced by `seal`, possibly in another version of this
+ * app.
+ */
 function isConnectRequest(value: unknown): value is ConnectRequest {
   return (
     typeof value === 'object' && value !== null && 'urls' in value && 'credentials' in value && 'accountPrefix' in value

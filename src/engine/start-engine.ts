@@ -7,14 +7,14 @@ import { OpServer } from './op-server';
 import { protocolVersion, type EngineStatus, type FromEngine, type ToEngine } from './protocol';
 import { WatchBoard } from './watch-board';
 
-/** A running engine, as its own surroundings see it. */
+/** The host's handle on a running engine. */
 export interface RunningEngine {
-  /** For errors that nothing else caught. */
+  /** Reports an otherwise uncaught error. */
   fault(error: unknown): void;
   stop(): void;
 }
 
-/** While nobody is logged in. */
+/** The status while signed out. */
 export const idleStatus: EngineStatus = {
   link: 'closed',
   connectedTo: null,

@@ -1,10 +1,10 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 
-/** So long anybody waits for what the browser stores: the disk may be full, or another page hold the database (ms). */
+/** How long to wait for browser storage (ms). The disk may be full, or another page may be blocking the database. */
 const storageTimeout: DurationMs = 2000;
 
-/** What `work` brings, or `null` when it is late: then it goes on, and nobody waits for it. */
+/** Resolves with the result of `work`, or with `null` on timeout. The work then continues in the background. */
 export function withStorageTimeout<T>(clock: Clock, work: Promise<T>): Promise<T | null> {
   return new Promise((resolve, reject) => {
     const cancel = clock.after(storageTimeout, () => resolve(null));

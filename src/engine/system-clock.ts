@@ -1,7 +1,7 @@
 import type { Clock } from '../domain/base/clock';
 import { localMs } from '../domain/base/time';
 
-/** The clock of this browser or process. */
+/** The real clock of this browser or process. */
 export function systemClock(): Clock {
   return {
     now: () => localMs(Date.now()),

@@ -10,7 +10,7 @@ import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 
-/** Everything that topics show, as of one moment. */
+/** A snapshot of everything that topics show. */
 export interface EngineView {
   readonly model: ClusterModel;
   readonly cluster: ClusterRow;
@@ -18,7 +18,7 @@ export interface EngineView {
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
   readonly evacuation: ReadonlyMap<string, EvacuationRun>;
-  /** Made when it is asked for: seldom does somebody look. */
+  /** Computed on demand, because these are rarely on screen. */
   readonly topology: () => TopologyModel | null;
   readonly raftLog: (stream: StreamKey) => RaftLog | null;
   readonly lag: () => LagBoard | null;
@@ -29,7 +29,7 @@ export type TopicRows = ReadonlyMap<string, unknown>;
 
 const noRows: TopicRows = new Map();
 
-/** The rows of a topic, by a key that stays with its row. Equal rows are identical from one view to the next. */
+/** A topic's rows by stable key. Unchanged rows keep their identity from one view to the next. */
 export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter): TopicRows {
   switch (topic) {
     case 'activity':
@@ -60,7 +60,7 @@ function atMostOne(row: unknown): TopicRows {
   return row === null ? noRows : new Map([['', row]]);
 }
 
-/** The row of the `cluster` topic; the known one while nothing in it changed but the time. */
+/** The row of the `cluster` topic. Returns `known` if only the time has changed. */
 export function clusterRow(
   model: ClusterModel,
   name: string,
@@ -84,13 +84,13 @@ export function clusterRow(
   return parts.every((part) => known[part] === fresh[part]) ? known : fresh;
 }
 
-/** A server that is in no cluster is all there is, and goes by its own name. */
+/** A standalone server goes by its own name. */
 function nameOfSingle({ servers }: ClusterModel): string {
   const [one, another] = deploymentServers(servers.values());
   return one === undefined || another !== undefined ? '' : one.name;
 }
 
-/** Safe in URLs. Names come from the cluster. */
+/** Makes a name from the cluster safe for URLs. */
 export function clusterKey(name: string): string {
   return name.replace(/[^A-Za-z0-9_.-]/g, '_').slice(0, 64) || 'cluster';
 }

@@ -4,10 +4,10 @@ import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { assembleTopology } from '../domain/cluster/topology/assemble';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 
-/** Words age: so long (ms) the last picture stands while nothing was said. */
+/** Reports age, so the last topology is reused for at most this long (ms) without new ones. */
 const maxReuseAge: DurationMs = 2000;
 
-/** Draws how servers are joined, when somebody asks; again only after something that matters to it changed. */
+/** Builds the topology on demand, and rebuilds it only after a relevant change. */
 export class TopologyView {
   #last: { readonly words: ClusterFacts['links']; readonly servers: string; readonly at: number } | null = null;
   #topology: TopologyModel | null = null;

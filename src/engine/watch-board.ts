@@ -3,10 +3,12 @@ import type { PatchMessage, TopicFilter, TopicName } from './protocol';
 import { rowsOf, type EngineView } from './topics';
 import { TopicWatch } from './watch';
 
-/** Patches that may be on their way: a frozen page must not find hours of them. */
+/** Maximum patches in flight, so that a frozen page does not wake up to hours of them. */
 const maxUnacknowledged = 2;
 
-/** Small topics go first, so that a large one never delays the first sentence of the page; one that is not named, before all. */
+/**
+ * Small topics go first, so that a large one never delays the page's headline. Unlisted topics go before all others.
+ */
 const order: readonly TopicName[] = [
   'cluster',
   'servers',
@@ -20,18 +22,18 @@ const order: readonly TopicName[] = [
   'lagHistory',
   'streams',
 ];
-/** What a hidden page is still told. */
+/** Topics that are still sent to a hidden page. */
 const whileHidden: readonly TopicName[] = ['cluster', 'activity'];
 
-/** What is on screen, as far as it is asked for only then. */
+/** The data that is on screen and is only polled while it is. */
 export interface WatchedData {
   /** Their accounts are polled with consumers. */
   readonly streams: readonly StreamKey[];
   /** Every account is polled with consumers. */
   readonly consumers: boolean;
-  /** Their Raft groups are asked for their logs. */
+  /** The logs of their Raft groups are polled. */
   readonly raftLogs: readonly StreamKey[];
-  /** The links between servers are asked for. */
+  /** The links between servers are polled. */
   readonly topology: boolean;
 }
 
@@ -58,13 +60,13 @@ export class WatchBoard {
     this.#watches.delete(id);
   }
 
-  /** Streams that watches look at: all of them, or those of one topic. */
+  /** The watched streams, across all topics or for one topic. */
   watchedStreams(of?: TopicName): readonly NonNullable<TopicFilter['stream']>[] {
     const watches = [...this.#watches.values()].filter(({ topic }) => of === undefined || topic === of);
     return watches.flatMap(({ filter }) => (filter.stream === undefined ? [] : [filter.stream]));
   }
 
-  /** What has to be asked for because somebody looks at it. */
+  /** What has to be polled because it is watched. */
   watched(): WatchedData {
     return {
       streams: this.watchedStreams(),
@@ -74,7 +76,7 @@ export class WatchBoard {
     };
   }
 
-  /** Whether anybody looks at a topic. */
+  /** Whether a topic is watched. */
   watches(topic: TopicName): boolean {
     return [...this.#watches.values()].some((watch) => watch.topic === topic);
   }
@@ -85,7 +87,7 @@ export class WatchBoard {
     this.#pump();
   }
 
-  /** Another connection begins: what was shown is void. */
+  /** Invalidates everything shown, because a new connection is starting. */
   restart(): void {
     this.#view = null;
     for (const watch of this.#watches.values()) watch.restart();

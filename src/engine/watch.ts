@@ -1,10 +1,10 @@
 import type { PatchMessage, TopicFilter, TopicName } from './protocol';
 import type { TopicRows } from './topics';
 
-/** Rows in one patch. */
+/** Maximum rows per patch. */
 const maxRows = 500;
 
-/** One watch of the page: what it has been sent, and under which handles. */
+/** One of the page's watches: the rows sent so far, and their handles. */
 export class TopicWatch {
   readonly id: number;
   readonly topic: TopicName;
@@ -14,7 +14,7 @@ export class TopicWatch {
   #nextHandle = 0;
   #epoch = 0;
   #seq = 0;
-  /** Nothing was sent in this epoch, not even that there is nothing. */
+  /** Nothing has been sent in this epoch, not even an empty snapshot. */
   #fresh = true;
   #dirty = false;
 
@@ -35,7 +35,7 @@ export class TopicWatch {
     this.#dirty = true;
   }
 
-  /** Another connection: the page drops everything. */
+  /** Starts a new epoch for a new connection. The page drops all rows. */
   restart(): void {
     this.#sent.clear();
     this.#current = new Map();
@@ -45,9 +45,7 @@ export class TopicWatch {
     this.#dirty = false;
   }
 
-  /**
-   * The next patch against the rows as they are now, so that changes that waited are merged. `null`: nothing changed.
-   */
+  /** Builds the next patch from the current rows, which merges queued changes. `null`: nothing changed. */
   next(): PatchMessage | null {
     const gone = this.#takeGone();
     const rows: { handle: number; row: unknown }[] = [];

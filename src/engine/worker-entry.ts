@@ -8,16 +8,16 @@ import type { EngineEntry } from './protocol';
 import { startEngine } from './start-engine';
 import { systemClock } from './system-clock';
 
-/** Put in at build time: page and engine of different builds must not talk. */
+/** Injected at build time. A page and an engine from different builds must not communicate. */
 declare const __BUILD__: string;
 
-/** What a worker's own scope offers, beside being a port. */
+/** What a worker's global scope offers besides being a port. */
 interface WorkerScope extends WorkerPort {
   addEventListener: WorkerPort['addEventListener'] &
     ((type: 'error' | 'unhandledrejection', listener: (event: Event) => void) => void);
 }
 
-/** Runs an engine in this worker. Only the engine itself can tell of an error in here: the page sees few of them. */
+/** Runs an engine in this worker. The engine reports its own errors, because the page sees few of them. */
 export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: EngineDeps['commands']): void {
   const engine = startEngine(scope, {
     entry,
@@ -28,7 +28,7 @@ export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: En
     inventory: typeof indexedDB === 'undefined' ? memoryInventoryStore() : indexedDbInventoryStore(),
     audit: typeof indexedDB === 'undefined' ? memoryAuditStore() : indexedDbAuditStore(),
     keys: indexedDbKeyStore(),
-    // Not in an insecure context, whatever the types say.
+    // Missing in an insecure context, despite what the types say.
     locks: 'locks' in navigator ? navigator.locks : null,
     commands,
   });

@@ -7,7 +7,7 @@ import { literal, shorten } from '../widgets/literal';
 
 const AccountDialog = lazy(async () => ({ default: (await import('./account-dialog')).AccountDialog }));
 
-/** A connection of the account itself: added, replaced and ended here. */
+/** Buttons to add, replace and close an account's own connection. */
 export function AccountActions({ reach }: { readonly reach: AccountReachability }) {
   const { t } = useTranslation();
   const { disconnect } = useAccountCalls();

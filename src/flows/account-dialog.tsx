@@ -22,7 +22,10 @@ export interface AccountDialogProps {
   readonly onClose: () => void;
 }
 
-/** A login of one account. What was typed goes with the dialog; the engine keeps it in memory until the session ends. */
+/**
+ * Asks for an account's credentials. The input is discarded with the dialog; the engine keeps the credentials in memory
+ * until the session ends.
+ */
 export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
   const { t } = useTranslation();
   const form = useId();
@@ -49,7 +52,7 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
     });
     setBusy(false);
     if (answer.ok) onClose();
-    // Nobody wanted to end what goes over the connection before.
+    // `aborted`: the user chose not to interrupt the tasks on the existing connection.
     else if (answer.error.code !== 'aborted') setProblem(answer.error);
   };
 

@@ -17,10 +17,10 @@ import { serverTarget, useReplicaTargets } from './replica-targets';
 import { SealButton } from './stream-content/seal-button';
 import type { TargetOption } from './target-choice';
 
-/** Nothing is given up until it is typed. */
+/** No data loss is accepted until the user types the confirmation. */
 const nothingGivenUp: AcceptedLoss = { streams: 0, accounts: [] };
 
-/** What can be done to a meta group. */
+/** Actions for a meta group. */
 export function MetaActions({ meta }: { readonly meta: MetaGroup }) {
   const { t } = useTranslation();
   const now = useNow();
@@ -47,7 +47,7 @@ export function MetaActions({ meta }: { readonly meta: MetaGroup }) {
   );
 }
 
-/** What is done to a consumer most often; the rest on its own page. */
+/** The most common consumer actions. The rest are on the consumer's page. */
 export function ConsumerActions({ consumer }: { readonly consumer: ConsumerModel }) {
   return (
     <span className="flex justify-end gap-1">
@@ -57,13 +57,13 @@ export function ConsumerActions({ consumer }: { readonly consumer: ConsumerModel
   );
 }
 
-/** What can be done to a server. */
+/** Actions for a server. */
 export function ServerActions({ server }: { readonly server: ServerModel }) {
   const leads = (server.leads ?? 0) > 0 || server.metaRole === 'leader';
   const isResponding = server.presence.kind === 'answering';
   return (
     <>
-      {/* Both stay, and with them what they have opened, when the server falls silent or leads nothing more. */}
+      {/* Both stay mounted, and keep their dialogs open, when the server stops responding or no longer leads any group. */}
       <LeadersButton away={server.name} offered={isResponding && leads} />
       <ServerEvacuation server={server} />
       {server.jetstream !== false && <DecommissionLink server={server.name} />}
@@ -74,7 +74,7 @@ export function ServerActions({ server }: { readonly server: ServerModel }) {
 
 const ClientsPanel = lazy(async () => ({ default: (await import('./clients-panel')).ClientsPanel }));
 
-/** Clients of a server that answers. */
+/** Lists the clients of a responding server. */
 export function ServerClients({ server }: { readonly server: ServerModel }) {
   if (server.presence.kind !== 'answering') return null;
   return (
@@ -84,12 +84,12 @@ export function ServerClients({ server }: { readonly server: ServerModel }) {
   );
 }
 
-/** What can be done to all servers together. */
+/** Actions that apply to all servers. */
 export function BalanceActions() {
   return <LeadersButton away={null} />;
 }
 
-/** What can be done to a stream: what cannot be done to one like it is not offered, what cannot be done now says why. */
+/** Actions for a stream. Those that never apply to it are hidden; those that are unavailable now show the reason. */
 export function StreamActions({ stream }: { readonly stream: StreamModel }) {
   const { key, name } = stream;
   const targets = useReplicaTargets(stream);

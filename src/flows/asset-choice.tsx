@@ -24,7 +24,7 @@ const pauseDurations = {
 const timeIds = ['quarter', 'hour', 'shift', 'day', 'week', 'other'] as const;
 type TimeId = (typeof timeIds)[number];
 
-/** How long nothing is to be delivered; the moment is worked out once, when it is chosen. */
+/** Chooses how long delivery is paused. The deadline is computed once, at selection. */
 export function PauseChoice({ command, onChange }: AssetChoiceProps<'consumerPause'>) {
   const { t } = useTranslation();
   const [chosen, setChosen] = useState<TimeId>('hour');
@@ -52,12 +52,12 @@ export function PauseChoice({ command, onChange }: AssetChoiceProps<'consumerPau
   );
 }
 
-/** As the browser's own field for a moment wants it: in the zone of the browser, to the minute. */
+/** Formats a time for a `datetime-local` input: in the browser's time zone, to the minute. */
 function localText(at: number): string {
   return new Date(at - new Date(at).getTimezoneOffset() * minute).toISOString().slice(0, 16);
 }
 
-/** From the ack floor, or from a sequence on. */
+/** Chooses between resetting to the ack floor and to a given sequence. */
 export function ResetChoice({
   command,
   plan,
@@ -88,7 +88,7 @@ export function ResetChoice({
   );
 }
 
-/** Which messages go: of a subject, before a sequence, or all but the newest. */
+/** Chooses which messages to purge: by subject, before a sequence, or all but the newest. */
 export function PurgeChoice({ command, onChange }: AssetChoiceProps<'streamPurge'>) {
   const { t } = useTranslation();
   const { filter, upToSequence, keep } = command;
@@ -133,7 +133,7 @@ export function PurgeChoice({ command, onChange }: AssetChoiceProps<'streamPurge
   );
 }
 
-/** Whether its bytes are overwritten. */
+/** Chooses whether the message's bytes are overwritten. */
 export function EraseChoice({ command, onChange }: AssetChoiceProps<'messageDelete'>) {
   const { t } = useTranslation();
   const options = [
@@ -156,7 +156,7 @@ interface CountFieldProps {
   readonly onValue: (value: Count) => void;
 }
 
-/** A whole number of up to 20 digits, exact; anything else is 0, which no server is asked for. */
+/** An exact integer of up to 20 digits. Any other input yields 0, which is never sent to a server. */
 function CountField({ label, value, onValue }: CountFieldProps) {
   const [text, setText] = useState(String(value));
   return (

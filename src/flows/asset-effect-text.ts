@@ -7,14 +7,14 @@ import { formatBytes, formatCount, formatDuration, unknownText } from '../widget
 import { literal, shorten } from '../widgets/literal';
 import { nameList } from './name-list';
 
-/** Names, fields and changes written out before the rest is counted. */
+/** Maximum names, fields or changes listed; the rest are counted. */
 const maxItemsShown = 12;
-/** Characters of one value. */
+/** Maximum characters shown of one value. */
 const maxValueLength = 120;
 
 type EffectOf<Kind extends AssetEffect['kind']> = Extract<AssetEffect, { readonly kind: Kind }>;
 
-/** Is something lost that nothing brings back? Then a name or a number is typed first. */
+/** Whether the command causes irreversible loss. If so, the user must type a name or number to confirm. */
 export function losesMessages(command: Command, effect: Effect): boolean {
   if (effect.kind === 'messagesGo') return true;
   if (effect.kind === 'messageGoes') return command.kind === 'messageDelete' && command.erase;
@@ -22,7 +22,7 @@ export function losesMessages(command: Command, effect: Effect): boolean {
   return effect.kind === 'streamChanges' && (effect.seals || effect.messages !== 0);
 }
 
-/** What will be different inside an account, sentence by sentence. */
+/** Describes the effect of a stream or consumer command, one sentence per entry. */
 export function describeAssetEffect(t: Translate, command: Command, effect: AssetEffect): readonly string[] {
   switch (effect.kind) {
     case 'streamComes':

@@ -15,7 +15,7 @@ import { formatBytes, formatCount, formatDuration, unknownText } from '../widget
 import { Name } from '../widgets/name';
 import { CommandButton } from './command-button';
 
-/** The clients and leaf nodes of a server, those that most waits for first; asked for while this is shown. */
+/** Lists a server's clients and leaf nodes by pending bytes, highest first. Polls only while shown. */
 export function ClientsPanel({ server }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
   const list = useClients(server.id);

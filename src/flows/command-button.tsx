@@ -6,14 +6,14 @@ import { useOpenCommand } from './command-host';
 import type { TargetOption } from './target-choice';
 
 export interface CommandButtonProps {
-  /** `null`: not offered now. */
+  /** `null` if not available now. */
   readonly command: Command | null;
   readonly name: string;
   readonly targets?: readonly TargetOption[];
   readonly size?: 'normal' | 'small';
-  /** Instead of the word for its kind. */
+  /** Overrides the default label for the command's kind. */
   readonly label?: string;
-  /** It was sent, whatever came of it, and the dialog was closed. */
+  /** Called when the dialog closes after the command was sent, whatever the outcome. */
   readonly onSent?: () => void;
 }
 

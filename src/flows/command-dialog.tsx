@@ -11,15 +11,18 @@ import { useCommandRun } from './use-command-run';
 
 export interface CommandDialogProps {
   readonly initial: Command;
-  /** What it acts upon, as the title names it. */
+  /** The name of the target, as shown in the title. */
   readonly name: string;
-  /** Servers to choose from where the command is about one copy. */
+  /** Servers to choose from if the command applies to one replica. */
   readonly targets: readonly TargetOption[];
-  /** `wasSent`: it was more than looked at. */
+  /** `wasSent`: the user went past the plan. */
   readonly onClose: (wasSent: boolean) => void;
 }
 
-/** Plan, confirm, outcome. The dialog stays until it is closed, so that what happened can be read. */
+/**
+ * Shows the plan, the confirmation and the outcome. The dialog stays open until the user closes it, so that the outcome
+ * can be read.
+ */
 export function CommandDialog({ initial, name, targets, onClose }: CommandDialogProps) {
   const { t } = useTranslation();
   const { command, answer, plan, phase, typed, choose, type, send } = useCommandRun(initial);

@@ -5,26 +5,26 @@ import type { TargetOption } from './target-choice';
 
 const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));
 
-/** A command whose plan is looked at. */
+/** The command whose dialog is open. */
 export interface OpenedCommand {
   readonly command: Command;
   readonly name: string;
   readonly targets: readonly TargetOption[];
-  /** It was sent, whatever came of it, and its dialog was closed. */
+  /** Called when the dialog closes after the command was sent, whatever the outcome. */
   readonly onSent?: (() => void) | undefined;
 }
 
 const OpenCommand = createContext<(opened: OpenedCommand) => void>(() => undefined);
 
 /**
- * The dialog of the command that was opened last. It does not hang on the row or the page that opened it: those go with what
- * the command deletes or ends, and its outcome has to be read all the same. It closes with the screen.
+ * Hosts the dialog of the last opened command. The row or page that opened it cannot own it: they disappear with
+ * whatever the command deletes, and the outcome must stay readable. Closes on navigation.
  */
 export function CommandHost({ children }: PropsWithChildren) {
   const pathname = useLocation({ select: (location) => location.pathname });
   const [at, setAt] = useState(pathname);
   const [opened, setOpened] = useState<OpenedCommand | null>(null);
-  // Whoever comes back to the screen finds it closed.
+  // The dialog stays closed if the user navigates back.
   if (at !== pathname) {
     setAt(pathname);
     setOpened(null);
@@ -49,7 +49,7 @@ export function CommandHost({ children }: PropsWithChildren) {
   );
 }
 
-/** Opens the plan of a command; what its dialog needs is loaded then. */
+/** Returns a function that opens a command's plan. The dialog's code loads on first use. */
 export function useOpenCommand(): (opened: OpenedCommand) => void {
   return useContext(OpenCommand);
 }

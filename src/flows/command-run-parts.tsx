@@ -13,7 +13,7 @@ import { commandTargetName, confirmationText, describeCommandResult, describeRes
 import { PlanView } from './plan-view';
 import type { TypedConfirmation } from './typed-confirmation';
 
-/** The plan, or that it is on its way. */
+/** Shows the plan, or a placeholder while it loads. */
 export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, OpError> | null }) {
   const { t } = useTranslation();
   if (answer === null) return <Skeleton label={t('actions:planning')} />;
@@ -22,13 +22,13 @@ export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, Op
 
 export interface ConfirmCommandButtonProps {
   readonly plan: Plan;
-  /** What is chosen now: the plan may still be that of the choice before. */
+  /** The current choice. The plan may still belong to the previous one. */
   readonly command: Command;
   readonly typed: TypedConfirmation;
   readonly onConfirm: (plan: Plan) => void;
 }
 
-/** The button that sends. */
+/** The button that sends the command. */
 export function ConfirmCommandButton({ plan, command, typed, onConfirm }: ConfirmCommandButtonProps) {
   const { t } = useTranslation();
   const wanted = confirmationText(plan);
@@ -47,7 +47,7 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
   );
 }
 
-/** Why it cannot be sent as it stands; `null`: it can. */
+/** Returns why the command cannot be sent now; `null` if it can. */
 function describeRefusal(t: Translate, plan: Plan, command: Command, typed: TypedConfirmation): string | null {
   if (!deepEqual(plan.command, command)) return t('actions:planning');
   if (plan.permit.kind === 'refused') return t(`actions:refused.${plan.permit.reason}`);
@@ -55,13 +55,13 @@ function describeRefusal(t: Translate, plan: Plan, command: Command, typed: Type
   return wanted === null || typed.target.trim() === wanted ? null : t('actions:type', { text: literal(wanted) });
 }
 
-/** How far it is on its way. */
+/** Shows whether the command has been sent yet. */
 export function SendingStatus({ isSent }: { readonly isSent: boolean }) {
   const { t } = useTranslation();
   return <p role="status">{t(isSent ? 'actions:sent' : 'actions:sending')}</p>;
 }
 
-/** What came of it. */
+/** Shows a command's outcome. */
 export function OutcomeView({ answer }: { readonly answer: Result<Outcome, OpError> }) {
   const { t } = useTranslation();
   const { tone, text, state } = describeCommandResult(t, answer);

@@ -13,7 +13,7 @@ import { literal } from '../widgets/literal';
 import { describeAssetEffect, losesMessages } from './asset-effect-text';
 import { nameList } from './name-list';
 
-/** Names written out before the rest is counted. */
+/** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;
 
 /** What the confirm button names: the command's subject, or the part of it that changes. `null`: no leader is known. */
@@ -27,7 +27,7 @@ export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'ba
   return subjectOf(command).names.at(-1) ?? null;
 }
 
-/** What has to be typed before it is sent; `null`: nothing. */
+/** Returns the text that the user must type to confirm; `null` if none. */
 export function confirmationText({ command, effect, basis }: Plan): string | null {
   if (effect.kind === 'quorumLowers') return effect.cluster;
   if (command.kind === 'streamScale') return command.replicas === 1 ? streamPlace(command.stream).name : null;
@@ -39,7 +39,7 @@ export function confirmationText({ command, effect, basis }: Plan): string | nul
   return effect.lost.length === 0 ? name : `${name} ${String(effect.lost.length)}`;
 }
 
-/** What will be different, sentence by sentence. */
+/** Describes a command's effect, one sentence per entry. */
 export function describeEffect(
   t: Translate,
   { command, basis, effect }: Plan,
@@ -122,7 +122,7 @@ function describeServerRemove(
   return [
     t('effects:serverRemove', { server: literal(targetText(target)), ...sizes }),
     t('effects:serverRemoveWarning'),
-    // That there is none is said only where nothing else may be there.
+    // Report zero only if no other streams could be affected.
     ...(rebuilt + lost.length + unknownAccounts.length === 0 || rebuilt > 0
       ? [t('effects:rebuilt', { count: rebuilt })]
       : []),
@@ -208,7 +208,7 @@ function isStepDown(
   return 'preferred' in command;
 }
 
-/** What came of it: the tone of the notice, its text, and the state as tests and tools read it. */
+/** Describes an outcome: the notice's tone, its text, and the state that tests and tools read. */
 export function describeCommandResult(
   t: Translate,
   answer: Result<Outcome, OpError>,
@@ -217,7 +217,7 @@ export function describeCommandResult(
   return { ...describeOutcome(t, answer.value), state: answer.value.kind };
 }
 
-/** What the members said to a rescue, and what has to follow where one of them took it. */
+/** Describes the peers' responses to a rescue, and the required next step if any of them accepted it. */
 export function describeRescueResponses(t: Translate, outcome: Outcome): readonly string[] {
   const responses = outcome.kind === 'aborted' ? [] : (outcome.rescue ?? []);
   const refused = responses.flatMap(({ server, refused: why }) =>

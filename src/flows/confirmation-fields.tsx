@@ -11,7 +11,7 @@ export interface ConfirmationFieldsProps {
   readonly onType: (words: TypedConfirmation) => void;
 }
 
-/** Where data is at stake, names and numbers are typed: a click alone is made too soon. */
+/** Requires typing names and numbers when data is at risk, since a click is too easy to make by mistake. */
 export function ConfirmationFields({ plan, typed, onType }: ConfirmationFieldsProps) {
   const { t } = useTranslation();
   const wanted = confirmationText(plan);

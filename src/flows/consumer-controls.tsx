@@ -20,7 +20,10 @@ interface PauseProps {
   readonly size?: 'normal' | 'small';
 }
 
-/** All that can be done to a consumer: what its servers do not know is not offered, what cannot be done now says why. */
+/**
+ * All actions for a consumer. Those that the servers do not support are hidden; those that are unavailable now show the
+ * reason.
+ */
 export function ConsumerControls({ consumer, isPaused }: Omit<PauseProps, 'size'>) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -43,7 +46,7 @@ export function ConsumerControls({ consumer, isPaused }: Omit<PauseProps, 'size'
   );
 }
 
-/** Pauses for an hour unless told otherwise, or ends a pause; nothing where the servers do not know it (2.11+). */
+/** Pauses a consumer (default: one hour) or resumes it. Hidden unless the servers support pausing (2.11+). */
 export function PauseButton({ consumer: { key, name }, isPaused, size = 'normal' }: PauseProps) {
   const until = serverMs(useNow() + hour);
   const isSupported = useSupportsVersion()(pauseSince);
@@ -56,7 +59,7 @@ export function PauseButton({ consumer: { key, name }, isPaused, size = 'normal'
   );
 }
 
-/** The client that a priority group is pinned to gives way. */
+/** Unpins the client of a priority group. */
 export function UnpinAction({ consumer, group }: { readonly consumer: ConsumerKey; readonly group: string }) {
   return (
     <CommandButton
@@ -67,7 +70,7 @@ export function UnpinAction({ consumer, group }: { readonly consumer: ConsumerKe
   );
 }
 
-/** Whether every server that answers is at least so new. */
+/** Returns a check for whether all responding servers run at least a given version. */
 function useSupportsVersion(): (since: Version) => boolean {
   const servers = useServers().rows;
   const lowest = lowestVersion(servers);

@@ -1,6 +1,6 @@
 import { lazyComponent } from './lazy-component';
 
-/** What can be done on the screens: none of it is needed to log in. */
+/** The screens' controls. They load lazily because sign-in needs none of them. */
 export const AccountActions = lazyComponent(async () => (await import('./account-actions')).AccountActions);
 export const BalanceActions = lazyComponent(async () => (await import('./actions')).BalanceActions);
 export const ConsumerActions = lazyComponent(async () => (await import('./actions')).ConsumerActions);

@@ -10,14 +10,14 @@ import { Status } from '../widgets/status';
 
 export interface LeaderStepRowProps {
   readonly step: SequenceStep;
-  /** `null`: the step of the meta group. */
+  /** `null` for the meta group's step. */
   readonly move: LeaderMove | null;
-  /** The new leader is asked for, not only hoped for. */
+  /** Whether the request names the new leader, rather than leaving it to the election. */
   readonly steers: boolean;
   readonly state: SequenceStepState;
 }
 
-/** One leadership: of what, from whom, to whom, and how far it is. */
+/** One leader move: its group, old and new leader, and progress. */
 export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps) {
   const { t } = useTranslation();
   const { mark, word } = stepStatus(t, state);

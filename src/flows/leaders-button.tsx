@@ -6,13 +6,13 @@ import { useTranslation } from '../ui/translate';
 const LeadersDialog = lazy(async () => ({ default: (await import('./leaders-dialog')).LeadersDialog }));
 
 export interface LeadersButtonProps {
-  /** The server that leaders leave; `null`: they go to where there are fewest. */
+  /** The server to move leaders off; `null` moves them to the servers with the fewest. */
   readonly away: ServerName | null;
-  /** `false`: not offered now. What was opened stays open, so that its end can be read. */
+  /** `false` hides the button. An open dialog stays open so that its outcome can be read. */
   readonly offered?: boolean;
 }
 
-/** Moves leaders away from a server, or to where there are fewest. */
+/** Moves leaders off a server, or to the servers with the fewest. */
 export function LeadersButton({ away, offered = true }: LeadersButtonProps) {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);

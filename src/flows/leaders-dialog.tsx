@@ -26,12 +26,12 @@ import { LeaderStepRow } from './leader-step-row';
 import { useLeaderPlan } from './use-leader-plan';
 
 export interface LeadersDialogProps {
-  /** The server that is to lead nothing; `null`: balance. */
+  /** The server to move all leaders off; `null` to balance. */
   readonly away: ServerName | null;
   readonly onClose: () => void;
 }
 
-/** What was agreed to, and how far it is. */
+/** The confirmed plan and its progress. */
 interface ConfirmedRun {
   readonly plan: LeaderPlan;
   readonly steps: readonly SequenceStep[];
@@ -39,7 +39,10 @@ interface ConfirmedRun {
   readonly ended: boolean;
 }
 
-/** The whole plan first; then one step-down after the other, up to the first alarm. Closing it stops before the next one. */
+/**
+ * Shows the whole plan, then runs the step-downs one at a time until the first problem. Closing the dialog stops before
+ * the next step.
+ */
 export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const { t } = useTranslation();
   const { loaded, plan, steps, metaLeads, unread, steers } = useLeaderPlan(away);
@@ -138,7 +141,7 @@ function Ended({ agreed }: { readonly agreed: ConfirmedRun }) {
   );
 }
 
-/** What each server leads, before and after: streams, consumers, and what is written. */
+/** Shows each server's leader load before and after: streams, consumers and write rate. */
 function Loads({ plan }: { readonly plan: LeaderPlan }) {
   const { t } = useTranslation();
   const text = (load: LeaderLoad | undefined) =>
@@ -172,11 +175,11 @@ function Loads({ plan }: { readonly plan: LeaderPlan }) {
   );
 }
 
-/** Between two looks at what one slow round may have made so (ms). */
+/** Delay before rechecking a state that one slow poll may have caused, in ms. */
 const recheckDelay: DurationMs = 500;
 const pause = () => new Promise<void>((resolve) => setTimeout(resolve, recheckDelay));
 
-/** Runs what was agreed to, watching the cluster meanwhile. */
+/** Runs the confirmed steps while monitoring the cluster. */
 function useSequence() {
   const { plan: ask, run } = useCommand();
   const cluster = useCluster();
@@ -191,7 +194,7 @@ function useSequence() {
     const notResponding = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
     seen.current = { cluster, silent: new Set(notResponding) };
   }, [cluster, servers]);
-  // Leaving the page stops it as well.
+  // Leaving the page also stops the run.
   useEffect(() => () => void (stopRequested.current = true), []);
 
   function start(plan: LeaderPlan, steps: readonly SequenceStep[]): void {

@@ -13,7 +13,7 @@ import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
 import { describeEffect } from './command-text';
 
-/** What will happen, what was checked, and the request as it will be sent. */
+/** Shows a command's effect, the checks made and the exact request. */
 export function PlanView({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
   const { permit, effect, request, olderCli = '' } = plan;
@@ -41,12 +41,12 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   );
 }
 
-/** The tool asks for the quorum of a rescue itself. */
+/** The `nats` CLI prompts for the quorum of a rescue, so the label states it. */
 function cliLabel(t: Translate, effect: Plan['effect']): string {
   return effect.kind === 'quorumLowers' ? t('actions:cliQuorum', { need: effect.need }) : t('actions:cli');
 }
 
-/** Why not, and where an account is given access. */
+/** Shows why the command is refused, with a link to account access where that would help. */
 function Refused({ command, reason }: { readonly command: Command; readonly reason: RefusalReason }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -70,7 +70,7 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   );
 }
 
-/** One by one: nobody gives up what was only counted. */
+/** Lists each stream by name, so that the user does not accept data loss based on a count alone. */
 function Lost({ streams }: { readonly streams: readonly LostStream[] }) {
   const { t } = useTranslation();
   if (streams.length === 0) return null;
@@ -86,7 +86,7 @@ function Lost({ streams }: { readonly streams: readonly LostStream[] }) {
   );
 }
 
-/** What the permit was given for; read again right before sending. */
+/** Lists the conditions behind the permit. They are checked again just before sending. */
 function Checked({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
   const words = describeChecks(t, plan);

@@ -7,7 +7,7 @@ import type { RepairDialogProps } from './repair-dialog';
 
 const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
 
-/** Offered for a stream that has fewer copies than configured, and a leader. */
+/** Shown for an under-replicated stream that has a leader. */
 export function RepairButton({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const [opened, setOpened] = useState<Omit<RepairDialogProps, 'onClose'> | null>(null);

@@ -13,14 +13,15 @@ import { useCommandRun } from './use-command-run';
 export interface RepairDialogProps {
   readonly stream: StreamKey;
   readonly name: string;
-  /** Copies that are configured, and are to be there in the end. */
+  /** The configured replica count, to be restored. */
   readonly replicas: number;
   readonly onClose: () => void;
 }
 
 /**
- * A set that lost copies for good, and that nobody completes: down to the leader's copy and up again. The second step is
- * unlocked by the first one's being verified. Closed in between, the stream has one copy, and can be scaled as any other.
+ * Repairs a stream that has permanently lost replicas and is not recovering by itself: scales down to the leader's
+ * replica, then up again. The second step unlocks once the first is verified. If the dialog is closed in between, the
+ * stream is R1 and can be scaled as usual.
  */
 export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogProps) {
   const { t } = useTranslation();

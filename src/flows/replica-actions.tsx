@@ -7,11 +7,11 @@ import { useReplicaTargets } from './replica-targets';
 export interface ReplicaActionsProps {
   readonly stream: StreamModel;
   readonly server: ServerName;
-  /** The consumer whose copy it is; `null`: it is the stream's own. */
+  /** The consumer that the replica belongs to; `null` for the stream's own replica. */
   readonly consumer: ConsumerModel | null;
 }
 
-/** What can be done where one copy is chosen by itself: its group gets another leader, or the copy another server. */
+/** Actions for a single selected replica: change its group's leader or move it to another server. */
 export function ReplicaActions({ stream, server, consumer }: ReplicaActionsProps) {
   const targets = useReplicaTargets(stream);
   if (consumer !== null)

@@ -5,12 +5,12 @@ import { useTranslation, type Translate } from '../ui/translate';
 import { literal } from '../widgets/literal';
 import type { TargetOption } from './target-choice';
 
-/** A server to choose, with how it is. */
+/** A selectable server, labelled with its status. */
 export function serverTarget(t: Translate, server: ServerName, statusLabel: string): TargetOption {
   return { target: { kind: 'server', name: server }, label: joinFacts([literal(server), statusLabel]) };
 }
 
-/** The servers with a copy of a stream. */
+/** Returns the servers that hold a replica of the stream. */
 export function useReplicaTargets({ replicas: copies }: StreamModel): readonly TargetOption[] {
   const { t } = useTranslation();
   return copies.flatMap(({ server, role, presence }) => {

@@ -8,7 +8,7 @@ export interface RescueChecksProps {
   readonly onChange: (command: RescueChecksCommand) => void;
 }
 
-/** What only a person can see to: that the missing servers are off, and stay off. */
+/** Conditions that only the operator can confirm: the missing servers are off and will stay off. */
 export function RescueChecks({ command, onChange }: RescueChecksProps) {
   const { t } = useTranslation();
   return (

@@ -7,7 +7,7 @@ import { ButtonLink } from '../ui/button';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
 
-/** Above what a screen shows of a stream: that there is none of its name any more. */
+/** Notice above a stream's screen when the stream no longer exists. */
 export function StreamGone({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -25,7 +25,10 @@ export function StreamGone({ stream }: { readonly stream: StreamKey }) {
   );
 }
 
-/** Counts the streams that this name has been, as far as this screen saw: what was read of one is nothing of the next. */
+/**
+ * Counts how often this screen has seen the stream recreated. Data read from one incarnation does not apply to the
+ * next.
+ */
 export function useIncarnation(stream: StreamKey): number {
   const created = useStream(stream)?.created ?? null;
   const [seen, see] = useState({ stream, created, number: 0 });

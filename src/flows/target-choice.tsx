@@ -14,10 +14,10 @@ import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choi
 import { nameList } from './name-list';
 import { RescueChecks } from './rescue-checks';
 
-/** A server that a command may be aimed at. */
+/** A server that a command can target. */
 export interface TargetOption {
   readonly target: PeerTarget;
-  /** As the list shows it, with what tells it from the others. */
+  /** The label in the list, with details that distinguish it from the others. */
   readonly label: string;
 }
 
@@ -28,7 +28,10 @@ export interface TargetChoiceProps {
   readonly onChange: (command: Command) => void;
 }
 
-/** What is still open: the server that is to lead, or whose copy goes; how long a pause lasts, what a purge leaves. */
+/**
+ * Inputs for a command's remaining parameters: the new leader, the replica to remove, a pause's duration or what a
+ * purge keeps.
+ */
 export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceProps) {
   const { t } = useTranslation();
   switch (command.kind) {
@@ -107,14 +110,14 @@ interface PlaceProps {
   readonly onChange: (command: Command) => void;
 }
 
-/** Where a copy goes: as far as servers let it be chosen, and else why it cannot be. */
+/** Chooses a replica's destination as far as the servers allow, or explains why it cannot be chosen. */
 function PlaceChoice({ command, plan, onChange }: PlaceProps) {
   const { t } = useTranslation();
   const tags = plan?.effect.kind === 'copyGoes' ? (plan.effect.tags ?? []) : null;
   const { tag: chosen, ...anywhere } = command;
   if (tags === null) return null;
   if (tags === 'versionTooOld') return <p className="text-text-2">{t('moves:notByTag')}</p>;
-  // Those of the plan before stay while another copy is chosen; none at all is said only of a plan that could be made.
+  // The previous plan's tags stay while another replica is chosen. Report "no tags" only for an allowed plan.
   if (tags.length === 0 && chosen === undefined)
     return plan?.permit.kind === 'allowed' ? <p className="text-text-2">{t('moves:notByName')}</p> : null;
   const others = chosen === undefined || tags.some(({ tag }) => tag === chosen) ? [] : [{ tag: chosen, servers: [] }];
@@ -132,7 +135,7 @@ function PlaceChoice({ command, plan, onChange }: PlaceProps) {
   return <Select label={t('moves:target')} value={chosen ?? ''} options={options} onValue={choose} />;
 }
 
-/** Names written out before the rest is counted. */
+/** Maximum names listed; the rest are counted. */
 const maxNamesShown = 4;
 
 type MetaStepDownChoice = Extract<Command, { kind: 'metaStepDown' }>;
@@ -143,7 +146,7 @@ interface MetaLeaderProps {
   readonly onChange: (command: MetaStepDownChoice) => void;
 }
 
-/** One server, or one of a cluster or with a tag. */
+/** Chooses the new meta leader by server, cluster or tag. */
 function MetaLeaderChoice({ command, plan, onChange }: MetaLeaderProps) {
   const { t } = useTranslation();
   const effect = plan?.effect.kind === 'leaderChanges' ? plan.effect : null;
@@ -152,7 +155,7 @@ function MetaLeaderChoice({ command, plan, onChange }: MetaLeaderProps) {
   const choices = [
     { choice: anyone, label: t('actions:anyPeer') },
     ...(effect?.places ?? []).map((within) => ({ choice: { ...anyone, within }, label: placeText(t, within) })),
-    // While a cluster or a tag is chosen, its servers alone are the candidates.
+    // While a cluster or tag is selected, only its servers are candidates.
     ...(effect?.candidates ?? []).map((name) => ({ choice: { ...anyone, preferred: name }, label: literal(name) })),
   ];
   const valueOf = ({ preferred, within }: MetaStepDownChoice) => JSON.stringify([preferred, within ?? null]);

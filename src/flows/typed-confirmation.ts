@@ -1,7 +1,7 @@
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { confirmationText } from './command-text';
 
-/** What was typed to confirm. */
+/** The text that the user typed to confirm. */
 export interface TypedConfirmation {
   readonly target: string;
   readonly accounts: string;
@@ -9,7 +9,7 @@ export interface TypedConfirmation {
 
 export const nothingTyped: TypedConfirmation = { target: '', accounts: '' };
 
-/** The command with what the typed words give up: the engine then holds it against what would really be lost. */
+/** Adds the loss that the user accepted by typing. The engine compares it with what would actually be lost. */
 export function withAcceptedLoss(command: Command, plan: Plan, typed: TypedConfirmation): Command {
   if (command.kind !== 'serverRemove' || plan.effect.kind !== 'serverGoes') return command;
   const agreed = typed.target.trim() === confirmationText(plan);
@@ -17,7 +17,10 @@ export function withAcceptedLoss(command: Command, plan: Plan, typed: TypedConfi
   return { ...command, givenUp: { streams: agreed ? plan.effect.lost.length : 0, accounts } };
 }
 
-/** Which of the names were typed, with spaces between them. They may have some themselves, so the longest come first. */
+/**
+ * Returns the names that occur in the space-separated input. Names may contain spaces, so the longest are matched
+ * first.
+ */
 function namesIn(typed: string, names: readonly string[]): readonly string[] {
   let rest = spaced(typed);
   return names

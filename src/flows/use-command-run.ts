@@ -8,14 +8,14 @@ import { nothingTyped, withAcceptedLoss, type TypedConfirmation } from './typed-
 
 type CommandRunPhase =
   | { readonly kind: 'plan' }
-  /** It is checked once more, then it is sent. */
+  /** The pre-flight check runs, then the command is sent. */
   | { readonly kind: 'sending'; readonly isSent: boolean }
   | { readonly kind: 'done'; readonly answer: Result<Outcome, OpError> };
 
-/** One command on its way from its plan to its outcome. */
+/** The state of one command, from plan to outcome. */
 export interface CommandRunState {
   readonly command: Command;
-  /** `null` until the first plan; it may still be that of the choice before. */
+  /** `null` until the first plan. May still belong to the previous choice. */
   readonly answer: Result<Plan, OpError> | null;
   readonly plan: Plan | null;
   readonly phase: CommandRunPhase;
@@ -23,11 +23,11 @@ export interface CommandRunState {
   readonly choose: (command: Command) => void;
   readonly type: (words: TypedConfirmation) => void;
   readonly send: (agreed: Plan) => Promise<void>;
-  /** Back to the plan, after nothing was sent. */
+  /** Returns to the plan if nothing was sent. */
   readonly again: () => void;
 }
 
-/** `initial` is followed when it becomes another one, until it is sent. `onDone` is told what came of it. */
+/** Follows changes to `initial` until the command is sent. `onDone` receives the outcome. */
 export function useCommandRun(
   initial: Command,
   onDone: (answer: Result<Outcome, OpError>) => void = () => undefined,

@@ -10,16 +10,19 @@ import { rateAt, readRates, type RateSamples } from '../domain/cluster/placement
 import { useIsAccountReachable } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
 
-/** The plan as of now, and what it takes. */
+/** The current leader plan and its steps. */
 export interface LeaderSteps {
   readonly loaded: boolean;
   readonly plan: LeaderPlan;
   readonly steps: readonly SequenceStep[];
-  /** The meta group is led from there, too: the last step takes that away. */
+  /** The server is also the meta leader. The last step makes it step down. */
   readonly metaLeads: boolean;
-  /** Streams whose consumers have not been read yet: leaders of theirs may be missing. */
+  /** Number of streams whose consumers are not loaded yet. Their consumer leaders may be missing from the plan. */
   readonly unread: number;
-  /** Servers below 2.11 elect whom they like: nothing can be balanced, and a server only be left. */
+  /**
+   * Whether the servers accept a preferred leader (2.11+). Without that, leaders can be moved off a server but not
+   * balanced.
+   */
   readonly steers: boolean;
 }
 
@@ -34,7 +37,7 @@ class LeaderRateReader {
   }
 }
 
-/** Where the leaders should go: all from `away`, or (`null`) evenly. Rates are measured while it is shown. */
+/** Plans moving all leaders off `away`, or balancing them if it is `null`. Measures rates while mounted. */
 export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const { rows: servers } = useServers();
   const { rows: streams, loaded } = useStreams();

@@ -1,4 +1,4 @@
 declare const brand: unique symbol;
 
-/** A `T` that cannot be confused with another `T`: only the constructors of its kind make one. */
+/** A nominal `T` that cannot be confused with another `T`. Only its own constructors create one. */
 export type Brand<T, Name extends string> = T & { readonly [brand]: Name };

@@ -1,6 +1,6 @@
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** Natural order, `n2` before `n10`. The same in every language, so that a row keeps its place when the language changes. */
+/** Natural order, `n2` before `n10`. Independent of the UI language, so rows keep their position when it changes. */
 export function compareNames(a: string, b: string): number {
   return collator.compare(a, b);
 }

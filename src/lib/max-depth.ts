@@ -1,2 +1,2 @@
-/** Levels of nested JSON that are read, of a reply as of a file. The deepest real reply has 9. */
+/** Maximum JSON nesting depth, for replies and files. The deepest real reply has 9 levels. */
 export const maxDepth = 32;

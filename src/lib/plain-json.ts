@@ -1,11 +1,11 @@
-/** JSON of plain data. An integer beyond 2^53 is written as a text, since most readers would round it. */
+/** Serialises plain data. Integers beyond 2^53 are written as strings, because most parsers would round them. */
 export function plainJson(value: unknown): string {
   return JSON.stringify(value, (_key, item: unknown) => (typeof item === 'bigint' ? String(item) : item));
 }
 
 /**
- * JSON to be copied: with escapes also for characters that it may hold as they are, and on which terminals act, or that end a line
- * or are refused in YAML.
+ * Makes JSON safe to copy: also escapes characters that are valid in JSON but control terminals, end a line or are
+ * rejected by YAML.
  */
 export function printable(json: string): string {
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;

@@ -1,4 +1,4 @@
-/** The outcome of something that is expected to fail now and then. Throwing is kept for bugs. */
+/** The outcome of an operation that is expected to fail sometimes. Exceptions are reserved for bugs. */
 export type Result<T, E> = Ok<T> | Err<E>;
 
 export interface Ok<T> {

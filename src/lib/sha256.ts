@@ -1,9 +1,11 @@
-/** The first bits behind the point of the roots of the first primes: the constants of SHA-256. */
+/** The SHA-256 constants: the first fractional bits of the roots of the first primes. */
 const primes = firstPrimes(64);
 const rounds = primes.map((prime) => fraction(Math.cbrt(prime)));
 const start = primes.slice(0, 8).map((prime) => fraction(Math.sqrt(prime)));
 
-/** SHA-256 of a text in UTF-8. For short texts that are needed at once: the browser's own is faster, and answers later. */
+/**
+ * Synchronous SHA-256 of a UTF-8 string, for short strings. The browser's implementation is faster, but asynchronous.
+ */
 export function sha256(text: string): Uint8Array {
   const bytes = new TextEncoder().encode(text);
   const message = new DataView(new ArrayBuffer((((bytes.length + 8) >> 6) + 1) * 64));
@@ -20,7 +22,7 @@ export function sha256(text: string): Uint8Array {
   return new Uint8Array(digest.buffer);
 }
 
-/** One block of 64 bytes. */
+/** Processes one 64-byte block. */
 function compressBlock(state: readonly number[], message: DataView, at: number): readonly number[] {
   const words: number[] = [];
   let [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = state;

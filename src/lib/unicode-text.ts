@@ -1,6 +1,6 @@
 /**
- * The text of a file in UTF-8 or UTF-16, with or without a byte order mark. `null`: it is in neither, and of all other
- * encodings nobody can tell which one it is.
+ * Decodes a UTF-8 or UTF-16 file, with or without a byte order mark. `null`: it is neither, and other encodings cannot
+ * be detected.
  */
 export function unicodeText(bytes: Uint8Array): string | null {
   try {
@@ -10,12 +10,14 @@ export function unicodeText(bytes: Uint8Array): string | null {
   }
 }
 
-/** The same, with a replacement character for each that cannot be read: for files whose letters beyond ASCII do not matter. */
+/**
+ * Like {@link unicodeText}, but with replacement characters for invalid bytes. For files in which only ASCII matters.
+ */
 export function decodeText(bytes: Uint8Array): string {
   return new TextDecoder(unicodeEncoding(bytes)).decode(bytes);
 }
 
-/** JSON begins with two ASCII characters, so zeros among the first bytes tell what has no byte order mark. */
+/** JSON starts with two ASCII characters, so without a byte order mark, leading zero bytes reveal the encoding. */
 function unicodeEncoding([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';

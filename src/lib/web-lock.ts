@@ -1,6 +1,6 @@
 /**
- * Runs a task that holds a Web Lock; `null` where the lock is not available. Where the browser has none (an insecure context) or
- * refuses them (storage that is switched off) the task runs all the same.
+ * Runs a task under a Web Lock, or returns `null` if the lock is taken. The task runs anyway if the browser has no
+ * locks (insecure context) or denies them (storage disabled).
  */
 export async function withWebLock<T>(
   locks: Pick<LockManager, 'request'> | null,

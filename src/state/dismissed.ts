@@ -6,7 +6,7 @@ const key = 'conclave.dismissed';
 const maxDismissedIds = 200;
 const schema = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(v.string())), []);
 
-/** Ids of what was put aside by hand, the latest first. */
+/** Ids of the items that the user dismissed, most recent first. */
 export function dismissedIds(storage: PreferenceStorage = preferences): readonly string[] {
   return v.parse(schema, storage.get(key) ?? '[]');
 }

@@ -20,15 +20,15 @@ import { Watches } from './watches';
 export interface EngineState {
   readonly health: EngineHealth;
   readonly status: EngineStatus | null;
-  /** The engine was lost and could not log in again by itself. */
+  /** The engine was lost and could not sign in again by itself. */
   readonly sessionLost: boolean;
-  /** Page and engine are of different builds: only loading the page again helps. */
+  /** The page and the engine are from different builds. Only a reload fixes this. */
   readonly wrongBuild: boolean;
 }
 
 /**
- * The page's end of the engine: calls, watches, and the watch over its life. What arrives is applied at once, never in
- * an animation frame: those do not come in a hidden tab.
+ * The page's client for the engine: calls, watches and the watchdog. Messages are applied immediately, never in an
+ * animation frame, because those do not fire in a hidden tab.
  */
 export class EngineClient {
   readonly state: StoreApi<EngineState> = createStore<EngineState>(() => ({
@@ -43,7 +43,7 @@ export class EngineClient {
   readonly #watches = new Watches();
   readonly #watchdog: EngineWatchdog;
   #port: EngineHandle | null = null;
-  /** Of the login in use. Nobody waits for it who logs in: the browser's store may be slow. */
+  /** The current credentials, sealed. Sign-in does not wait for this, because browser storage may be slow. */
   #sealed: Promise<SealedCredentials | null> | null = null;
   #recovering = false;
 
@@ -65,8 +65,8 @@ export class EngineClient {
   }
 
   /**
-   * Asks the engine. Never rejects; a lost engine answers `engineLost`, which for a change means: outcome unknown.
-   * `onSent`: called when a change that was asked for is on its way to the servers.
+   * Calls the engine. Never rejects: a lost engine yields `engineLost`, which for an action means that the outcome is
+   * unknown. `onSent` is called when an action has been sent to the servers.
    */
   async request<Op extends OpName>(
     op: Op,
@@ -77,7 +77,7 @@ export class EngineClient {
     const port = this.#port;
     if (port === null) return err({ code: 'engineLost' });
     if (signal?.aborted === true) return err({ code: 'aborted' });
-    // The rows of one login are never shown as those of the next.
+    // Never show one session's rows in the next.
     if (op === 'connect' || op === 'disconnect') this.#watches.clear();
     const call = this.#calls.open<Ops[Op]['value']>(onSent);
     const abort = () => {
@@ -91,23 +91,23 @@ export class EngineClient {
     return result;
   }
 
-  /** Rows of a topic, shared by all who ask for the same; the engine is asked for them while someone subscribes. */
+  /** A topic's rows, shared by all callers with the same filter. The engine sends them while there is a subscriber. */
   rows<Topic extends TopicName>(topic: Topic, filter: TopicFilter = {}): RowStore<Topic> {
     return this.#watches.store(topic, filter);
   }
 
-  /** Counts one more reader of the rows; the returned function counts it out again. */
+  /** Subscribes to a topic's rows. Returns an unsubscribe function. */
   subscribe(topic: TopicName, filter: TopicFilter, listener: () => void): () => void {
     return this.#watches.subscribe(topic, filter, listener);
   }
 
-  /** To be called with every change of the page's visibility. */
+  /** Call whenever the page's visibility changes. */
   visible(on: boolean): void {
     this.#watchdog.visible(on);
     this.#port?.post({ type: 'visible', on });
   }
 
-  /** Starts it again after it was given up. */
+  /** Restarts the engine after the watchdog has given up on it. */
   revive(): void {
     this.#watchdog.revive();
   }
@@ -128,7 +128,7 @@ export class EngineClient {
       },
     });
     this.#port = port;
-    // After a crash the log-in comes first: until then the new engine would say that there is nothing.
+    // After a crash, sign in first. Until then the new engine would report no rows.
     if (!this.#wasLoggedIn()) this.#watches.attach(port);
     this.#watchdog.started();
   }
@@ -161,7 +161,7 @@ export class EngineClient {
         this.#watches.patch(message);
         return;
       case 'status':
-        // A new engine begins closed; until it is logged in again, what its predecessor said stands.
+        // A new engine starts out closed. Keep its predecessor's status until it has signed in again.
         if (message.status.link === 'closed' && (this.#recovering || this.state.getState().sessionLost)) return;
         this.state.setState({ status: message.status });
         return;
@@ -183,7 +183,7 @@ export class EngineClient {
     }
   }
 
-  /** After a crash: with the sealed copy where there is one, else the operator has to. */
+  /** Signs in after a crash with the sealed credentials, if there are any. Otherwise the operator has to. */
   async #logInAgain(): Promise<void> {
     const port = this.#port;
     if (port === null || !this.#wasLoggedIn()) return;

@@ -4,7 +4,7 @@ import type { EngineClient } from './engine-client';
 
 const EngineContext = createContext<EngineClient | null>(null);
 
-/** Gives the engine to the hooks below it and tells it when nobody can see the page. */
+/** Provides the engine to the hooks below it, and notifies the engine when the page is hidden. */
 export function EngineProvider({ client, children }: { readonly client: EngineClient; readonly children: ReactNode }) {
   useEffect(() => {
     const tell = () => {

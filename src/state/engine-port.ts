@@ -1,15 +1,15 @@
 import type { FromEngine, ToEngine } from '../engine/protocol';
 
-/** A running engine as the page sees it: a worker, or in tests one end of a channel. */
+/** The page's handle on a running engine: a worker, or one end of a channel in tests. */
 export interface EngineHandle {
   post(message: ToEngine): void;
-  /** Stops it for good; nothing arrives afterwards. */
+  /** Stops the engine for good. No messages arrive afterwards. */
   close(): void;
 }
 
 export interface EngineListener {
   message(message: FromEngine): void;
-  /** The script did not load or threw outside the engine's own net. */
+  /** The script failed to load, or threw outside the engine's own error handling. */
   error(): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Life of the engine. `silent`: nothing heard for 3 s, everything shown is old. `stopped`: it died three times within
- * five minutes, or never started; only the operator brings it back.
+ * The engine's health. `silent`: no message for 3 s, so everything shown is stale. `stopped`: it died three times
+ * within five minutes or never started, and only the operator can restart it.
  */
 export type EngineHealth = 'starting' | 'answering' | 'silent' | 'restarting' | 'stopped';
 
@@ -12,20 +12,20 @@ export interface EngineWatchdogDeps {
 
 const unresponsiveAfter = 3;
 const restartAfter = 10;
-/** A script that cannot be loaded is told at once; one that is slow to come, on a slow machine, is waited for. */
+/** Seconds to wait for `hello`. A script that fails to load is reported immediately; this allows for a slow machine. */
 const helloTimeout = 20;
 const restarts = { most: 3, within: 5 * 60 };
 
 /**
- * Counts its own seconds without a message instead of comparing clocks: a page that slept or was frozen, and its
- * engine with it, has not waited.
+ * Counts its own ticks without a message instead of comparing clocks, so time in which the page and its engine were
+ * asleep or frozen does not count.
  */
 export class EngineWatchdog {
   readonly #deps: EngineWatchdogDeps;
   #health: EngineHealth = 'starting';
-  /** Seconds since anything was heard. */
+  /** Seconds since the last message. */
   #quiet = 0;
-  /** Seconds since the start of the page, while visible. */
+  /** Seconds for which the page has been visible. */
   #second = 0;
   #restartedAt: number[] = [];
   #greeted = false;
@@ -53,7 +53,10 @@ export class EngineWatchdog {
     if (this.#greeted && this.#health !== 'stopped') this.#set('answering');
   }
 
-  /** Before `hello` it means that the script is missing or forbidden; later the engine lives on and reports itself. */
+  /**
+   * Before `hello`, an error means that the script is missing or blocked. Afterwards the engine survives and reports
+   * errors itself.
+   */
   error(): void {
     if (!this.#greeted) this.#stop();
   }

@@ -3,30 +3,30 @@ import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import type { OpError } from '../domain/session/access/errors';
 import type { RunAccountQuery } from './use-account-query';
 
-/** How a job stands, as a screen shows it. */
+/** A job's state, as a screen shows it. */
 export type JobView<Report extends JobReport = JobReport> =
   | { readonly state: 'idle' }
   | { readonly state: 'starting' }
   | { readonly state: 'running'; readonly report: Report }
   | { readonly state: 'ended'; readonly report: Report; readonly end: JobEnd }
-  /** It was not begun, or nothing more is heard of it: the engine is gone, or nobody asked for too long. */
+  /** The job did not start, or stopped reporting: the engine is gone, or the job expired unread. */
   | { readonly state: 'lost'; readonly report: Report | null; readonly failure: AccountQueryFailure | OpError | null };
 
-/** Why it failed, or why nothing more is heard of it; `null`: neither, or nobody knows. */
+/** Why the job failed or was lost. `null`: it did neither, or the reason is unknown. */
 export function failureOf(view: JobView): AccountQueryFailure | OpError | null {
   if (view.state === 'lost') return view.failure;
   return view.state === 'ended' && view.end.kind === 'failed' ? view.end.failure : null;
 }
 
-/** What the one who follows a job may do about it. */
+/** Controls for a job that is being followed. */
 export interface JobHandle {
-  /** Asks it to end; the last news tell what came of it. */
+  /** Asks the job to stop. Its last update contains the outcome. */
   stop(): void;
-  /** Stops it, and hears no more of it. */
+  /** Stops the job and ignores further updates. */
   leave(): void;
 }
 
-/** Starts a job and tells every news of it, until its end. */
+/** Starts a job and reports each of its updates until it ends. */
 export function followJob(
   ask: RunAccountQuery,
   order: JobRequest,
@@ -50,7 +50,7 @@ export function followJob(
     }
     const id = started.value;
     state.id = id;
-    // It was stopped before it had a number.
+    // The job was stopped before it had an id.
     if (isStopped) stop();
     let last: JobReport | null = null;
     for (let after = 0; !isLeft();) {

@@ -11,27 +11,30 @@ import type { ConfigFault } from '../domain/session/installation/config-fault';
 import type { InstallationSettings } from '../engine/protocol';
 import type { EngineClient } from './engine-client';
 
-/** The page is not drawn without its settings, nor can it wait long for them (ms). */
+/** The page does not render without its settings, so it cannot wait long for them (ms). */
 const fetchTimeout: DurationMs = 5000;
-/** Until a file that could not be read, or not all of it, is read again (ms). */
+/** Delay before re-reading a file that could not be read in full (ms). */
 const retryDelay: DurationMs = 10_000;
 
 const noFile: ParsedInstallationConfig = { config: defaults, faults: [] };
 const store = createStore<ParsedInstallationConfig>(() => noFile);
 
-/** What `config.json` says, as last read. */
+/** The most recently read content of `config.json`. */
 export function useInstallation(): ParsedInstallationConfig {
   return useStore(store);
 }
 
-/** What a login takes from it. */
+/** The settings that a session takes from `config.json`. */
 export function installationSettings(): InstallationSettings {
   const reading = store.getState();
   const { accountPrefix, audit, allowWriting } = reading.config;
   return { accountPrefix, audit, readOnly: mayHideAudit(reading) || !(window.isSecureContext || allowWriting) };
 }
 
-/** Reads it, and again until no audit can be hidden in it. A login in use is told what changed. */
+/**
+ * Reads `config.json`, and retries for as long as an audit setting may have been missed. Sends changes to the current
+ * session.
+ */
 export async function readInstallation(engine: EngineClient): Promise<void> {
   const reading = await fetchConfig();
   store.setState(reading, true);
@@ -41,7 +44,7 @@ export async function readInstallation(engine: EngineClient): Promise<void> {
   }, retryDelay);
 }
 
-/** Only a file that is not there leaves the defaults: whatever else goes wrong may hide an audit. */
+/** Only a missing file means the defaults. Any other failure may hide an audit setting. */
 async function fetchConfig(): Promise<ParsedInstallationConfig> {
   const failed = (fault: ConfigFault): ParsedInstallationConfig => ({ config: defaults, faults: [fault] });
   try {
@@ -56,7 +59,7 @@ async function fetchConfig(): Promise<ParsedInstallationConfig> {
   }
 }
 
-/** Many static hosts send this app's own document in place of any file that is missing. */
+/** Many static hosts serve the app's own HTML in place of any missing file. */
 function isOwnDocument(bytes: Uint8Array): boolean {
   return /^\s*<!doctype html>[^]*\/theme-init\.js"/i.test(new TextDecoder().decode(bytes));
 }

@@ -7,11 +7,13 @@ export interface KnownKeys {
   readonly cut: boolean;
 }
 
-/** From that many keys on, drawing the list anew is work that is done once a second (ms), not with every report. */
+/** From this many keys on, the list is re-rendered once per second instead of on every report. */
 const batchingThreshold = 5000;
 const batchInterval = 1000;
 
-/** The keys of one watch: reports are handed on as they come while there are few keys, and then those of a second together. */
+/**
+ * The keys of one watch. Forwards reports as they arrive while there are few keys, and otherwise in one-second batches.
+ */
 export class KeyBatcher {
   #known: KnownKeys = { rows: [], complete: false, cut: false };
   #changed: KeyRow[] = [];
@@ -28,7 +30,7 @@ export class KeyBatcher {
     else this.#timer ??= setTimeout(() => this.flush(), Math.max(0, this.#next - performance.now()));
   }
 
-  /** Hands on what was gathered. */
+  /** Emits the batched changes. */
   flush(): void {
     this.stop();
     this.#next = performance.now() + batchInterval;

@@ -3,12 +3,12 @@ import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { FindingSubject } from '../domain/cluster/model/finding';
 import { bucketOf, type BucketKind } from '../domain/config/stream/bucket-names';
 
-/** Extra values of an address: sort, filter, tab. Empty ones are left out. */
+/** Query parameters of a URL: sort, filter, tab. Empty values are omitted. */
 export type Search = Readonly<Record<string, string | undefined>>;
 
 const bucketPlaces: Readonly<Record<BucketKind, string>> = { keyValue: 'kv', objects: 'objects' };
 
-/** Every address of the console, as the `href` of a plain link. All begin with the key of the cluster. */
+/** Every URL of the console, as the `href` of a plain link. All start with the cluster key. */
 export const paths = {
   connect: () => '#/connect',
   overview: (cluster: string, search?: Search) => place(cluster, ['overview'], search),
@@ -27,7 +27,7 @@ export const paths = {
   lag: (cluster: string, search?: Search) => place(cluster, ['lag'], search),
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),
   stream: (cluster: string, stream: StreamAddress, search?: Search) =>
-    // Only leaf nodes with a domain of their own need it to tell streams apart.
+    // The domain is only needed to tell streams apart when leaf nodes have their own.
     place(cluster, ['streams', stream.account, stream.name], { domain: stream.domain, ...search }),
   consumer: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
     place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer], { domain: stream.domain }),
@@ -35,7 +35,7 @@ export const paths = {
     place(cluster, ['streams', stream.account, stream.name, 'publish'], { domain: stream.domain }),
   fetch: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
     place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer, 'fetch'], { domain: stream.domain }),
-  /** What something is said of. */
+  /** The page of a finding's subject. */
   subject: (cluster: string, subject: FindingSubject): string => {
     switch (subject.kind) {
       case 'server':
@@ -50,7 +50,7 @@ export const paths = {
       }
     }
   },
-  /** `bucket`: the stream of it. */
+  /** `bucket`: the bucket's underlying stream. */
   bucket: (cluster: string, kind: BucketKind, bucket: StreamAddress, search?: Search) => {
     const name = bucketOf(bucket.name)?.name ?? bucket.name;
     return place(cluster, [bucketPlaces[kind], bucket.account, name], { domain: bucket.domain, ...search });

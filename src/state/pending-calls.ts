@@ -2,7 +2,7 @@ import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
 import { trust } from './trust';
 
-/** Questions that the engine has not answered yet. */
+/** Calls that the engine has not responded to yet. */
 export class PendingCalls {
   readonly #open = new Map<number, (result: Result<unknown, OpError>) => void>();
   readonly #onSent = new Map<number, () => void>();
@@ -19,7 +19,7 @@ export class PendingCalls {
     return { id, result };
   }
 
-  /** The change that was asked for is on its way. */
+  /** The call's action has been sent to the servers. */
   sent(id: number): void {
     this.#onSent.get(id)?.();
   }
@@ -30,7 +30,7 @@ export class PendingCalls {
     this.#onSent.delete(id);
   }
 
-  /** The engine is gone: nobody will answer. */
+  /** Fails all pending calls because the engine is gone. */
   lose(): void {
     for (const id of [...this.#open.keys()]) this.settle(id, err({ code: 'engineLost' }));
   }

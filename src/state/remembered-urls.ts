@@ -5,7 +5,7 @@ const key = 'conclave.urls';
 const maxUrls = 8;
 const schema = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(v.string())), []);
 
-/** Addresses connected to before, latest first. Addresses only: a login is never kept here. */
+/** Previously used URLs, most recent first. Credentials are never stored here. */
 export function rememberedUrls(storage: PreferenceStorage = preferences): readonly string[] {
   return v.parse(schema, storage.get(key) ?? '[]');
 }

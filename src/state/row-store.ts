@@ -2,21 +2,21 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { PatchMessage, TopicName, Topics } from '../engine/protocol';
 import { trust } from './trust';
 
-/** What is known of a topic. Rows that did not change stay the same objects. */
+/** The known rows of a topic. Unchanged rows keep their identity. */
 export interface TopicListing<Row> {
   readonly rows: readonly Row[];
   /** False until the first complete snapshot has arrived. */
   readonly loaded: boolean;
 }
 
-/** How a patch went: `gap` means that something was missed and a snapshot is needed. */
+/** The result of applying a patch. `gap`: a patch was missed and a snapshot is needed. */
 export type PatchResult = 'shown' | 'collected' | 'gap';
 
 const nothing = { rows: [], loaded: false };
 
 /**
- * The rows of one watch. A change in several batches is shown when its last batch is there, and a new epoch replaces
- * the old rows only once it is complete, so that a restarted engine does not blank the page.
+ * The rows of one watch. A change in several batches is shown once its last batch arrives. A new epoch replaces the old
+ * rows only when it is complete, so a restarted engine does not blank the page.
  */
 export class RowStore<Topic extends TopicName> {
   readonly listing: StoreApi<TopicListing<Topics[Topic]>> = createStore(() => nothing);
@@ -24,7 +24,7 @@ export class RowStore<Topic extends TopicName> {
   #epoch: number | null = null;
   #seq: number | null = null;
 
-  /** The next patch may have any number: a new watch or a new engine. */
+  /** Accepts any sequence number in the next patch, for a new watch or a new engine. */
   expectSnapshot(): void {
     this.#epoch = null;
     this.#seq = null;
@@ -46,7 +46,7 @@ export class RowStore<Topic extends TopicName> {
     for (const { handle, row } of patch.rows) this.#rows.set(handle, trust<Topics[Topic]>(row));
     for (const handle of patch.gone) this.#rows.delete(handle);
     if (!patch.last) return 'collected';
-    // A state object of its own, not a merge: the listing is replaced whole.
+    // Replaces the whole state instead of merging into it.
     this.listing.setState({ rows: [...this.#rows.values()], loaded: true }, true);
     return 'shown';
   }

@@ -1,24 +1,27 @@
 import { tabStorage, type PreferenceStorage } from './storage';
 
-/** What somebody was typing when the page went, for this tab only. Never a login. */
+/** Unsaved form input from when the page was left, for this tab only. Never contains credentials. */
 export interface KeptDraft {
-  /** ms since 1970, by this browser's clock. */
+  /** Milliseconds since 1970, by this browser's clock. */
   readonly at: number;
   readonly drafts: unknown;
-  /** What the form does not show and a request holds. */
+  /** Request fields that the form does not show. */
   readonly beside: unknown;
-  /** Of an edit: what it began with, as it was told. The first release kept none, and all fields instead of those typed. */
+  /**
+   * For an edit: the original configuration, as reported. The first release omitted it, and stored all fields instead
+   * of only the edited ones.
+   */
   readonly start?: unknown;
 }
 
-/** Where one draft is kept. */
+/** The storage keys of one draft. */
 export interface DraftKeys {
   readonly own: string;
-  /** Where the first release kept it: by the name of the cluster, which another cluster may have, too. */
+  /** The first release's key. It uses the cluster's name, which another cluster may share. */
   readonly released: string;
 }
 
-/** `what`: the kind of draft; `place`: what it is of, within the cluster. */
+/** `what`: the kind of draft. `place`: its target within the cluster. */
 export function draftKeys(what: string, place: string, cluster: { readonly store: string; readonly name: string }) {
   return {
     own: `conclave.typed.${[what, cluster.store, place].join('\n')}`,
@@ -49,7 +52,7 @@ export function forgetDraft(key: string, storage: PreferenceStorage = tabStorage
   storage.remove(key);
 }
 
-/** JSON has no form for integers beyond 2^53. */
+/** JSON cannot represent integers beyond 2^53. */
 const mark = 'conclave.bigint';
 
 function encodeBigInt(_key: string, value: unknown): unknown {

@@ -9,13 +9,13 @@ interface TrustedTypes {
 }
 
 declare global {
-  // Missing from TypeScript's own description of the browser, and from older browsers.
+  // Missing from TypeScript's DOM types, and from older browsers.
   var trustedTypes: TrustedTypes | undefined;
 }
 
 /**
- * Starts the engine from exactly one URL. The page's policy admits the one policy `conclave-worker`, and that one
- * refuses every other URL; a browser without trusted types takes the plain string.
+ * Starts the engine from exactly one URL. The page's CSP allows only the Trusted Types policy `conclave-worker`, which
+ * rejects every other URL. Browsers without Trusted Types get the plain string.
  */
 export function workerSpawner(entry: string): SpawnEngine {
   const policy = globalThis.trustedTypes?.createPolicy('conclave-worker', {

@@ -1,4 +1,4 @@
-/** A place for small preferences. Never for anything secret. */
+/** Storage for small preferences. Never for secrets. */
 export interface PreferenceStorage {
   get(key: string): string | null;
   set(key: string, value: string): void;
@@ -6,8 +6,8 @@ export interface PreferenceStorage {
 }
 
 /**
- * The browser's storage, or memory where it throws: in frames with third-party storage blocked, and in sandboxes
- * without an origin of their own.
+ * Wraps browser storage, and falls back to memory where it throws: in frames with third-party storage blocked, and in
+ * sandboxes without their own origin.
  */
 export function withMemoryFallback(open: () => Storage): PreferenceStorage {
   const memory = new Map<string, string>();
@@ -43,7 +43,7 @@ export function withMemoryFallback(open: () => Storage): PreferenceStorage {
   };
 }
 
-/** Kept until the browser's data are cleared. */
+/** Kept until the browser's data is cleared. */
 export const preferences = withMemoryFallback(() => localStorage);
 /** Kept for this tab. */
 export const tabStorage = withMemoryFallback(() => sessionStorage);

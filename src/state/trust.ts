@@ -1,6 +1,6 @@
 /**
- * Takes a value of the engine for what the protocol says it is. Page and engine are of one build, which `hello`
- * checks, and both take their types from `engine/protocol`: the only place in the view where a type is claimed.
+ * Casts a value from the engine to its protocol type. Page and engine are from the same build, which `hello` checks,
+ * and both take their types from `engine/protocol`. This is the only type assertion in the view.
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters
 export function trust<T>(value: unknown): T {

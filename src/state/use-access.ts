@@ -12,7 +12,7 @@ import { confirmInterrupt } from './work-in-progress';
 
 const key = ['accountAccess'] as const;
 
-/** How the API of each account is reached, renewed every two seconds while shown. `null` until it is known. */
+/** How each account's API is reached, refreshed every two seconds while shown. `null` until known. */
 export function useAccountAccess(): AccessReport | null {
   const engine = useEngine();
   const { data } = useQuery(
@@ -28,7 +28,10 @@ export function useAccountAccess(): AccessReport | null {
   return data?.ok === true ? data.value : null;
 }
 
-/** Whether the API of an account is reached, of whatever carries its id; the same function while nothing changed. */
+/**
+ * Returns a predicate for whether the API of an item's account is reachable. It keeps its identity while nothing
+ * changes.
+ */
 export function useIsAccountReachable(): (of: { readonly account: AccountId }) => boolean {
   const accounts = useCluster()?.accounts;
   return useMemo(() => {
@@ -39,10 +42,10 @@ export function useIsAccountReachable(): (of: { readonly account: AccountId }) =
   }, [accounts]);
 }
 
-/** `unknown`: not asked yet. `none`: nobody added one. */
+/** `unknown`: not loaded yet. `none`: no connection was added. */
 export type OwnConnectionState = 'unknown' | 'none' | 'down' | 'live';
 
-/** Whether there is a connection of an account itself, and what that account is called. */
+/** The state of an account's own connection, and the account's name. */
 export function useOwnConnection(account: AccountId): { readonly own: OwnConnectionState; readonly name: string } {
   const report = useAccountAccess();
   if (report === null) return { own: 'unknown', name: account };
@@ -55,12 +58,12 @@ export function useOwnConnection(account: AccountId): { readonly own: OwnConnect
 }
 
 export interface AccountCalls {
-  /** What was typed is not kept here. */
+  /** The credentials are not retained here. */
   readonly connect: (signIn: AccountSignIn) => Promise<Result<AccountConnectionInfo, OpError>>;
   readonly disconnect: (account: AccountId) => Promise<void>;
 }
 
-/** Connections of accounts, beside that of the login. A new one takes the place of the one before, and ends what goes over it. */
+/** Manages account connections. A new one replaces the account's previous one, and ends the work that uses it. */
 export function useAccountCalls(): AccountCalls {
   const engine = useEngine();
   const renew = () => queries.invalidateQueries({ queryKey: key });

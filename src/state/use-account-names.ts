@@ -3,8 +3,8 @@ import { isPublicKey } from '../domain/session/access/account-route';
 import { useCluster } from './use-rows';
 
 /**
- * What accounts are called: in operator mode they are known by public keys. Of a key that nobody names the beginning tells it
- * from others, and leaves room for what stands behind it.
+ * Resolves account names, since operator mode identifies accounts by public key. A key without a name is shortened to a
+ * prefix that is still distinctive and leaves room for the text after it.
  */
 export function useAccountNames(): (account: string) => string {
   const accounts = useCluster()?.accounts;

@@ -7,13 +7,13 @@ import { useEngine } from './engine-context';
 import { queries } from './queries';
 import { trust } from './trust';
 
-/** What the engine found, or why not: an {@link OpError} has a `code`, the account's own failure a `kind`. */
+/** A query's result or failure. An {@link OpError} has a `code`; a failure from the account has a `kind`. */
 export type AccountQueryResult<Name extends AccountQueryName> = Result<
   AccountQueries[Name]['value'],
   AccountQueryFailure | OpError
 >;
 
-/** Asks the inside of an account, once for each call. Never rejects. */
+/** Runs an account query, once per call. Never rejects. */
 export type RunAccountQuery = <Name extends AccountQueryName>(
   name: Name,
   args: AccountQueries[Name]['args'],
@@ -35,17 +35,17 @@ export function useRunAccountQuery(): RunAccountQuery {
 }
 
 export interface AccountQueryOptions {
-  /** Asked again that long after the last answer (ms); left out: only when the arguments change. */
+  /** Refetches this long after the last response (ms). Default: only when the arguments change. */
   readonly every?: number;
-  /** False: not asked yet. */
+  /** False: do not run the query yet. */
   readonly enabled?: boolean;
-  /** False: what was told of other arguments is not shown meanwhile, as it is about something else. */
+  /** False: do not show the result for previous arguments while loading, because it is about something else. */
   readonly keep?: boolean;
 }
 
 /**
- * The same for what is on screen. `null` until the first answer; while another one is on its way the last one stays. What
- * failed in passing is asked again until it is answered, so that nobody has to load the page anew.
+ * Runs an account query for a component. `null` until the first response; the last result stays while the next one
+ * loads. Transient failures are retried until they succeed, so the page never needs a reload.
  */
 export function useAccountQuery<Name extends AccountQueryName>(
   name: Name,
@@ -55,13 +55,16 @@ export function useAccountQuery<Name extends AccountQueryName>(
   return useAnswer(name, args, options).data ?? null;
 }
 
-/** What was told last, and when it came (ms since 1970, by this browser's clock). */
+/** The last successful result, and when it arrived (ms since 1970, by this browser's clock). */
 export interface LastQueryResult<Name extends AccountQueryName> {
   readonly value: AccountQueries[Name]['value'];
   readonly at: number;
 }
 
-/** The newest answer beside the last that told something, which stays while later ones fail. Of one thing: by its `key`. */
+/**
+ * The latest response plus the last successful one, which is kept while later ones fail. It tracks one item, so give
+ * the component a `key` per item.
+ */
 export function useAccountQueryWithLast<Name extends AccountQueryName>(
   name: Name,
   args: AccountQueries[Name]['args'],
@@ -94,20 +97,23 @@ function useAnswer<Name extends AccountQueryName>(
   );
 }
 
-/** Until what failed in passing is tried again (ms). */
+/** Delay before retrying a transient failure (ms). */
 export const transientRetryDelay = 2000;
 
-/** `JSClusterNotAvailErr`: the stream, or the meta group, has no leader. */
+/**
+ * `JSClusterNotAvailErr`: the stream or the meta group has no leader.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L697
+ */
 export const noLeader = 10008;
 
-/** What is not reached yet, right after a log-in, or not now: trying again may help. */
+/** Whether retrying may help: the target is not reachable yet, right after sign-in, or not at the moment. */
 export function isRetryableFailure(failure: AccountQueryFailure | OpError): boolean {
   if (!('kind' in failure)) return true;
   if (failure.kind === 'refused') return failure.code === noLeader;
   return failure.kind === 'noAccess' || failure.kind === 'notLive' || failure.kind === 'silent';
 }
 
-/** What was told of it is no longer so: whoever shows it asks again. */
+/** Marks a query's results as outdated, so that the components showing them refetch. */
 export function invalidateAccountQuery(name: AccountQueryName): void {
   void queries.invalidateQueries({ queryKey: ['inside', name] });
 }

@@ -4,7 +4,7 @@ import type { ServerId } from '../domain/base/ids';
 import { useEngine } from './engine-context';
 import { queries } from './queries';
 
-/** Clients of one server, asked for every three seconds while shown. `null` until they are known, and without a server. */
+/** A server's clients, refreshed every three seconds while shown. `null` until loaded, or without a server. */
 export function useClients(server: ServerId | null): ClientList | null {
   const engine = useEngine();
   const { data } = useQuery(

@@ -6,8 +6,8 @@ import { useEngine } from './engine-context';
 import { queries } from './queries';
 
 /**
- * The plan of a command, renewed every two seconds while shown: its effect is counted from live data, and a button that
- * is refused for the moment wakes by itself. `null` until the first answer.
+ * A command's plan, refreshed every two seconds while shown, so its effect reflects live data and a temporarily refused
+ * button re-enables itself. `null` until the first response.
  */
 export function usePlan(command: Command): Result<Plan, OpError> | null {
   const engine = useEngine();
@@ -18,7 +18,7 @@ export function usePlan(command: Command): Result<Plan, OpError> | null {
       refetchInterval: 2000,
       staleTime: 0,
       gcTime: 0,
-      // The last plan stays while that of another choice is made; it names the command that it is of.
+      // The previous plan stays while a new one loads. Each plan names the command it belongs to.
       placeholderData: keepPreviousData,
     },
     queries,
@@ -28,7 +28,9 @@ export function usePlan(command: Command): Result<Plan, OpError> | null {
 
 export interface CommandCalls {
   readonly plan: (command: Command, signal?: AbortSignal) => Promise<Result<Plan, OpError>>;
-  /** Sent once, which `onSent` is told of. A lost engine leaves the outcome unknown: `notVerified`, never `failed`. */
+  /**
+   * Sends once, and then calls `onSent`. If the engine is lost, the outcome is unknown: `notVerified`, never `failed`.
+   */
   readonly run: (plan: Plan, signal?: AbortSignal, onSent?: () => void) => Promise<Result<Outcome, OpError>>;
 }
 

@@ -16,7 +16,9 @@ export interface Connect {
   readonly disconnect: () => Promise<void>;
 }
 
-/** Logging in and out, either not before what would end by it may end. What was typed is not kept here. */
+/**
+ * Signs in and out, first asking for confirmation if that would interrupt work. The credentials are not retained here.
+ */
 export function useConnect(): Connect {
   const engine = useEngine();
   const [attempt, setAttempt] = useState<Attempt>({ kind: 'idle' });

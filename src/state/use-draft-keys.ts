@@ -3,7 +3,7 @@ import { draftKeys, type DraftKeys } from './saved-drafts';
 import { useClusterKey } from './use-page-search';
 import { useStoreKey } from './use-rows';
 
-/** Where a draft is kept; `null` while it is not known which cluster this is. */
+/** A draft's storage keys. `null` until the cluster is identified. */
 export function useDraftKeys(what: string, place: string): DraftKeys | null {
   const store = useStoreKey();
   const name = useClusterKey();

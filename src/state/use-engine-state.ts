@@ -4,17 +4,17 @@ import type { EngineStatus } from '../engine/protocol';
 import type { EngineState } from './engine-client';
 import { useEngine } from './engine-context';
 
-/** The connection as the engine reports it; `null` before its first word. */
+/** The connection status that the engine reports. `null` before its first message. */
 export function useStatus(): EngineStatus | null {
   return useStore(useEngine().state, (state) => state.status);
 }
 
-/** Life of the engine itself. */
+/** The state of the engine itself. */
 export function useEngineState(): EngineState {
   return useStore(useEngine().state);
 }
 
-/** Whether it is certain that this login, or this page, changes nothing; not while nobody has told who it is. */
+/** Whether this user or this page is known to be read-only. False until the identity is known. */
 export function useIsReadOnly(): boolean {
   return useStore(useEngine().state, ({ status }) => {
     const identity = status?.identity ?? null;
@@ -22,7 +22,10 @@ export function useIsReadOnly(): boolean {
   });
 }
 
-/** Why what is shown may be old; `null` while it is live. A link that is not live says nothing about the cluster. */
+/**
+ * Why the data shown may be stale, or `null` while it is live. A connection that is down proves nothing about the
+ * cluster.
+ */
 export type Staleness = 'engine' | 'link';
 
 export function useStaleness(): Staleness | null {

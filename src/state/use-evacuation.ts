@@ -3,7 +3,7 @@ import type { EvacuationCluster, EvacuationRefusal, EvacuationRequest } from '..
 import { useEngine } from './engine-context';
 import { useCluster, useServers, useStreams } from './use-rows';
 
-/** What an evacuation is planned from, as this page sees it; `null` until the first picture. */
+/** The cluster data that an evacuation is planned from, as this page sees it. `null` until the first model. */
 export function useEvacuationCluster(): EvacuationCluster | null {
   const cluster = useCluster();
   const servers = useServers();
@@ -20,7 +20,7 @@ export function useEvacuationCluster(): EvacuationCluster | null {
 
 export type EvacuationAnswer = EvacuationRefusal | { readonly kind: 'notAvailable' };
 
-/** Steers the evacuation that the engine drives. Resolves with why not; `null`: done as asked. */
+/** Controls the engine's evacuation. Resolves with the reason for a refusal, or `null` on success. */
 export function useEvacuate(): (request: EvacuationRequest) => Promise<EvacuationAnswer | null> {
   const engine = useEngine();
   return async (request) => {

@@ -17,7 +17,7 @@ type ReportOf<Kind extends BoardKind> = Extract<
   { kind: Kind extends 'upload' | 'download' ? 'upload' | 'download' : Kind }
 >;
 
-/** Jobs of one page by what they are about: they go on while other screens are looked at. */
+/** A page's jobs, keyed by their target. They keep running while other screens are shown. */
 class JobBoard {
   readonly #views = new Map<string, JobView>();
   readonly #followed = new Map<string, { readonly followed: JobHandle; readonly over: () => void }>();
@@ -37,7 +37,7 @@ class JobBoard {
     for (const listener of this.#listeners) listener();
   }
 
-  /** In the place of the one before. */
+  /** Replaces the previous job with the same key. */
   start(key: string, ask: RunAccountQuery, order: BoardOrder): void {
     this.#leave(key);
     const over = beginWork(workOf(order));
@@ -92,22 +92,25 @@ function boardOf(engine: EngineClient): JobBoard {
 export interface JobControl<Kind extends BoardKind> {
   readonly view: JobView<ReportOf<Kind>>;
   readonly start: (order: Extract<JobRequest, { kind: Kind }>) => void;
-  /** Asks it to end. */
+  /** Asks the job to stop. */
   readonly stop: () => void;
-  /** Forgets what came of it. */
+  /** Discards the job's outcome. */
   readonly clear: () => void;
 }
 
-/** A job of that kind about `about`; it goes on when the screen is left, and is found again when it is come back to. */
+/**
+ * The job of this kind for the target `about`. It keeps running when the user leaves the screen, and is still there on
+ * return.
+ */
 export function useJob<Kind extends BoardKind>(kind: Kind, about: string): JobControl<Kind> {
   const ask = useRunAccountQuery();
   const board = boardOf(useEngine());
-  // Streams of one name are in several clusters, and the page may go from one to the other.
+  // Several clusters may have a stream of the same name, and the page may switch between them.
   const key = `${kind} ${useClusterKey()} ${about}`;
   const view = useSyncExternalStore(board.subscribe, () => board.view(key));
   return useMemo(
     () => ({
-      // A key holds jobs of one kind only: that of its first word.
+      // A key holds only jobs of the kind that it starts with.
       view: trustKind<Kind>(view),
       start: (order) => board.start(key, ask, order),
       stop: () => board.stop(key),

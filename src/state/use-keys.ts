@@ -6,7 +6,7 @@ import { KeyBatcher } from './key-batcher';
 import { useRunAccountQuery } from './use-account-query';
 
 export interface KeyList {
-  /** Keys that are there, and those that were deleted, by name. */
+  /** Existing and deleted keys, sorted by name. */
   readonly rows: readonly KeyRow[];
   readonly complete: boolean;
   readonly cut: boolean;
@@ -16,7 +16,7 @@ export interface KeyList {
 const noKeys: KeyList = { rows: [], complete: false, cut: false, view: { state: 'idle' } };
 
 /**
- * The keys of a bucket that match, kept up to date while shown; `again` starts anew after an end, and so does another
+ * A bucket's matching keys, kept up to date while shown. `again` restarts an ended watch, and so does a new
  * `incarnation` of the stream.
  */
 export function useKeys(

@@ -4,8 +4,8 @@ import type { ClusterRow } from '../engine/protocol';
 import { useCluster } from './use-rows';
 
 /**
- * When a server answered last: how old the picture is at least. It is assembled anew every second, also of what was heard
- * long ago. `null`: there is no picture.
+ * When a server last responded, which gives the minimum age of the data. The model's own time does not, because it is
+ * rebuilt every second even from old data. `null`: there is no model.
  */
 export function useLastResponseAt(): LocalMs | null {
   const row = useCluster();
@@ -16,7 +16,7 @@ export function useLastResponseAt(): LocalMs | null {
   return at !== null && (kept === null || at > kept) ? at : (kept ?? row?.now ?? null);
 }
 
-/** The end of the newest round that somebody answered. */
+/** The end of the latest round that got a response. */
 function latestResponse({ rounds }: ClusterRow): LocalMs | null {
   return rounds.reduce<LocalMs | null>(
     (newest, { answered, endedAt }) =>

@@ -2,23 +2,23 @@ import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useCallback, useMemo } from 'react';
 import * as v from 'valibot';
 
-/** A schema whose every entry falls back, so that an address with bad values still opens its screen. */
+/** A schema in which every entry has a fallback, so that a URL with bad values still opens its screen. */
 export type SearchSchema = v.GenericSchema<unknown, Readonly<Record<string, string>>>;
 
 /**
- * A text in the address: what it holds when missing or not a text. Pages build their schema from it, for example
- * `v.object({ filter: searchText(''), sort: searchText('-messages') })`.
+ * A string query parameter, with a fallback for a missing or invalid value. Pages build their schema from it, for
+ * example `v.object({ filter: searchText(''), sort: searchText('-messages') })`.
  */
 export function searchText(fallback: string) {
   return v.fallback(v.pipe(v.string(), v.maxLength(200)), fallback);
 }
 
-/** One of a few words in the address; anything else is the first of them. */
+/** A query parameter with fixed choices. Any other value falls back to the first. */
 export function searchChoice<const Choices extends readonly [string, ...string[]]>(choices: Choices) {
   return v.fallback(v.picklist(choices), choices[0]);
 }
 
-/** State of a screen that lives in its address. `set` replaces the entry in the history: typing is not a journey. */
+/** Screen state that lives in the URL. `set` replaces the history entry, so that typing does not fill the history. */
 export function usePageSearch<Schema extends SearchSchema>(
   schema: Schema,
 ): readonly [v.InferOutput<Schema>, (change: Partial<v.InferOutput<Schema>>) => void] {
@@ -39,7 +39,7 @@ export function usePageSearch<Schema extends SearchSchema>(
   return [search, set];
 }
 
-/** Key of the cluster in the address; every `paths` call of a page starts with it. */
+/** The cluster key in the URL. It is the first argument of every `paths` call. */
 export function useClusterKey(): string {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   return params['cluster'] ?? '';

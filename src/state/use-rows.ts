@@ -17,7 +17,7 @@ import { useEngine } from './engine-context';
 import type { TopicListing } from './row-store';
 import { useStaleness } from './use-engine-state';
 
-/** `null` for a stream: nothing is watched, and there is nothing. */
+/** With a `null` stream, nothing is watched and there are no rows. */
 function useSelected<Topic extends TopicName, Part>(
   topic: Topic,
   stream: StreamKey | null | undefined,
@@ -40,8 +40,8 @@ const notWatched = () => undefined;
 const whole = <Row>(listing: TopicListing<Row>) => listing;
 
 /**
- * While the engine is lost its last rows stay, but nobody knows any more how things are. A link that is down needs no
- * such thing: the engine itself says so in each row.
+ * While the engine is lost, its last rows stay but are marked stale. This is not needed when only the connection is
+ * down, because the engine then marks each row itself.
  */
 function useStaleIfEngineLost<Part>(part: Part, toStale: (part: NonNullable<Part>) => Part): Part {
   const isLost = useStaleness() === 'engine';
@@ -60,7 +60,7 @@ const toStaleCluster = (row: ClusterRow): ClusterRow => ({
   metas: row.metas.map(toStaleMeta),
 });
 
-/** State of the cluster as a whole; `null` until the first picture. */
+/** The overall cluster state. `null` until the first model. */
 export function useCluster(): ClusterRow | null {
   const row = useSelected('cluster', undefined, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<ClusterRow | null>(row, toStaleCluster);
@@ -68,14 +68,15 @@ export function useCluster(): ClusterRow | null {
 
 const storeOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.store ?? null;
 
-/** Whether it is known which cluster this is, and so what the browser keeps of it. */
+/** Whether the cluster has been identified, and with it the browser's stored data for it. */
 export function useIsRecognised(): boolean {
   return useSelected('cluster', undefined, storeOf) !== null;
 }
 
 /**
- * Key for what the page keeps of this very cluster; `null`: not yet known, so nothing is shown or kept. An engine that was lost
- * is followed by one that has to find out again: until then the key stays, and with it what is open.
+ * Key of the page's stored data for this specific cluster. `null`: not known yet, so nothing is shown or stored. An
+ * engine that replaces a lost one has to identify the cluster again. Until then the key stays, and so does whatever is
+ * open.
  */
 export function useStoreKey(): string | null {
   const store = useSelected('cluster', undefined, storeOf);
@@ -88,7 +89,7 @@ export function useServers(): TopicListing<ServerModel> {
   return useStaleIfEngineLost(useSelected('servers', undefined, whole), toStaleServers);
 }
 
-/** One server by name. `null`: not in the picture; `undefined`: there is no picture yet. */
+/** One server by name. `null`: not in the model. `undefined`: there is no model yet. */
 export function useServer(name: ServerName): ServerModel | null | undefined {
   const row = useSelected('servers', undefined, (listing) =>
     listing.loaded ? (listing.rows.find((server) => server.name === name) ?? null) : undefined,
@@ -102,14 +103,16 @@ export function useStreams(): TopicListing<StreamModel> {
 
 const noMetas: readonly MetaGroup[] = [];
 
-/** All that the loss of servers is counted from. Streams are asked for by it: to be used only while servers are chosen. */
+/**
+ * The rows that failure impact is computed from. This watches all streams, so use it only while servers are selected.
+ */
 export function useFailureImpactRows() {
   const servers = useServers().rows;
   const metas = useCluster()?.metas ?? noMetas;
   return { servers, metas, streams: useStreams() };
 }
 
-/** One stream by key. `null`: not in the picture; `undefined`: its account has not been read yet. */
+/** One stream by key. `null`: not in the model. `undefined`: its account has not been read yet. */
 export function useStream(key: StreamKey): StreamModel | null | undefined {
   const row = useSelected('streams', undefined, (listing) =>
     listing.loaded ? (listing.rows.find((stream) => stream.key === key) ?? null) : undefined,
@@ -124,55 +127,57 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
   );
 }
 
-/** Consumers of one stream; the engine asks for its details while this is mounted. `null`: of none. */
+/** The consumers of one stream, or none for `null`. The engine polls the stream's details while this is mounted. */
 export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerModel> {
   return useStaleIfEngineLost(useSelected('consumers', stream, whole), toStaleConsumers);
 }
 
-/** Consumers of all streams; the engine asks every account for its details while this is mounted. */
+/** The consumers of all streams. The engine polls every account's details while this is mounted. */
 export function useAllConsumers(): TopicListing<ConsumerModel> {
   return useStaleIfEngineLost(useSelected('consumers', undefined, whole), toStaleConsumers);
 }
 
-/** How the servers are joined; the engine asks for it while this is mounted. `null` until the first picture. */
+/** The topology, which the engine polls while this is mounted. `null` until the first model. */
 export function useTopology(): TopologyModel | null {
   const row = useSelected('topology', undefined, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<TopologyModel | null>(row, toStaleTopology);
 }
 
-/** Where the copies of a stream are in their Raft log; the engine asks while this is mounted. `null`: not yet known. */
+/**
+ * The Raft log positions of a stream's replicas, which the engine polls while this is mounted. `null`: not known yet.
+ */
 export function useRaftLog(stream: StreamKey): RaftLog | null {
   const row = useSelected('raftLog', stream, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<RaftLog | null>(row, toStaleRaftLog);
 }
 
-/** Copies that are behind, the worst first; `null` until the first picture. */
+/** The lagging replicas, worst first. `null` until the first model. */
 export function useLagBoard(): LagBoard | null {
   const row = useSelected('lag', undefined, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<LagBoard | null>(row, toStaleLagBoard);
 }
 
-/** How far behind over time: the copies of a stream, else the worst of the board. */
+/** Lag over time, for a stream's replicas or else the worst on the board. */
 export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
   return useSelected('lagHistory', stream, whole);
 }
 
-/** Who led each meta group since this page looks. */
+/** The leader history of each meta group since this page was opened. */
 export function useLeaderships(): TopicListing<LeaderHistory> {
   return useSelected('leaderships', undefined, whole);
 }
 
-/** The evacuation that the engine drives, or drove last; `null`: none. */
+/** The engine's current or most recent evacuation, or `null` if there is none. */
 export function useEvacuationRun(): EvacuationRun | null {
   return useSelected('evacuation', undefined, (listing) => listing.rows[0] ?? null);
 }
 
-/** Changes that were asked for from this browser, in no order. */
+/** Actions requested from this browser, unordered. */
 export function useAudit(): TopicListing<AuditEntry> {
   return useSelected('audit', undefined, whole);
 }
 
-/** The time line, in the engine's order. */
+/** The timeline, in the engine's order. */
 export function useActivity(): TopicListing<ActivityRow> {
   return useSelected('activity', undefined, whole);
 }

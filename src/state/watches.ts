@@ -8,15 +8,17 @@ interface SharedWatch {
   readonly filter: TopicFilter;
   readonly store: RowStore<TopicName>;
   readers: number;
-  /** Number under which the engine knows it; `null` while not asked for. */
+  /** The id under which the engine knows this watch. `null` while it is not requested. */
   id: number | null;
   leaving: ReturnType<typeof setTimeout> | null;
 }
 
-/** How long a topic goes on after its last reader: long enough to come back from another screen. */
+/** How long a topic stays watched after its last reader leaves: long enough to come back from another screen. */
 const linger = 2000;
 
-/** One store for each topic and filter, shared by all components; asked of the engine while at least one reads. */
+/**
+ * One store per topic and filter, shared by all components. Requested from the engine while it has at least one reader.
+ */
 export class Watches {
   readonly #watches = new Map<string, SharedWatch>();
   readonly #byId = new Map<number, SharedWatch>();
@@ -24,7 +26,7 @@ export class Watches {
   #last = 0;
 
   store<Topic extends TopicName>(topic: Topic, filter: TopicFilter): RowStore<Topic> {
-    // The map is keyed by the topic's name, so that the store found under it has that topic's rows.
+    // The map's key includes the topic, so the store holds that topic's rows.
     return trust<RowStore<Topic>>(this.#watch(topic, filter).store);
   }
 
@@ -42,7 +44,7 @@ export class Watches {
     };
   }
 
-  /** A new engine: everything that is read is asked for again, and what was shown stays until its snapshot is here. */
+  /** Re-requests all active watches from a new engine. The old rows stay until its snapshot arrives. */
   attach(port: EngineHandle): void {
     this.#port = port;
     for (const watch of this.#watches.values()) if (watch.readers > 0) this.#ask(watch);
@@ -54,13 +56,13 @@ export class Watches {
     for (const watch of this.#watches.values()) watch.id = null;
   }
 
-  /** Forgets all rows. What is watched goes on. */
+  /** Drops all rows. The watches stay active. */
   clear(): void {
     for (const watch of this.#watches.values()) watch.store.clear();
   }
 
   patch(message: PatchMessage): void {
-    // Also for a watch given up meanwhile: the engine waits for its credits.
+    // Also for a watch that has since ended, because the engine waits for its credits.
     this.#port?.post({ type: 'credit', n: 1 });
     const watch = this.#byId.get(message.watch);
     if (watch?.store.apply(message) === 'gap') {
@@ -96,7 +98,7 @@ export class Watches {
   #leave(watch: SharedWatch): void {
     watch.leaving = null;
     this.#end(watch);
-    // Rows nobody reads are dropped: next time they would be old without saying so.
+    // Drop rows without readers, or they would be shown as current next time.
     for (const [key, known] of this.#watches) if (known === watch) this.#watches.delete(key);
   }
 }

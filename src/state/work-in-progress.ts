@@ -2,22 +2,22 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { AccountId } from '../domain/base/ids';
 
-/** Something that ends unfinished with this page, with its login, or with the connection that it goes over. */
+/** Work that is interrupted if the page, its session or the connection it uses ends. */
 export interface WorkInProgress {
   readonly kind: 'restore' | 'upload' | 'download' | 'backup' | 'publishMany' | 'evacuation' | 'leaders';
-  /** What it is about: a stream, a server; empty where nothing single is. */
+  /** The stream or server concerned. Empty if there is no single one. */
   readonly name: string;
-  /** The account whose own connection it goes over; `null`: that of the login. */
+  /** The account whose own connection it uses, or `null` for the main connection. */
   readonly account: AccountId | null;
 }
 
-/** Asked before something would end. */
+/** The confirmation shown before work is interrupted. */
 export interface InterruptPrompt {
   readonly works: readonly WorkInProgress[];
   readonly answer: (proceed: boolean) => void;
 }
 
-/** All that this page has under way, whatever screen began it, and what a person is asked about it. */
+/** All work in progress on this page, whichever screen started it, and the pending confirmation about it. */
 export const workInProgress = createStore<{
   readonly works: readonly WorkInProgress[];
   readonly question: InterruptPrompt | null;
@@ -28,13 +28,13 @@ export const workInProgress = createStore<{
 
 export const useWorkInProgress = () => useStore(workInProgress);
 
-/** Counts it in; the returned function counts it out again. */
+/** Registers work in progress. The returned function unregisters it. */
 export function beginWork(work: WorkInProgress): () => void {
   workInProgress.setState(({ works }) => ({ works: [...works, work] }));
   return () => workInProgress.setState(({ works }) => ({ works: works.filter((one) => one !== work) }));
 }
 
-/** Whether what would end may end: without a question where nothing would. */
+/** Asks the user whether the matching work may be interrupted. Resolves with true without asking if there is none. */
 export function confirmInterrupt(ends: (work: WorkInProgress) => boolean = () => true): Promise<boolean> {
   const { works, question } = workInProgress.getState();
   question?.answer(false);

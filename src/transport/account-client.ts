@@ -6,46 +6,46 @@ import type { ServerLink } from './link';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
-/** Name and value, in order; a name may come more than once. */
+/** Name-value pairs in order. A name may occur more than once. */
 type ClientHeaderLines = readonly (readonly [name: string, value: string])[];
 
-/** A message as a client of an account sends it. */
+/** A message as published by a client of an account. */
 export interface ClientMessage {
   readonly subject: Subject;
   readonly body: Uint8Array;
   readonly headers: ClientHeaderLines;
 }
 
-/** One request for the next messages of a consumer. */
+/** One request for a consumer's next messages. */
 export interface PullRequest {
   /** `<prefix>.CONSUMER.MSG.NEXT.<stream>.<consumer>` */
   readonly subject: Subject;
   readonly batch: number;
-  /** How long the server waits for messages to come; 0: not at all. */
+  /** How long the server waits for messages. 0: no wait. */
   readonly expiresMs: DurationMs;
-  /** Of a consumer with priority groups: the group, and the id of the client that it is pinned to. */
+  /** For a consumer with priority groups: the group, and the id of the pinned client. */
   readonly group?: { readonly group: string; readonly id?: string };
 }
 
 export interface PulledMessage {
   readonly subject: string;
-  /** Where it is acknowledged: `$JS.ACK.…`, with the delivery's metadata in its tokens. */
+  /** The ack subject: `$JS.ACK.…`, with the delivery's metadata in its tokens. */
   readonly reply: string;
-  /** `null`: there are some that cannot be read. */
+  /** `null`: the headers could not be parsed. */
   readonly headers: ClientHeaderLines | null;
   readonly body: Uint8Array;
 }
 
-/** What ended a pull. Messages that came before count in any case. */
+/** Why a pull ended. Messages received before that count in any case. */
 export type PullEnd =
-  /** As many as were asked for. */
+  /** The full batch arrived. */
   | { readonly kind: 'complete' }
-  /** The server's status in place of a message: 404 none, 408 expired, 409 with its reason. */
+  /** A status instead of a message: 404 no messages, 408 expired, 409 with a reason. */
   | { readonly kind: 'status'; readonly code: number; readonly text: string }
-  /** Nobody listens: there is no such consumer, or it has no leader. */
+  /** The consumer does not exist, or has no leader. */
   | { readonly kind: 'noResponders' }
   | { readonly kind: 'connectionLost' }
-  /** Not a word, long after the time was over. */
+  /** No response, long after the pull expired. */
   | { readonly kind: 'silent' };
 
 export interface Pulled {
@@ -53,10 +53,10 @@ export interface Pulled {
   readonly end: PullEnd;
 }
 
-/** The server says that a pull is over in time; after that long (ms) without its word it is silent. */
+/** The server reports an expired pull on time. After this much longer (ms), it counts as not responding. */
 const grace: DurationMs = 2000;
 
-/** The client library's connection of a transport that is live. */
+/** Returns the client library's connection of a live transport. */
 export function nativeOf(transport: Transport): Result<{ link: ServerLink; native: NatsConnection }, TransportError> {
   const { link, state } = transport;
   if (state !== 'live' || link?.native == null) return err({ code: 'notLive', state });
@@ -64,8 +64,8 @@ export function nativeOf(transport: Transport): Result<{ link: ServerLink; nativ
 }
 
 /**
- * Publishes and waits for the one answer: of a stream, or of a consumer to an acknowledgement. Sent once and never again:
- * `outcomeUnknown` when no answer came, `noResponders` when it reached nobody.
+ * Publishes and waits for a single response: from a stream, or from a consumer to an acknowledgement. Never retries.
+ * `outcomeUnknown`: no response arrived. `noResponders`: there was no subscriber.
  */
 export function sendOnce(
   transport: Transport,
@@ -85,7 +85,7 @@ export function sendOnce(
     const undo = [
       link.subscribe(inbox, {
         message: ({ noResponders, payload }) => end(noResponders ? err({ code: 'noResponders' }) : ok(payload)),
-        // It may have arrived all the same: only its answer does not come back.
+        // The message may still have arrived. Only the response cannot come back.
         denied: unknown,
       }),
       link.onDenied((denied) => denied === message.subject && end(err({ code: 'denied', operation: 'publish' }))),
@@ -100,7 +100,7 @@ export function sendOnce(
   });
 }
 
-/** Asks a consumer for its next messages, once; each is delivered to this client and to no other. */
+/** Pulls a consumer's next messages, once. Each is delivered to this client and no other. */
 export function pull(
   transport: Transport,
   clock: Pick<Clock, 'after'>,
@@ -121,10 +121,11 @@ export function pull(
         messages.push(read(message));
         if (messages.length === batch) end({ kind: 'complete' });
       } else if (status.code === 503) end({ kind: 'noResponders' });
-      // 100 is a sign of life.
+      // 100 is a heartbeat.
+      // https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L5506
       else if (status.code !== 100) end({ kind: 'status', ...status });
     };
-    // The library's own inbox for requests takes one reply each and drops the others.
+    // The library's own request inbox accepts one reply per request and drops the rest.
     const inbox = transport.inbox();
     const subscription = native.subscribe(inbox, {
       callback: (error, message) => (error ? resolve(err({ code: 'denied', operation: 'subscribe' })) : take(message)),
@@ -147,7 +148,7 @@ export function pull(
   });
 }
 
-/** A subject out of text that somebody typed, or that came with a message; `null`: it is none to send to. */
+/** Parses a subject from user input or from a message. `null`: not valid for publishing. */
 export function subjectOf(text: string): Subject | null {
   try {
     return build(...tokens(text));
@@ -156,7 +157,7 @@ export function subjectOf(text: string): Subject | null {
   }
 }
 
-/** The library throws where it has closed a moment before it says so: then nothing was sent. */
+/** The library throws if it has closed but not reported that yet. Nothing was sent in that case. */
 function isPublished(publish: () => void): boolean {
   try {
     publish();
@@ -166,7 +167,7 @@ function isPublished(publish: () => void): boolean {
   }
 }
 
-/** Resolves with what `end` is given first, and undoes then what `start` says. */
+/** Resolves with the first value passed to `end`, and then runs the clean-up functions that `start` returned. */
 function once<T>(start: (end: (value: T) => void) => readonly Unsubscribe[]): Promise<T> {
   return new Promise((resolve) => {
     const state: { undo: readonly Unsubscribe[]; over: boolean } = { undo: [], over: false };
@@ -177,12 +178,12 @@ function once<T>(start: (end: (value: T) => void) => readonly Unsubscribe[]): Pr
       resolve(value);
     };
     state.undo = start(end);
-    // Ended while it began.
+    // `end` was called synchronously from `start`.
     if (state.over) state.undo.forEach((undo) => undo());
   });
 }
 
-/** A stored message may bear a status, too; but it comes with the subject of its acknowledgement. */
+/** A stored message may carry a status too, but it comes with an ack subject. */
 function statusOf(message: Msg): { readonly code: number; readonly text: string } | null {
   if (message.data.byteLength > 0 || message.reply?.startsWith('$JS.ACK.') === true) return null;
   const headers = headersOf(message);
@@ -197,7 +198,7 @@ function read(message: Msg): PulledMessage {
   return { subject, reply, headers: lines ?? null, body: data };
 }
 
-/** `null`: there are some that the library would not send itself. It throws at them, and its reader of the socket would end. */
+/** `null`: the library would not send these headers itself. It throws on them, which would end its socket reader. */
 export function headersOf(message: Msg): MsgHdrs | null {
   try {
     return message.headers ?? newHeaders();
@@ -213,7 +214,7 @@ function headersOption(lines: ClientHeaderLines): { readonly headers?: MsgHdrs }
   return { headers };
 }
 
-/** Bytes as the server counts them: its limit is for headers and body together. */
+/** The size as the server counts it: its limit applies to headers and body together. */
 function sizeOf({ body, headers }: ClientMessage): number {
   if (headers.length === 0) return body.byteLength;
   const lines = headers.map(([name, value]) => `${name}: ${value}\r\n`).join('');

@@ -4,17 +4,17 @@ import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
 import type { Transport } from './transport';
 
-/** One state of a key, as the client library tells it. */
+/** One revision of a key, as returned by the client library. */
 export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
 
-/** Does something with a bucket of keys. Nothing is made: one that is not there is refused. */
+/** Runs an operation on a key-value bucket. Never creates one: a missing bucket is an error. */
 export async function withKeys<T>(
   transport: Transport,
   place: BucketAddress,
   intent: Intent,
   run: (keys: KV) => Promise<T>,
 ): Promise<Result<T, StoreFault>> {
-  // A question of its own: where it is not answered, nothing was changed.
+  // A separate read, so that a missing response means that nothing was changed.
   const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place, intent));
   if (!found.ok) return found;
   const { api, bucket } = found.value;
@@ -27,8 +27,8 @@ export async function withKeys<T>(
 const streamOf = ({ bucket }: BucketAddress) => `KV_${bucket}`;
 
 /**
- * The bucket under whose name the keys are. What a mirror holds keeps the subjects of its origin unless it transforms them, and
- * the origin alone takes what is written, in its own domain.
+ * Resolves the bucket whose name is in the keys' subjects. A mirror keeps its upstream's subjects unless it transforms
+ * them, and only the upstream accepts writes, in its own domain.
  */
 async function keysPlace(native: NatsConnection, place: BucketAddress, intent: Intent): Promise<BucketAddress> {
   const manager = await jetstream(native, place.api).jetstreamManager(false);
@@ -39,7 +39,7 @@ async function keysPlace(native: NatsConnection, place: BucketAddress, intent: I
   return mirror.subject_transforms === undefined ? { api: place.api, bucket: upstream.name } : place;
 }
 
-/** Tells every state of keys that match, the present ones first, until the signal. Values are left out. */
+/** Reports every revision of the matching keys, current ones first, until the signal aborts. Values are omitted. */
 export function watchKeys(
   transport: Transport,
   place: BucketAddress,
@@ -58,7 +58,7 @@ export function watchKeys(
   });
 }
 
-/** All states of a key that are kept, the oldest first. */
+/** All retained revisions of a key, oldest first. */
 export async function keyHistory(keys: KV, key: string): Promise<readonly StoredKey[]> {
   const entries: StoredKey[] = [];
   for await (const entry of await keys.history({ key })) entries.push(entry);
@@ -66,8 +66,10 @@ export async function keyHistory(keys: KV, key: string): Promise<readonly Stored
 }
 
 /**
- * What was done to a key. A marker that the server left where a limit took the last value (2.11+, ADR-43) says why, which
- * the library takes for an empty value; a word that it does not know is one of a client's own, with a value.
+ * The operation that produced a revision. When a limit removes the last value, the server leaves a marker with the
+ * reason (2.11+, ADR-43), which the library mistakes for an empty value. An unknown operation is client-defined and has
+ * a value.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L694
  */
 export function operationOf(entry: StoredKey): StoredKey['operation'] {
   const reason = 'sm' in entry ? markerReason(entry.sm) : '';

@@ -5,29 +5,33 @@ import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } fro
 import { isToken } from './subject';
 import type { Transport } from './transport';
 
-/** A large file in many pieces may wait that long (ms) for the acknowledgement of one. */
+/** How long to wait for one chunk's acknowledgement when a large file has many (ms). */
 const chunkTimeout: DurationMs = 60_000;
-/** Pieces of a file that wait for their acknowledgement: the library by itself would send all of them at once. */
+/** Maximum chunks awaiting acknowledgement. On its own, the library would send all of them at once. */
 const maxUnacknowledged = 8;
-/** Bytes read from the file in one go. */
+/** Bytes per file read. */
 const readSize = 256 * 1024;
-/** A download that stands still for that long (ms) will not go on. */
+/** A download that stalls for this long (ms) will not resume. */
 const stallTimeout: DurationMs = 20_000;
 
-/** More copies than any server allows: a store that is not there cannot be made by looking at it. */
+/**
+ * More replicas than any server allows, so that opening a missing store cannot create it.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L711
+ */
 const preventCreation = { replicas: 99 };
 
-/** An object store that is there, of which `entry` alone is looked at. */
+/** Opens an existing object store for access to `entry` only. */
 async function storeAt(client: JetStreamClient, bucket: string, entry: string): Promise<ObjectStore> {
   const store = await client.views.os(bucket, { ...preventCreation });
-  // The library's own way to the subject of an entry fails at names beyond Latin-1, and other clients do not find what it writes.
+  // The library's own encoding of an entry's subject fails for names outside Latin-1, and other clients cannot find
+  // what it writes.
   return Object.assign(store, { _metaSubject: () => entrySubject(bucket, entry) });
 }
 
-/** Subject of the entry of one object; `>`: of all. */
+/** Subject of one object's entry, or of all with `>`. */
 export const entrySubject = (bucket: string, entry: string) => `$O.${bucket}.M.${entry}`;
 
-/** Subject of the pieces of one object; `*`: of all. */
+/** Subject of one object's chunks, or of all with `*`. */
 export const chunksSubject = (bucket: string, chunks: string) => `$O.${bucket}.C.${chunks}`;
 
 export interface Upload {
@@ -37,15 +41,18 @@ export interface Upload {
   readonly content: Blob;
 }
 
-/** What is told while a file is written. */
+/** Progress callbacks of an upload. */
 export interface UploadListener {
-  /** The subject of its pieces, before each is sent. They stay where the upload fails: an entry may name them all the same. */
+  /**
+   * Called with the chunk subject before each chunk is sent. Chunks are kept if the upload fails, because an entry may
+   * still refer to them.
+   */
   readonly begun: (subject: string) => void;
-  /** Bytes that the stream has. */
+  /** Called with the number of bytes that the stream has stored. */
   readonly acknowledged: (bytes: number) => void;
 }
 
-/** Writes a file; resolves with what the store then says of it. */
+/** Uploads a file. Resolves with the store's info about the object. */
 export function putObject(
   transport: Transport,
   { api, bucket }: BucketAddress,
@@ -78,8 +85,8 @@ export function putObject(
 }
 
 /**
- * The library purges what it has sent whenever anything fails, also where only the acknowledgement of the entry did not come:
- * an object without its pieces would stay. Whoever is told of `begun` removes them once it is known that no entry names them.
+ * The library purges its chunks on any failure, even if only the entry's acknowledgement was lost, which would leave an
+ * object without chunks. Instead, the `begun` listener removes them once it knows that no entry refers to them.
  */
 function preventChunkPurge(client: JetStreamClient, own: ReadonlySet<string>): void {
   const managerOf = client.jetstreamManager.bind(client);
@@ -93,8 +100,8 @@ function preventChunkPurge(client: JetStreamClient, own: ReadonlySet<string>): v
 }
 
 /**
- * The library purges the pieces of what is replaced by the id that its entry gives. Any client may have written
- * that: a wildcard there would take the pieces of every other object along. Links need not have one.
+ * The library purges a replaced object's chunks by the id in its entry. Any client may have written that id, so it must
+ * be a single token without wildcards. Links need not have one.
  */
 function assertOwnChunks(info: ObjectInfo | null): void {
   const id: unknown = info?.nuid;
@@ -102,7 +109,7 @@ function assertOwnChunks(info: ObjectInfo | null): void {
   throw new Error('the entry of the object names pieces that are not its own');
 }
 
-/** Reads a file; its digest is right once this resolves. `received` is told the bytes so far. */
+/** Downloads a file. Its digest is verified by the time this resolves. `received` is called with the bytes so far. */
 export function getObject(
   transport: Transport,
   { api, bucket }: BucketAddress,
@@ -114,11 +121,11 @@ export function getObject(
     const objects = await storeAt(jetstream(native, api), bucket, entry);
     const found = await objects.info(name);
     if (found === null || found.deleted) return null;
-    // The library would make the other bucket where it is not there.
+    // The library would create the linked bucket if it did not exist.
     if (found.options?.link) throw new Error('a link to another object');
     const object = await objects.get(name);
     if (object === null) return null;
-    // It tells of the same failure as the stream does.
+    // This reports the same failure as the data stream.
     object.error.catch(() => undefined);
     const chunks: Uint8Array<ArrayBuffer>[] = [];
     let bytes = 0;
@@ -137,12 +144,15 @@ export function getObject(
   });
 }
 
-/** The plain facts of an object, to be decoded: the library hands on what the store holds. */
+/** An object's raw info, still to be decoded: the library passes on whatever the store contains. */
 function rawInfo(info: object): unknown {
   return 'info' in info ? info.info : info;
 }
 
-/** Acknowledgements on their way. The library looks at them when the whole file is sent; a failure must end it before. */
+/**
+ * Tracks pending acknowledgements. The library checks them only after sending the whole file, but a failure must stop
+ * it sooner.
+ */
 class UploadAcks {
   #bytes = 0;
   #waiting = 0;
@@ -171,7 +181,7 @@ class UploadAcks {
     return ack;
   }
 
-  /** Resolves when there is room for more; rejects when one was not acknowledged. */
+  /** Resolves when there is room for more chunks. Rejects if one was not acknowledged. */
   async room(): Promise<void> {
     while (this.#failed === null && this.#waiting >= maxUnacknowledged) {
       await new Promise<void>((resolve) => (this.#wake = resolve));
@@ -179,7 +189,7 @@ class UploadAcks {
     if (this.#failed !== null) throw this.#failed;
   }
 
-  /** Resolves when nothing is on its way any more. */
+  /** Resolves when no chunks are in flight. */
   async settled(): Promise<void> {
     while (this.#waiting > 0) await new Promise<void>((resolve) => (this.#wake = resolve));
   }
@@ -194,7 +204,7 @@ function chunksOf(content: Blob, acks: UploadAcks, signal: AbortSignal): Readabl
           await acks.room();
           if (signal.aborted) throw new Error('stopped');
         } catch (error) {
-          // What was sent of the object is purged afterwards: nothing of it may be stored after that.
+          // The chunks sent so far are purged afterwards, so none may be stored after that.
           await acks.settled();
           throw error;
         }
@@ -215,7 +225,7 @@ function sizeOf(data: Uint8Array | string | undefined): number {
   return typeof data === 'string' ? data.length : (data?.byteLength ?? 0);
 }
 
-/** `null`: it took too long, or was given up. */
+/** `null`: timed out or aborted. */
 export async function unlessStalled<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
   let cancel: () => void = () => undefined;
   const over = new Promise<null>((resolve) => {

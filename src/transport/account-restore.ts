@@ -5,42 +5,53 @@ import { err, ok, type Result } from '../lib/result';
 import { headersOf, nativeOf, subjectOf } from './account-client';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
-/** Why data did not all arrive. */
+/** Why not all data was delivered. */
 export type RestoreUploadFault =
   | TransportError
-  /** The server's word in place of an acknowledgement. */
+  /** The server responded with an error instead of an acknowledgement. */
   | { readonly code: 'refused'; readonly answer: Uint8Array }
-  /** The source has no more to read, or the sender was stopped. */
+  /** The source could no longer be read, or the sender was stopped. */
   | { readonly code: 'unreadable' };
 
 export interface RestoreUpload {
-  /** As the server told it. */
+  /** As returned by the server. */
   readonly deliverTo: string;
   readonly data: Blob;
-  /** Told the bytes that the server has. */
+  /** Called with the number of bytes that the server has received. */
   readonly acknowledged: (bytes: number) => void;
-  /** All has been sent and acknowledged: from here on it cannot be stopped. */
+  /** Called when all data has been sent and acknowledged. The restore can no longer be stopped. */
   readonly complete: () => void;
 }
 
-/** Where the data of a restore go, by the server's own form. */
+/**
+ * Prefix of the subject that the server provides for restore data.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L170
+ */
 const restorePrefix = '$JS.SNAPSHOT.RESTORE.';
-/** Bytes of a piece; servers take a megabyte unless told otherwise. */
+/**
+ * Chunk size in bytes. Servers accept one megabyte by default.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/const.go#L94
+ */
 const chunkSize = 128 * 1024;
-/** Pieces on their way at the same time. */
+/** Maximum chunks in flight. */
 const maxInFlight = 8;
-/** The server writes a piece to its disk before it acknowledges it (ms). It gives up after 5 s without any. */
+/**
+ * The server writes a chunk to disk before acknowledging it (ms). It gives up after 5 s without a chunk.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L4027
+ */
 const ackDeadline: DurationMs = 60_000;
-/** With all data there it restores for as long as it takes: as long as the nats tool waits (ms). */
+/**
+ * Once it has all data, the server takes as long as it needs to restore. We wait as long as the `nats` CLI does (ms).
+ */
 const endDeadline: DurationMs = 60 * 60_000;
 /**
- * The server's reply and its subscription to the data travel over different routes, so the first piece may find no responders.
- * It is then sent again after this pause (ms), for 3 of the 5 s that the server waits.
+ * The server's reply and its subscription to the data travel over different routes, so the first chunk may find no
+ * responders. It is then resent after this pause (ms), for 3 of the 5 s that the server waits.
  */
 const resendPause: DurationMs = 100;
 const maxResends = 30;
 
-/** Sends the data of a restore, and resolves with what the server says at the end. Stopped, it ends with `aborted`. */
+/** Sends the data of a restore and resolves with the server's final response, or with `aborted` if it is stopped. */
 export async function uploadRestoreData(
   transport: Transport,
   clock: Pick<Clock, 'after'>,
@@ -74,7 +85,7 @@ export async function uploadRestoreData(
     let number = 0;
     for (let at = 0; at < data.size; at += size) {
       const chunk = new Uint8Array(await data.slice(at, at + size).arrayBuffer());
-      // Nothing may overtake the first piece.
+      // Nothing may overtake the first chunk.
       await acks.room(number === 1 ? 1 : maxInFlight);
       if (acks.isOver) return await acks.over;
       number += 1;
@@ -87,7 +98,7 @@ export async function uploadRestoreData(
     acks.send(0, new Uint8Array(), endDeadline);
     return await acks.over;
   } catch {
-    // The file is gone from the disk, or may not be read any more.
+    // The file has been deleted or is no longer readable.
     return err({ code: 'unreadable' });
   } finally {
     acks.end(err({ code: 'aborted' }));
@@ -95,7 +106,7 @@ export async function uploadRestoreData(
   }
 }
 
-/** Acknowledgements of pieces by their number; 0 is that of the end. */
+/** Tracks chunk acknowledgements by chunk number. 0 is the end marker. */
 class RestoreAcks {
   readonly over: Promise<Result<Uint8Array, RestoreUploadFault>>;
   isOver = false;
@@ -138,7 +149,7 @@ class RestoreAcks {
     }
   }
 
-  /** Resolves when fewer than that many are on their way, or when it is over. */
+  /** Resolves when fewer than this many chunks are in flight, or when the transfer is over. */
   async room(fewer: number): Promise<void> {
     while (!this.isOver && this.#waiting.size >= fewer) {
       await new Promise<void>((resolve) => (this.#wake = resolve));

@@ -6,36 +6,48 @@ import { headersOf, nativeOf } from './account-client';
 import type { Subject } from './subject';
 import type { Reply, Transport, TransportError, Unsubscribe } from './transport';
 
-/** Why the data of a snapshot did not all come. */
+/** Why a snapshot was not received in full. */
 export type SnapshotFault =
   | TransportError
-  /** A piece is missing, or another one than was announced. */
+  /** A chunk is missing, or is not the one announced. */
   | { readonly code: 'gap' }
-  /** Nothing more came. */
+  /** No more data arrived. */
   | { readonly code: 'stalled' }
-  /** The server's word in place of the rest: from 2.10 on, with 408 or 500. */
+  /**
+   * The server sent an error status instead of the rest: 408 or 500, from 2.10 on.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L4334
+   */
   | { readonly code: 'ended'; readonly status: number; readonly text: string }
-  /** The receiver wants no more. */
+  /** The receiver stopped the transfer. */
   | { readonly code: 'unwanted' };
 
 export interface SnapshotRequest {
   /** `<prefix>.STREAM.SNAPSHOT.<stream>` */
   readonly subject: Subject;
   readonly body: (deliverTo: Subject) => string;
-  /** How long the first word may take: with a check of the stream before it (ms). */
+  /** Deadline for the first response, including any check of the stream before it (ms). */
   readonly firstResponseMs: DurationMs;
-  /** `false`: the answer is none, and no data are waited for. */
+  /** Returns false if the response is an error, in which case no data is awaited. */
   readonly begun: (answer: Reply) => boolean;
-  /** In order. Each is acknowledged when this returns, which is what keeps the server's pace. `false`: no more. */
+  /**
+   * Called with each chunk in order. The chunk is acknowledged on return, which paces the server. Returns false to
+   * stop.
+   */
   readonly chunk: (bytes: Uint8Array) => boolean;
 }
 
-/** A server waits no longer than 5 s for an acknowledgement (2 s in 2.10); a disk may be slow (ms). */
+/**
+ * A server waits at most 5 s for an acknowledgement (2 s in 2.10), but a disk may be slow (ms).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L4264
+ */
 const stallTimeout: DurationMs = 30_000;
-/** Where the pieces are acknowledged: `$JS.SNAPSHOT.ACK.<stream>.<id>.<bytes>.<number>`. */
+/**
+ * Chunks are acknowledged on `$JS.SNAPSHOT.ACK.<stream>.<id>.<bytes>.<number>`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L4354
+ */
 const ackPrefix = '$JS.SNAPSHOT.ACK.';
 
-/** Asks for a snapshot and receives it. Resolves with `null` where `begun` took the answer for none. */
+/** Requests and receives a snapshot. Resolves with `null` if `begun` rejected the response. */
 export async function receiveSnapshot(
   transport: Transport,
   clock: Pick<Clock, 'after'>,
@@ -47,13 +59,13 @@ export async function receiveSnapshot(
   const { link, native } = connected.value;
   const inbox = transport.inbox();
   const chunks = new SnapshotChunks(clock, request.chunk, signal);
-  // Before the request: the first piece may come before the answer.
+  // Subscribe before sending the request, because the first chunk may arrive before the response.
   const subscription = native.subscribe(inbox, {
     callback: (error, message) =>
       error ? chunks.end({ code: 'denied', operation: 'subscribe' }) : chunks.take(message),
   });
   const undo: readonly Unsubscribe[] = [
-    // The server ends when nobody listens any more.
+    // The server stops sending when there is no subscriber left.
     () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
     link.onDenied((denied) => denied.startsWith(ackPrefix) && chunks.end({ code: 'denied', operation: 'publish' })),
     transport.onState((state) => state !== 'live' && state !== 'stale' && chunks.end({ code: 'interrupted' })),
@@ -72,7 +84,7 @@ export async function receiveSnapshot(
   }
 }
 
-/** The pieces of one snapshot, in order. */
+/** Receives the chunks of one snapshot, in order. */
 class SnapshotChunks {
   readonly over: Promise<SnapshotFault | null>;
   #resolve: (fault: SnapshotFault | null) => void = () => undefined;
@@ -106,7 +118,7 @@ class SnapshotChunks {
       return;
     }
     this.#count += 1;
-    // The last piece alone has no reply.
+    // Only the last chunk has no reply subject.
     const isNext = reply === '' || reply.endsWith(`.${String(data.byteLength)}.${String(this.#count)}`);
     if (!isNext) this.end({ code: 'gap' });
     else if (!this.receive(data)) this.end({ code: 'unwanted' });

@@ -4,29 +4,29 @@ import { err, ok, type Result } from '../lib/result';
 import { nativeOf } from './account-client';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
-/** Why a bucket did not do what was asked. */
+/** Why a bucket operation failed. */
 export type StoreFault =
   | TransportError
-  /** The server's error, or that of the client library. */
+  /** An error from the server or the client library. */
   | { readonly code: 'refused'; readonly errorCode: number | null; readonly description: string };
 
-/** A bucket, and the prefix of the API under which its stream is found. */
+/** A bucket, and the API prefix under which its stream is found. */
 export interface BucketAddress {
   readonly api: string;
   readonly bucket: string;
 }
 
-/** Requests of the library (ms); its default is that of the connection, which is never. */
+/** Timeout of the library's requests (ms). Its default is the connection's timeout, which is effectively infinite. */
 const timeout: DurationMs = 5000;
 
-/** Where a change cannot be told from a question: what was sent and not answered is unknown. */
+/** The library does not distinguish writes from reads, but a write without a response has an unknown outcome. */
 export type Intent = 'read' | 'change';
 
 export function jetstream(native: NatsConnection, api: string): JetStreamClient {
   return native.jetstream({ apiPrefix: api, timeout, checkAPI: false });
 }
 
-/** Runs while the connection lasts, and tells every error of the library by its kind. */
+/** Runs an operation for as long as the connection lasts, and maps every library error to a fault. */
 export async function runStoreOperation<T>(
   transport: Transport,
   intent: Intent,
@@ -35,12 +35,12 @@ export async function runStoreOperation<T>(
   const connected = nativeOf(transport);
   if (!connected.ok) return connected;
   const { link, native } = connected.value;
-  // Else the link would keep everything that was ever read over it.
+  // Without unsubscribing, the connection would retain everything ever read over it.
   let forget: Unsubscribe = () => undefined;
   const ended = new Promise<'ended'>((resolve) => (forget = link.onEnd(() => resolve('ended'))));
   try {
     const work = run(native);
-    // It may fail after the end of the connection, when nobody waits for it any more.
+    // The work may reject after the connection has ended, when nothing awaits it any more.
     work.catch(() => undefined);
     const result = await Promise.race([work.then((value) => ({ value })), ended]);
     return result === 'ended' ? err(cutOff(intent)) : ok(result.value);

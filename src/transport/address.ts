@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem } from './transport';
 
-/** Where this code runs, as far as it limits what may be dialled. */
+/** The parts of the runtime environment that restrict which URLs may be dialled. */
 export interface DialEnvironment {
   /** Protocol of the page or worker, such as `https:`; `null` outside a browser. */
   readonly protocol: string | null;
@@ -11,7 +11,7 @@ export function dialEnvironment(): DialEnvironment {
   return { protocol: typeof location === 'undefined' ? null : location.protocol };
 }
 
-/** Checks a URL before it is dialled; returns it in its normal form. Credentials never belong in one. */
+/** Validates and normalises a URL before it is dialled. Credentials never belong in a URL. */
 export function checkUrl(text: string, { protocol }: DialEnvironment): Result<string, LinkProblem> {
   const url = parseUrl(text.trim());
   if (!url || (url.protocol !== 'ws:' && url.protocol !== 'wss:') || url.hostname === '') {
@@ -23,14 +23,14 @@ export function checkUrl(text: string, { protocol }: DialEnvironment): Result<st
   if (url.search !== '' || url.hash !== '') {
     return err({ code: 'invalidUrl', url: withoutSecrets(text), detail: 'a query or fragment in the URL' });
   }
-  // Browsers let a secure page reach an insecure socket on its own machine only.
+  // Browsers only let a secure page open an insecure socket to the local machine.
   if (protocol === 'https:' && url.protocol === 'ws:' && !isLoopback(url.hostname)) {
     return err({ code: 'mixedContent', url: url.href, detail: null });
   }
   return ok(url.href);
 }
 
-/** `null` for what is no URL. `URL.parse` would do it, but the oldest browsers and Node that are supported lack it. */
+/** `null` for an invalid URL. `URL.parse` does the same, but the oldest supported browsers and Node lack it. */
 export function parseUrl(text: string): URL | null {
   return URL.canParse(text) ? new URL(text) : null;
 }
@@ -39,7 +39,7 @@ function isLoopback(host: string): boolean {
   return host === 'localhost' || host.endsWith('.localhost') || host === '[::1]' || /^127(\.\d+){3}$/.test(host);
 }
 
-/** What may be shown of a URL that was refused: a login or a token may stand in any of these parts. */
+/** Makes a rejected URL safe to show. Any of the removed parts may contain credentials or a token. */
 function withoutSecrets(text: string): string {
   return text
     .trim()

@@ -9,8 +9,9 @@ import { isToken } from './subject';
 import type { ConnectOptions, LinkProblem, Transport } from './transport';
 
 /**
- * Connects to the first URL that answers and logs in; after that the transport reconnects by itself, for ever. Each URL
- * is tried once: what fails here is for the operator to see. The client library is loaded by the first call.
+ * Connects to the first URL that responds and authenticates. After that, the transport reconnects by itself
+ * indefinitely. Each URL is tried once, so that the operator sees an initial failure. The first call loads the client
+ * library.
  */
 export async function connectTransport(
   options: ConnectOptions,

@@ -2,10 +2,10 @@ import type { LocalMs } from '../domain/base/time';
 import type { PreparedCredentials } from './credentials';
 import type { LinkProblem, LinkProblemCode } from './transport';
 
-/** How a dial or a link ended, as far as anybody said. */
+/** Everything known about how a dial or a link ended. */
 export interface LinkEnding {
   readonly url: string;
-  /** Code and text of the client library's error, the text being the server's in most cases. */
+  /** Code and text of the client library's error. The text usually comes from the server. */
   readonly error: { readonly code: string; readonly text: string } | null;
   /** From the close event of the socket. */
   readonly reason: string;
@@ -14,7 +14,10 @@ export interface LinkEnding {
   readonly blockedByPolicy: boolean;
 }
 
-/** Names the problem. Browsers tell nothing of why a socket failed: a wrong port, a refused origin and TLS look alike. */
+/**
+ * Classifies the problem. Browsers do not reveal why a socket failed: a wrong port, a rejected origin and a TLS error
+ * look alike.
+ */
 export function classifyProblem(ending: LinkEnding, credentials: PreparedCredentials, now: LocalMs): LinkProblem {
   const errorText = ending.error?.text ?? '';
   const text = sanitize(errorText === '' ? ending.reason : errorText, credentials.secrets);
@@ -33,12 +36,12 @@ function codeOf(ending: LinkEnding, message: string): LinkProblemCode {
   return ending.timedOut ? 'noReply' : 'unknown';
 }
 
-/** Problems that trying again does not cure. */
+/** Problems that retrying does not fix. */
 export function isAuthProblem(problem: LinkProblem): boolean {
   return problem.code === 'wrongPassword' || problem.code === 'expiredCredentials' || problem.code === 'badCredentials';
 }
 
-/** Text of others, fit to be shown: without anything secret, control characters and length. */
+/** Makes external text safe to show: removes secrets and control characters, and truncates it. */
 export function sanitize(text: string, secrets: readonly string[]): string {
   const known = secrets.filter((secret) => secret !== '').sort((a, b) => b.length - a.length);
   const hidden = known.reduce((rest, secret) => rest.replaceAll(secret, '***'), text);

@@ -5,16 +5,19 @@ import { userClaims, userKeys } from '../domain/session/access/user-keys';
 import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem } from './transport';
 
-/** A login that was found well-formed. */
+/** Credentials that were found to be well-formed. */
 export interface PreparedCredentials {
   readonly authenticator: Nats.Authenticator | null;
-  /** When its JWT ends, by its own words. */
+  /** When the JWT expires, according to its own claims. */
   readonly expires: LocalMs | null;
-  /** All that must not appear in any text. */
+  /** Strings that must not appear in any text. */
   readonly secrets: readonly string[];
 }
 
-/** Prepares a login and tries it on a made-up challenge, since the client library takes a malformed one for silence. */
+/**
+ * Prepares credentials and tests them on a dummy challenge, because the client library treats malformed ones as a
+ * server that is not responding.
+ */
 export function prepareCredentials(nats: typeof Nats, data: Credentials): Result<PreparedCredentials, LinkProblem> {
   try {
     const authenticator = authenticatorOf(nats, data);
@@ -22,7 +25,7 @@ export function prepareCredentials(nats: typeof Nats, data: Credentials): Result
     const jwt = jwtOf(data);
     return ok({ authenticator, expires: jwt === null ? null : expiryOf(jwt), secrets: secretsOf(data) });
   } catch {
-    // What was thrown may quote the seed.
+    // The thrown error may quote the seed.
     return err({ code: 'badCredentials', url: null, detail: null });
   }
 }
@@ -53,7 +56,7 @@ function jwtOf(data: Credentials): string | null {
   return data.kind === 'creds' ? userKeys(data.text).jwt : null;
 }
 
-/** Throws for what is no JWT. */
+/** Throws if the text is not a JWT. */
 function expiryOf(jwt: string): LocalMs | null {
   const claims = userClaims(jwt);
   if (claims === null) throw new Error('not a JWT');

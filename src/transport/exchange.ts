@@ -7,18 +7,20 @@ import type { Subject } from './subject';
 import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
 import { unpack } from './unpack';
 
-/** What one exchange needs of its surroundings. */
+/** What one exchange needs from its environment. */
 export interface ExchangeContext {
   readonly link: ServerLink;
   readonly inbox: Subject;
   readonly states: StateHolder;
   readonly clock: Clock;
   readonly maxReplyBytes: number;
-  /** Told of every payload, in bytes as it came. */
+  /** Called with the size of every payload, in bytes as received. */
   readonly received: (bytes: number) => void;
 }
 
-/** Sends one request and collects what comes to an inbox of its own, so that late replies never enter another round. */
+/**
+ * Sends one request and collects the replies on an inbox of its own, so that late replies never enter another round.
+ */
 export function exchange(
   context: ExchangeContext,
   subject: Subject,
@@ -37,7 +39,7 @@ class Exchange {
   #complete = false;
   #over = false;
   #cancelQuiet: () => void = () => undefined;
-  /** Replies are unpacked one after the other, so that they stay in order and cost one buffer at a time. */
+  /** Replies are decompressed one at a time, which keeps them in order and needs only one buffer. */
   #unpacking: Promise<void> = Promise.resolve();
 
   constructor(
@@ -63,7 +65,7 @@ class Exchange {
       link.onDenied((denied) => denied === subject && this.#fail({ code: 'denied', operation: 'publish' })),
       states.onChange((state) => {
         this.#interrupted = true;
-        // After the end of its link no reply can come any more.
+        // No reply can arrive after the link has ended.
         if (state === 'closed') this.#fail({ code: 'closed' });
         else if (state !== 'live' && state !== 'stale') this.#finish();
       }),
@@ -77,7 +79,7 @@ class Exchange {
     link.publish({ subject, body, reply: inbox, gzip });
   }
 
-  /** Timers run before sockets are read: what has come while this program was busy is taken in first. */
+  /** Timers run before sockets are read, so yield once to take in what arrived while the program was busy. */
   #finishAfter(delay: DurationMs): () => void {
     const { clock } = this.context;
     let cancel = clock.after(delay, () => {
@@ -136,12 +138,12 @@ class Exchange {
     this.#finish();
   }
 
-  /** Takes in nothing more; what has come already still counts. */
+  /** Stops accepting replies. Those already received still count. */
   #finish(): void {
     if (this.#over) return;
     this.#end();
     const conclude = () => this.resolve(this.#conclusion());
-    // Completed by the reply that is being unpacked: nothing to wait for.
+    // Completed by the reply that is being decompressed, so there is nothing to wait for.
     if (this.#complete) conclude();
     else void this.#unpacking.then(conclude);
   }

@@ -2,11 +2,11 @@ import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import type { ServerLink } from './link';
 
-/** A PING without an answer for that long (ms) makes a link stale. */
+/** A link becomes stale when a PING gets no response for this long (ms). */
 const staleAfter: DurationMs = 2000;
-/** A stale link that stays without an answer for that long (ms) is given up. */
+/** A stale link is dropped after this much longer without a response (ms). */
 const givenUpAfter: DurationMs = 3000;
-/** PONGs queue behind large replies: as long as bytes come in, a link is not silent, but no longer than that (ms). */
+/** PONGs queue behind large replies, so incoming bytes count as a sign of life, but for at most this long (ms). */
 const maxPongDelay: DurationMs = 60_000;
 
 export interface HeartbeatHandler {
@@ -15,7 +15,7 @@ export interface HeartbeatHandler {
   givenUp(): void;
 }
 
-/** Finds out whether the server of one link still answers. Half-open links look fine to everybody else for minutes. */
+/** Checks whether a link's server still responds. Otherwise a half-open link looks healthy for minutes. */
 export class Heartbeat {
   #probe: Promise<DurationMs | null> | null = null;
   #cancel: () => void = () => undefined;
@@ -35,7 +35,7 @@ export class Heartbeat {
     this.#cancel();
   }
 
-  /** Round trip time, or `null` once the link is given up. One PING at a time: who asks meanwhile shares it. */
+  /** Round-trip time, or `null` once the link is dropped. Concurrent callers share one PING. */
   probe(): Promise<DurationMs | null> {
     this.#cancel();
     this.#probe ??= this.#ping().finally(() => {
@@ -58,7 +58,7 @@ export class Heartbeat {
         cancel();
         resolve(result);
       };
-      /** Asks again after `delay` whether anything came since; `then` is for when nothing did. */
+      /** Checks after `delay` whether anything has arrived, and calls `then` if not. */
       const watch = (delay: DurationMs, then: () => void) => {
         const receivedBefore = link.receivedCount();
         cancel = clock.after(delay, () => {

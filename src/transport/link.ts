@@ -4,24 +4,24 @@ import type { Result } from '../lib/result';
 import type { Subject } from './subject';
 import type { ConnectedServer, LinkProblem, Unsubscribe } from './transport';
 
-/** One socket with one server, logged in. It ends once and never comes back: reconnecting is not its business. */
+/** One authenticated socket to one server. It ends once and never reconnects. */
 export interface ServerLink {
   readonly server: ConnectedServer;
-  /** Bytes of the largest message that the server takes. */
+  /** The largest message that the server accepts, in bytes. */
   readonly maxPayload: number;
-  /** The client library's own connection, for what an account's client does: `account-client`. */
+  /** The client library's own connection, for the client operations in `account-client`. */
   readonly native: NatsConnection | null;
   publish(message: Outgoing): void;
   subscribe(subject: Subject, handler: LinkHandler): Unsubscribe;
-  /** Resolves with the answer to a PING; rejects when the link ends first. */
+  /** Resolves when a PING is answered. Rejects if the link ends first. */
   ping(): Promise<void>;
-  /** Number of socket messages so far: grows while the server sends anything, even half a reply. */
+  /** Number of socket messages so far. Grows whenever the server sends anything, even part of a reply. */
   receivedCount(): number;
-  /** Calls back when a publish was refused, with its subject. */
+  /** Calls `listener` with the subject of each denied publish. */
   onDenied(listener: (subject: string) => void): Unsubscribe;
-  /** Calls back once, at the end; `null` for an end without a stated reason. At once if it has ended. */
+  /** Calls `listener` once when the link ends, or immediately if it already has. `null`: no reason was given. */
   onEnd(listener: (problem: LinkProblem | null) => void): Unsubscribe;
-  /** Ends it without waiting for anybody. */
+  /** Ends the link without waiting for the server. */
   drop(): void;
 }
 
@@ -34,7 +34,7 @@ export interface Outgoing {
 
 export interface LinkHandler {
   readonly message: (message: LinkMessage) => void;
-  /** The server refuses the subscription. */
+  /** The server denied the subscription. */
   readonly denied: () => void;
 }
 
@@ -45,11 +45,11 @@ export interface LinkMessage {
   /** Both as in `Reply`. */
   readonly status?: number;
   readonly added?: ReadonlyMap<string, string>;
-  /** The server's word that nobody listens there, instead of a reply. */
+  /** The server's "no responders" status instead of a reply. */
   readonly noResponders: boolean;
 }
 
-/** Opens a socket and logs in. Gives up by itself after `timeoutMs`, or with the signal. */
+/** Opens a socket and authenticates. Gives up after `timeoutMs`, or when the signal aborts. */
 export type Dial = (
   url: string,
   options: { readonly timeoutMs: DurationMs; readonly signal: AbortSignal },

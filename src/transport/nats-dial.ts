@@ -9,20 +9,20 @@ import { watchPolicy } from './policy-watch';
 import type { Subject } from './subject';
 import type { LinkProblem, Unsubscribe } from './transport';
 
-/** In place of the client library's own PINGs, which end the link without a word before: the session sends them. */
+/** Disables the client library's own PINGs, which end the link without warning. The heartbeat sends them instead. */
 const never = 24 * 3_600_000;
 
 export interface DialContext {
   readonly nats: typeof Nats;
   readonly login: PreparedCredentials;
   readonly clock: Clock;
-  /** Where the client library lets replies come in; `_INBOX` when `null`. */
+  /** Prefix of the client library's reply inboxes. `null`: `_INBOX`. */
   readonly inboxPrefix: string | null;
 }
 
 /**
- * Dials with nats.ws, which is told of one URL and never to reconnect: then it keeps no list of servers, hears no gossip
- * and resends nothing. The socket is opened here, since the library neither closes one that it gave up nor tells why.
+ * Dials with nats.ws, configured with one URL and no reconnects, so it keeps no server list, ignores gossip and resends
+ * nothing. The socket is opened here, because the library neither closes one that it abandoned nor reports why.
  */
 export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial {
   return async (url, { timeoutMs, signal }) => {
@@ -56,7 +56,7 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
         ),
       );
     }
-    // The event that tells of a policy, and the close event with its reason, may come just after the failure.
+    // The CSP violation event, and the close event with its reason, may arrive just after the failure.
     const late = typeof outcome === 'string' ? null : await Promise.race([connecting, pause(clock)]);
     await pause(clock);
     const failure = typeof outcome === 'object' && 'error' in outcome ? outcome : late;
@@ -103,17 +103,17 @@ function pause(clock: Clock): Promise<null> {
 function describe(error: unknown): NonNullable<LinkEnding['error']> {
   if (!(error instanceof Error)) return { code: '', text: '' };
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
-  // What the library makes of an event without a message.
+  // The library turns an event without a message into the text "undefined".
   return { code, text: error.message === 'undefined' ? '' : error.message };
 }
 
-/** A socket of which the library knows nothing but its messages. */
+/** A socket that we own. The library sees only its messages. */
 class DialledSocket {
   readonly closed: Promise<{ readonly closed: true }>;
   reason = '';
   opened = false;
   messages = 0;
-  /** Of the `-ERR` that came last, if nothing came after it. */
+  /** Text of the last message, if it was an `-ERR`. */
   #lastError = '';
   #socket: WebSocket | null = null;
   #resolve: () => void = () => undefined;
@@ -131,7 +131,8 @@ class DialledSocket {
       this.#lastError = errorIn(event.data);
     });
     socket.addEventListener('close', (event) => {
-      // A server that hangs up on what it has not read cuts the line (RST): its -ERR arrives, its reason often not.
+      // A server that closes with unread input resets the connection (RST). Its -ERR arrives, but the close reason
+      // often does not.
       this.reason = event.reason === '' ? this.#lastError : event.reason;
       this.#resolve();
     });
@@ -145,7 +146,7 @@ class DialledSocket {
   }
 }
 
-/** The text of an `-ERR`, quotes included; servers send each in a message of its own. */
+/** The text of an `-ERR`, including quotes. Servers send each one as a separate message. */
 function errorIn(data: unknown): string {
   if (!(data instanceof ArrayBuffer) || data.byteLength < 5 || data.byteLength > 512) return '';
   const text = new TextDecoder().decode(data);
@@ -153,7 +154,7 @@ function errorIn(data: unknown): string {
 }
 
 /**
- * What a server takes over a WebSocket where it sets no limit, or none is told: that of the default.
+ * The default payload limit. It applies over WebSocket when the server sets or reports no limit.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/websocket.go#L262-L266
  */
 const defaultPayload = 1_048_576;
@@ -188,7 +189,7 @@ class NatsLink implements ServerLink {
     void socket.closed.then(() => this.#end(null));
   }
 
-  /** nats.ws 1.30.3 sends nothing at all where "no limit" (-1) is told, which each INFO may do again. */
+  /** nats.ws 1.30.3 sends nothing at all if the server reports "no limit" (-1), which any INFO may do again. */
   get native(): NatsConnection {
     const { info } = this.#native;
     if (info !== undefined && info.max_payload < 0) info.max_payload = defaultPayload;
@@ -238,14 +239,14 @@ class NatsLink implements ServerLink {
     const ending = { url, error, reason, opened: true, timedOut: false, blockedByPolicy: false };
     this.#ended = { problem: hasReason ? this.name(ending) : null };
     this.socket.end();
-    // Rejects when the library has closed by itself already.
+    // Rejects if the library has already closed by itself.
     this.native.close().catch(() => undefined);
     this.#endListeners.forEach((listener) => listener(this.#ended?.problem ?? null));
     this.#endListeners.clear();
     this.#denied.clear();
   }
 
-  /** The library tells of refused publishes here only. Its iterator never ends, not even with the connection. */
+  /** The library reports denied publishes only here. Its iterator never ends, even when the connection does. */
   async #watchStatus(): Promise<void> {
     for await (const { permissionContext } of this.native.status()) {
       if (permissionContext?.operation !== 'publish') continue;
@@ -268,7 +269,10 @@ function read(message: Msg): LinkMessage {
   return { subject, payload, headers, noResponders, added, ...(found.code === 0 ? {} : { status: found.code }) };
 }
 
-/** The library throws at headers that it would not send itself, which a stored message may have: its reader would end. */
+/**
+ * A stored message may have headers that the library would not send itself. It throws on those, which would end its
+ * reader.
+ */
 function headersOf(message: Msg): MsgHdrs | undefined {
   try {
     return message.headers;

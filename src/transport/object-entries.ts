@@ -5,21 +5,21 @@ import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } fro
 import type { Transport } from './transport';
 
 /*
- * The entries of an object store, read without the client library's own reader: that one ends its whole connection at an entry
- * that is no JSON, and removes the pieces of every object with one whose entry names a wildcard.
+ * Reads and writes object store entries directly, because the client library's own code does not validate them: a
+ * malformed entry could close its connection or make it purge the wrong chunks.
  */
 
-/** What a store holds of an object, as it is stored. */
+/** An object's entry, as stored. */
 export interface StoredEntry {
-  /** The last part of its subject. */
+  /** The last token of its subject. */
   readonly entry: string;
-  /** Of any client of the account. */
+  /** Untrusted: any client of the account may have written it. */
   readonly body: Uint8Array;
 }
 
 const streamOf = (bucket: string) => `OBJ_${bucket}`;
 
-/** Tells the entries of a store, the newest of each object, until all are told or `take` has enough. */
+/** Calls `take` with the latest entry of each object, until there are no more or it returns false. */
 export function listEntries(
   transport: Transport,
   { api, bucket }: BucketAddress,
@@ -30,7 +30,8 @@ export function listEntries(
     const all = entrySubject(bucket, '>');
     if ((await newest(client, bucket, all)) === null) return null;
     const options = consumerOpts().bindStream(streamOf(bucket)).orderedConsumer().deliverLastPerSubject();
-    // As the library's own buckets read: one that pulls stands still when its first request comes before its consumer.
+    // Uses a push consumer, like the library's own buckets. A pull consumer stalls if its first request arrives before
+    // it exists.
     // oxlint-disable-next-line typescript/no-deprecated
     const reading = await client.subscribe(all, options);
     const messages = reading[Symbol.asyncIterator]();
@@ -49,7 +50,7 @@ export function listEntries(
   });
 }
 
-/** One entry; `null`: the store has none there. */
+/** Reads one entry. `null`: it does not exist. */
 export function readEntry(
   transport: Transport,
   { api, bucket }: BucketAddress,
@@ -60,7 +61,7 @@ export function readEntry(
   );
 }
 
-/** Puts an entry in the place of another one, and removes the pieces on one subject. */
+/** Replaces an entry, and purges the chunks on one subject. */
 export function replaceEntry(
   transport: Transport,
   { api, bucket }: BucketAddress,
@@ -78,7 +79,10 @@ export function replaceEntry(
   });
 }
 
-/** No message of that subject. */
+/**
+ * Error code for no message on the subject.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L820
+ */
 const nothingFound = 10037;
 
 async function newest(client: JetStreamClient, bucket: string, subject: string): Promise<Uint8Array | null> {

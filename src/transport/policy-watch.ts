@@ -1,12 +1,12 @@
 import { parseUrl } from './address';
 
-/** Hears of connections that the content security policy of this page or worker forbids. */
+/** Detects connections blocked by the Content Security Policy of this page or worker. */
 export interface PolicyWatch {
   readonly blocked: boolean;
   stop(): void;
 }
 
-/** A blocked socket fails like an unreachable one; only this event tells them apart. */
+/** A blocked socket fails like an unreachable one. Only this event tells them apart. */
 export function watchPolicy(url: string, target: EventTarget = globalThis): PolicyWatch {
   const { host } = new URL(url);
   let blocked = false;
@@ -14,7 +14,7 @@ export function watchPolicy(url: string, target: EventTarget = globalThis): Poli
     const uri = 'blockedURI' in event && typeof event.blockedURI === 'string' ? event.blockedURI : '';
     if (parseUrl(uri)?.host === host) blocked = true;
   };
-  // Node's global has no events.
+  // Node's global object is not an event target.
   if ('addEventListener' in target) target.addEventListener('securitypolicyviolation', listener);
   return {
     get blocked() {

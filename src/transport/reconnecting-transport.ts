@@ -25,12 +25,12 @@ import type {
 export interface ReconnectingTransportOptions {
   readonly keeper: Reconnector;
   readonly clock: Clock;
-  /** Tokens of the inboxes' prefix. */
+  /** Tokens of the inbox prefix. */
   readonly inboxPrefix: readonly string[];
   readonly maxReplyBytes: number;
 }
 
-/** {@link Transport} over whatever link the keeper has. */
+/** Implements {@link Transport} over the reconnector's current link. */
 export class ReconnectingTransport implements Transport {
   readonly #keeper: Reconnector;
   readonly #options: ReconnectingTransportOptions;
@@ -80,7 +80,7 @@ export class ReconnectingTransport implements Transport {
     const inbox = this.inbox();
     const received = (size: number) => void (this.#bytesIn += size);
     const result = await exchange({ link, inbox, states, clock, maxReplyBytes, received }, subject, bytes, options);
-    // Silence is either the cluster's or the link's: find out which.
+    // A timeout is caused by either the cluster or the link. Probe to find out which.
     if (!result.ok && result.error.code === 'timeout') void this.#keeper.probe();
     return result;
   }
@@ -154,7 +154,7 @@ interface Subscription {
   detach: Unsubscribe;
 }
 
-/** Whether a change that ended so is sure to have reached nobody. */
+/** Whether a change that failed with this error definitely reached no server. */
 function neverArrived(error: TransportError): boolean {
   switch (error.code) {
     case 'notConnected':
@@ -174,7 +174,7 @@ function neverArrived(error: TransportError): boolean {
   }
 }
 
-/** A bug of a handler is reported, and must not stop the reader of the socket. */
+/** Reports a handler's bug without stopping the socket reader. */
 function shielded(run: () => void): void {
   try {
     run();

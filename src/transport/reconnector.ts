@@ -7,11 +7,13 @@ import type { Dial, ServerLink } from './link';
 import { StateHolder } from './state';
 import type { LinkProblem } from './transport';
 
-/** Wait before the next URL of the list (ms), and before the list is tried again; each is varied by half. */
+/** Delay before the next URL, and before retrying the whole list (ms). Each has ±50% jitter. */
 const nextUrlAfter: DurationMs = 100;
 const firstPause: DurationMs = 500;
 const longestPause: DurationMs = 10_000;
-/** Failed logins in a row after which the login is refused for good: one may be a server that is being reloaded. */
+/**
+ * Consecutive authentication failures before giving up for good. A single one may come from a server that is reloading.
+ */
 const maxAuthFailures = 2;
 
 export interface ReconnectorOptions {
@@ -22,7 +24,10 @@ export interface ReconnectorOptions {
   readonly pingIntervalMs: DurationMs;
 }
 
-/** Keeps one link up for ever: dials the URLs in turn, finds out when a link is dead, and stops only when the login is refused. */
+/**
+ * Keeps one link up indefinitely: dials the URLs in turn, detects a dead link, and stops only if the credentials are
+ * rejected.
+ */
 export class Reconnector {
   readonly states = new StateHolder();
   #link: ServerLink | null = null;
@@ -49,12 +54,12 @@ export class Reconnector {
     return this.#attemptAt === null ? null : Math.max(0, this.#attemptAt - this.options.clock.now());
   }
 
-  /** Calls back with every new link, before anybody may use it. */
+  /** Calls `listener` with every new link, before anything else can use it. */
   onLink(listener: (link: ServerLink) => void): void {
     this.#linkListeners.add(listener);
   }
 
-  /** Tries each URL once. The problem of the login, if there is one, says more than that of an unreachable server. */
+  /** Tries each URL once. An authentication problem takes precedence over an unreachable server. */
   async open(): Promise<Result<null, LinkProblem>> {
     let worst: LinkProblem = { code: 'unknown', url: null, detail: null };
     for (const [index] of this.options.urls.entries()) {
@@ -68,7 +73,7 @@ export class Reconnector {
     return err(worst);
   }
 
-  /** Asks the server for a sign of life, now. */
+  /** Pings the server now. */
   probe(): Promise<DurationMs | null> {
     return this.#heartbeat?.probe() ?? Promise.resolve(null);
   }
@@ -87,7 +92,7 @@ export class Reconnector {
     this.#link = null;
   }
 
-  /** Dials the next URL; `null` when it answered. */
+  /** Dials the next URL. `null`: connected. */
   async #attempt(): Promise<LinkProblem | null> {
     const { urls, dial, dialTimeoutMs } = this.options;
     const url = urls[this.#nextUrl % urls.length] ?? '';
@@ -144,7 +149,7 @@ export class Reconnector {
       const problem = await this.#attempt();
       if (problem === null || this.#isClosed()) return;
       if (this.#refusals < maxAuthFailures) continue;
-      // An expired login is told once, and after that it is only a wrong one.
+      // Servers report expired credentials only once, and after that merely as invalid.
       this.#problem = cause && isAuthProblem(cause) ? cause : problem;
       this.states.set('refused');
       return;
@@ -155,7 +160,7 @@ export class Reconnector {
     return this.#abort.signal.aborted;
   }
 
-  /** `round`: how often all URLs have failed, 0 while there is another one to try. */
+  /** `round`: how many times all URLs have failed, or 0 while there is another one to try. */
   #pause(round: number): Promise<void> {
     const { clock } = this.options;
     const base = round === 0 ? nextUrlAfter : Math.min(longestPause, firstPause * 2 ** (round - 1));

@@ -2,13 +2,13 @@ import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import type { TransportError } from './transport';
 
-/** How long each try waits (ms). */
+/** Deadline of each attempt (ms). */
 const first: DurationMs = 1000;
 const second: DurationMs = 3000;
 
 /**
- * A question whose answer counts for a whole session, such as who we are: asked once more, and waited for longer, where no reply
- * came in time.
+ * For requests whose response holds for a whole session, such as our identity. Retries once after a timeout, with a
+ * longer deadline.
  */
 export async function retryOnTimeout<Answer>(
   ask: (deadlineMs: DurationMs) => Promise<Result<Answer, TransportError>>,

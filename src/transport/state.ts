@@ -1,7 +1,7 @@
 import type { ConnectionState } from '../domain/replies/observation';
 import type { Unsubscribe } from './transport';
 
-/** The state of the connection and who wants to know of its changes. */
+/** The connection state and its listeners. */
 export class StateHolder {
   #state: ConnectionState = 'connecting';
   readonly #listeners = new Set<(state: ConnectionState) => void>();
@@ -10,7 +10,7 @@ export class StateHolder {
     return this.#state;
   }
 
-  /** `closed` is for ever. */
+  /** `closed` is final. */
   set(state: ConnectionState): void {
     if (state === this.#state || this.#state === 'closed') return;
     this.#state = state;

@@ -3,30 +3,36 @@ import type { Brand } from '../lib/brand';
 
 export { isToken };
 
-/** A subject that is safe to send: built from checked tokens by {@link subject} only. */
+/** A subject that is safe to send. Only {@link subject} builds one, from validated tokens. */
 export type Subject = Brand<string, 'Subject'>;
 
-/** A wildcard, asked for by name so that no text from outside ever becomes one. */
+/** A wildcard. It is an object so that external text can never become one. */
 export interface Wildcard {
   readonly wildcard: '*' | '>';
 }
 
 /** Matches exactly one token. */
 export const anyToken: Wildcard = { wildcard: '*' };
-/** Matches all the tokens that follow; valid at the end only. */
+/** Matches all remaining tokens. Only valid at the end. */
 export const anyTail: Wildcard = { wildcard: '>' };
 
-/** A subject could not be built: the text is no token of one. A token of a cluster's reply must not get that far unchecked. */
+/**
+ * Thrown when a text is not a valid subject token. Tokens from a cluster's replies must be validated before they get
+ * this far.
+ */
 export class SubjectError extends Error {
   override readonly name = 'SubjectError';
 }
 
-/** Bytes of a subject. Servers take 4 KiB per control line, so that a longer one would end the connection. */
+/**
+ * Maximum subject length in bytes. Servers accept 4 KiB per control line, and close the connection on longer ones.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/const.go#L90
+ */
 const maxLength = 2048;
 
 /**
- * Builds a subject, one argument per token. The client library checks no subject for line ends, so that a token with one
- * would send a protocol line of its own: nothing may publish or subscribe but through here.
+ * Builds a subject from one argument per token, and validates each. The client library does not check subjects for line
+ * breaks, so every publish and subscribe must go through here.
  */
 export function subject(...parts: readonly (string | Wildcard)[]): Subject {
   if (parts.length === 0) throw new SubjectError('a subject has at least one token');
@@ -35,7 +41,9 @@ export function subject(...parts: readonly (string | Wildcard)[]): Subject {
   return text as Subject;
 }
 
-/** The checked tokens of a dotted text: for fixed subjects and for prefixes set up by the operator. No wildcards. */
+/**
+ * Splits a dotted text into validated tokens, without wildcards. For fixed subjects and operator-configured prefixes.
+ */
 export function tokens(text: string): readonly string[] {
   return text.split('.').map((part) => token(part, false));
 }

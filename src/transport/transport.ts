@@ -5,42 +5,42 @@ import type { Result } from '../lib/result';
 import type { ServerLink } from './link';
 import type { Subject } from './subject';
 
-/** One connection to the cluster, over whichever of its URLs answers. Survives the loss of sockets and of servers. */
+/** One connection to the cluster, over whichever of its URLs responds. Survives the loss of sockets and servers. */
 export interface Transport {
-  /** Only `live` means that the server answers; an open socket alone is not enough. */
+  /** Only `live` means that the server responds. An open socket is not enough. */
   readonly state: ConnectionState;
-  /** The server of the present socket, from its INFO; `null` while there is none. */
+  /** The current socket's server, from its INFO. `null` while there is no socket. */
   readonly server: ConnectedServer | null;
-  /** The present socket, for `account-client` alone; `null` while there is none. */
+  /** The current socket, only for `account-client`. `null` while there is none. */
   readonly link: ServerLink | null;
-  /** Why the link is `refused` or `reconnecting`; `null` while it is fine. */
+  /** Why the state is `refused` or `reconnecting`. `null` while the connection is healthy. */
   readonly problem: LinkProblem | null;
-  /** Time until the next attempt to dial; `null` while none is planned. */
+  /** Time until the next dial attempt. `null` while none is scheduled. */
   readonly nextAttemptIn: DurationMs | null;
-  /** Calls back on each change of `state`, after it. Returns the way to stop that. */
+  /** Calls `listener` after each change of `state`. Returns an unsubscribe function. */
   onState(listener: (state: ConnectionState) => void): Unsubscribe;
   /**
-   * Asks all that listen on a subject and collects their replies until `expect` is met or `deadlineMs` has passed.
-   * Fewer replies than expected is a value, none at all an error.
+   * Sends a request to all subscribers of a subject and collects replies until `expect` is met or `deadlineMs` has
+   * passed. Fewer replies than expected is a success; none at all is an error.
    */
   gather(subject: Subject, body: string, options: GatherOptions): Promise<Result<Gathered, TransportError>>;
-  /** Asks for one reply. For reads only: see {@link Transport.change}. */
+  /** Requests one reply. For reads only: see {@link Transport.change}. */
   request(subject: Subject, body: string, options: RequestOptions): Promise<Result<Reply, TransportError>>;
   /**
-   * Sends a request that changes something. Refused with `notLive` unless the link is live, sent once and never again.
-   * `outcomeUnknown` means that it was sent and that nothing is known of what became of it. The last reply, where `expect`
-   * asks for more than one.
+   * Sends a request that changes something, once and without retries. Fails with `notLive` unless the connection is
+   * live. `outcomeUnknown` means that it was sent but its result is unknown. Returns the last reply if `expect` asks
+   * for several.
    */
   change(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>>;
-  /** Listens until unsubscribed, through every reconnect. */
+  /** Subscribes until unsubscribed, across reconnects. */
   subscribe(subject: Subject, handler: SubscriptionHandler): Unsubscribe;
-  /** A new subject that replies may come to. */
+  /** Creates a new reply subject. */
   inbox(): Subject;
-  /** Drops the present socket and tries the next URL at once: for a server that answers PING and nothing else. */
+  /** Drops the current socket and tries the next URL immediately. For a server that responds only to PING. */
   redial(): void;
-  /** Time that the server takes to answer a PING, or why it does not. */
+  /** The round-trip time of a PING, or why there was no response. */
   rtt(): Promise<Result<DurationMs, TransportError>>;
-  /** Ends everything; pending requests end with `closed`. */
+  /** Closes the transport. Pending requests fail with `closed`. */
   close(): void;
   traffic(): Traffic;
 }
@@ -53,27 +53,33 @@ export interface ConnectedServer {
   readonly name: string;
   readonly id: string;
   readonly version: string;
-  /** The number (`cid`) of this connection with it; left out where it does not tell. */
+  /** This connection's `cid` on the server. Omitted if the server does not report it. */
   readonly clientId?: number;
 }
 
 export interface RequestOptions {
-  /** Counted from the call; a reply on its way at that moment is lost. */
+  /** Measured from the call. A reply still in flight at the deadline is lost. */
   readonly deadlineMs: DurationMs;
   /**
-   * Ask for a compressed reply: for large ones (above some 50 KiB), since it costs the server CPU. Without it nothing is
-   * decompressed: the headers of a stored message are those of whoever published it.
+   * Requests a compressed reply. Only for large ones (above about 50 KiB), because it costs server CPU. Without it
+   * nothing is decompressed, since a stored message's headers come from its publisher.
    */
   readonly gzip?: boolean;
   readonly signal?: AbortSignal;
 }
 
 export interface GatherOptions extends RequestOptions {
-  /** Ends the gather early: the number of replies, or a function that is given each reply and says when that was the last. */
+  /**
+   * Ends the gather early: a number of replies, or a function that is called with each reply and returns true for the
+   * last.
+   */
   readonly expect?: number | ((reply: Reply) => boolean);
-  /** Ends it that long after the latest reply. For first discovery only: live servers have been 300 ms apart under load. */
+  /**
+   * Ends the gather this long after the latest reply. For initial discovery only: under load, live servers have
+   * responded 300 ms apart.
+   */
   readonly quietMs?: DurationMs;
-  /** Aborted when nothing more is worth waiting for: ends the gather with what there is. */
+  /** Abort this to end the gather with the replies received so far. */
   readonly enough?: AbortSignal;
 }
 
@@ -84,27 +90,27 @@ export interface Reply {
   readonly subject: string;
   /** Decompressed. */
   readonly payload: Uint8Array;
-  /** Lower-case names; the first value of each. */
+  /** Lower-case names, with the first value of each. */
   readonly headers: ReadonlyMap<string, string>;
-  /** Number in the first line of the headers, such as 204 or 404; left out: none. */
+  /** Status code from the first header line, such as 204 or 404. Omitted if there is none. */
   readonly status?: number;
   /**
-   * Exact names; the last value of each, which is the server's own where it adds headers to those of a stored message.
-   * Left out: no headers, or some that the client library does not read.
+   * Exact names, with the last value of each. That is the server's own value when it appends headers to those of a
+   * stored message. Omitted if there are no headers or the client library cannot parse them.
    */
   readonly added?: ReadonlyMap<string, string>;
-  /** When it had arrived, before decompression. */
+  /** Arrival time, before decompression. */
   readonly receivedAt: LocalMs;
 }
 
 export interface Gathered {
   /** In order of arrival; at least one, unless all were damaged. */
   readonly replies: readonly Reply[];
-  /** Replies that came but could not be unpacked: their servers are not silent, only unread. */
+  /** Replies that arrived but could not be decompressed. Their servers did respond. */
   readonly damaged: readonly UnpackError[];
-  /** `expect` was met; without it always false. */
+  /** Whether `expect` was met. Always false without it. */
   readonly complete: boolean;
-  /** The link was not live from beginning to end: silence in this round says nothing about a server. */
+  /** The connection was not live throughout, so a missing reply proves nothing about a server. */
   readonly interrupted: boolean;
   readonly startedAt: LocalMs;
   readonly endedAt: LocalMs;
@@ -112,55 +118,61 @@ export interface Gathered {
 
 export interface SubscriptionHandler {
   readonly message: (message: Reply) => void;
-  /** The server refuses the subscription. Called at every (re)connect that ends so. */
+  /** The server denied the subscription. Called on every connect or reconnect where that happens. */
   readonly refused?: () => void;
 }
 
 export type UnpackError =
-  /** More bytes than the cap once decompressed. */
+  /** Exceeds the size limit once decompressed. */
   | { readonly code: 'tooLarge'; readonly limitBytes: number }
-  /** Not what its headers say. */
+  /** The payload does not match the encoding in its headers. */
   | { readonly code: 'damaged' };
 
 export type TransportError =
   | UnpackError
   /** There is no connection: nothing was sent. */
   | { readonly code: 'notConnected' }
-  /** A change was asked for while the link was not live: nothing was sent. */
+  /** A change was requested while the connection was not live: nothing was sent. */
   | { readonly code: 'notLive'; readonly state: ConnectionState }
-  /** The server says that nobody listens there. */
+  /** The server reports that the subject has no subscriber. */
   | { readonly code: 'noResponders' }
-  /** The login may not do this. */
+  /** The user lacks the permission. */
   | { readonly code: 'denied'; readonly operation: 'publish' | 'subscribe' }
-  /** The request itself is larger than the server takes: nothing was sent. */
+  /** The request exceeds the server's maximum payload: nothing was sent. */
   | { readonly code: 'requestTooLarge'; readonly limitBytes: number }
-  /** Nothing came before the deadline, on a link that stayed live. */
+  /** No reply before the deadline, although the connection stayed live. */
   | { readonly code: 'timeout' }
-  /** Nothing came, and the link was not live all the time. */
+  /** No reply, and the connection was not live throughout. */
   | { readonly code: 'interrupted' }
-  /** Of a change: sent, and no reply. Read the state again; never send it again unasked. */
+  /** A change was sent but got no reply. Re-read the state; never resend it automatically. */
   | { readonly code: 'outcomeUnknown' }
   | { readonly code: 'aborted' }
   | { readonly code: 'closed' };
 
 export interface Traffic {
   readonly requests: number;
-  /** Bytes of payload as they came, compressed ones compressed. */
+  /** Payload bytes as received, before decompression. */
   readonly bytesIn: number;
 }
 
-/** Structurally what the engine is asked to connect with; the options after it have defaults. */
+/** Structurally the engine's connect request, plus options that have defaults. */
 export interface ConnectOptions {
   /** `ws:` or `wss:`, tried in that order. */
   readonly urls: readonly string[];
   readonly credentials: Credentials;
-  /** First tokens of the subjects that replies go to; `_INBOX` when `null`. */
+  /** Prefix of reply subjects. `null`: `_INBOX`. */
   readonly inboxPrefix: string | null;
-  /** How long one dial may take, from opening the socket to the answered login: short, so that a frozen host holds nobody. 2,000 unless told. */
+  /**
+   * Time limit for one dial, from opening the socket to completed authentication. Short, so that a frozen host causes
+   * little delay. Default: 2000.
+   */
   readonly dialTimeoutMs?: DurationMs;
-  /** Between two PINGs; the link is stale 2,000 after one without an answer, and given up 3,000 later. 10,000 unless told. */
+  /**
+   * Interval between PINGs. The link is stale 2000 ms after an unanswered one, and dropped 3000 ms later. Default:
+   * 10,000.
+   */
   readonly pingIntervalMs?: DurationMs;
-  /** Cap on one decompressed reply. 64 MiB unless told. */
+  /** Maximum size of one decompressed reply. Default: 64 MiB. */
   readonly maxReplyBytes?: number;
 }
 
@@ -176,10 +188,10 @@ export type LinkProblemCode =
   | 'noReply'
   | 'unknown';
 
-/** Why a connection failed or ended. Its codes are a part of the engine's `ConnectProblemCode`. */
+/** Why a connection failed or ended. Its codes are a subset of the engine's `ConnectProblemCode`. */
 export interface LinkProblem {
   readonly code: LinkProblemCode;
   readonly url: string | null;
-  /** Short text of the server or the client library, cleaned of credentials. */
+  /** Short text from the server or the client library, with credentials removed. */
   readonly detail: string | null;
 }

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../lib/result';
 import type { UnpackError } from './transport';
 
-/** The payload as it was before the server compressed it. A small message may unfold into any size, so there is a cap. */
+/** Decompresses a payload. The size is capped, because a small message can expand to any size. */
 export async function unpack(
   payload: Uint8Array,
   encoding: string | undefined,

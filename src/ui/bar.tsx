@@ -1,15 +1,15 @@
 export interface BarProps {
-  /** Words with the numbers, for example "used 12 GiB, reserved 20 GiB, of 100 GiB". */
+  /** The numbers as text, for example "used 12 GiB, reserved 20 GiB, of 100 GiB". */
   readonly label: string;
   readonly used: number;
   readonly reserved?: number | null;
-  /** `null`: no limit is known, and the bar has no end: nothing is drawn against it. */
+  /** `null` if no limit is known; the bar is then left empty. */
   readonly limit: number | null;
-  /** There is hardly anything left of the limit, and that is bad. */
+  /** Highlights that the limit is nearly exhausted. */
   readonly isUsedUp?: boolean;
 }
 
-/** Used and reserved against a limit. */
+/** Shows used and reserved amounts against a limit. */
 export function Bar({ label, used, reserved = null, limit, isUsedUp = false }: BarProps) {
   return (
     <div

@@ -24,14 +24,11 @@ function look(kind: ButtonVariant, size: 'normal' | 'small', className: string |
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly look?: ButtonVariant;
   readonly size?: 'normal' | 'small';
-  /**
-   * Why it cannot be pressed now. The button stays reachable by keyboard and says so, instead of being skipped
-   * as a `disabled` one is.
-   */
+  /** Why the button cannot be pressed now. Unlike a `disabled` button, it stays focusable and announces the reason. */
   readonly refused?: string | undefined;
 }
 
-/** A command. Places are reached by {@link ButtonLink}. */
+/** A button for commands. Use {@link ButtonLink} for navigation. */
 export function Button({ look: kind = 'normal', size = 'normal', refused, className, onClick, ...rest }: ButtonProps) {
   const isRefused = refused !== undefined;
   return (
@@ -57,12 +54,12 @@ export function ButtonLink({ look: kind = 'normal', size = 'normal', className, 
 }
 
 export interface IconButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'aria-label'> {
-  /** Name for those who do not see the icon; also its title. */
+  /** The accessible name, also used as the title. */
   readonly label: string;
   readonly children: ReactNode;
 }
 
-/** A quiet square button of one icon. */
+/** A subtle square button with one icon. */
 export function IconButton({ label, className, ...rest }: IconButtonProps) {
   return (
     <button

@@ -4,15 +4,15 @@ import { Mark } from './mark';
 import { toneText, type Tone } from './tone';
 
 export interface ChipProps {
-  /** Draws the mark of that state before the words. */
+  /** Shows this tone's mark before the text. */
   readonly tone?: Tone | undefined;
-  /** Exact or fuller words, for the pointer and for those who do not see it. */
+  /** Exact or longer text, for hover and screen readers. */
   readonly title?: string;
   readonly className?: string;
   readonly children: ReactNode;
 }
 
-/** A short reading with a border: what answered, a tag, a version. */
+/** A short bordered value, such as a response count, tag or version. */
 export function Chip({ tone, title, className, children }: ChipProps) {
   return (
     <span

@@ -3,7 +3,7 @@ import { useId, type ReactNode } from 'react';
 interface RadioOption<Value extends string> {
   readonly value: Value;
   readonly label: string;
-  /** One line under the label. */
+  /** One line below the label. */
   readonly help?: ReactNode;
   readonly disabled?: boolean;
 }
@@ -16,11 +16,11 @@ export interface RadioFieldProps<Value extends string> {
   readonly hint?: ReactNode;
   readonly error?: string | undefined;
   readonly disabled?: boolean;
-  /** Finds the group from outside, as `data-field`. */
+  /** Set as `data-field` so that the group can be found from outside. */
   readonly field?: string;
 }
 
-/** One of a few words that each need a line to explain them. Arrow keys move, as in any radio group. */
+/** A radio group whose options each have a line of help. Arrow keys move the selection. */
 export function RadioField<Value extends string>(props: RadioFieldProps<Value>) {
   const { label, value, options, onValue, hint, error, disabled = false, field } = props;
   const name = useId();
@@ -66,7 +66,7 @@ export interface CheckFieldProps {
   readonly field?: string;
 }
 
-/** On or off, with a line that says what that does. */
+/** A checkbox with a line of help. */
 export function CheckField({ label, checked, onChecked, hint, error, disabled = false, field }: CheckFieldProps) {
   const id = useId();
   const note = `${id}-note`;

@@ -4,13 +4,13 @@ import { IconButton } from './button';
 
 export interface CodeBlockProps {
   readonly text: string;
-  /** What the text is, for those who do not see it. */
+  /** The accessible name of the text. */
   readonly label: string;
   readonly copy: string;
   readonly copied: string;
 }
 
-/** Literal text to copy. Where the browser has no clipboard (plain http) it is selected instead. */
+/** Literal text with a copy button. Without clipboard access (plain HTTP), the button selects the text instead. */
 export function CodeBlock({ text, label, copy, copied }: CodeBlockProps) {
   const [done, setDone] = useState(false);
   const take = async (block: HTMLElement | null) => {

@@ -7,13 +7,13 @@ export interface DialogProps {
   readonly title: ReactNode;
   readonly closeLabel: string;
   readonly onClose: () => void;
-  /** `wide`: for a table. `drawer`: at the right edge over the full height, for an action beside the thing it acts on. */
+  /** `wide`: for a table. `drawer`: full height at the right edge, so that an action appears next to its target. */
   readonly place?: 'middle' | 'wide' | 'top' | 'drawer';
-  /** Buttons, at the lower right; the safe one first. */
+  /** Buttons at the lower right, the safe one first. */
   readonly actions?: ReactNode;
-  /** What is typed in it would be lost: a click beside it does not close it. */
+  /** Contains input that would be lost, so a click outside does not close it. */
   readonly holdsText?: boolean;
-  /** The title is read out but not drawn, with no close button: for a palette. */
+  /** Hides the close button and shows the title only to screen readers. For palettes. */
   readonly bare?: boolean;
   readonly children: ReactNode;
 }
@@ -26,13 +26,13 @@ const places = {
 };
 
 /**
- * A modal dialog over the browser's own element, which traps the focus, makes the rest inert, closes on Escape and
- * gives the focus back. Mounted means open.
+ * A modal built on the native `<dialog>`, which traps the focus, makes the rest inert, closes on Escape and restores
+ * the focus. Open while mounted.
  */
 export function Dialog(props: DialogProps) {
   const { title, closeLabel, onClose, place = 'middle', actions, holdsText = false, bare = false, children } = props;
   const dialog = useRef<HTMLDialogElement>(null);
-  // A text that is selected from the inside outwards ends with a click beside the dialog.
+  // Dragging a text selection out of the dialog ends in a click outside it, which must not close it.
   const pressed = useRef<EventTarget | null>(null);
   const heading = useId();
   useEffect(() => {

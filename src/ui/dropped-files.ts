@@ -1,12 +1,12 @@
 export interface DroppedFile {
-  /** With the folders that were dropped, as `ORDERS/backup.json`. */
+  /** Includes dropped folders, as in `ORDERS/backup.json`. */
   readonly name: string;
   readonly content: File;
 }
 
 /**
- * What was dropped, with all that is in folders: of those `DataTransfer.files` holds a name only. Asked for while the event
- * is handled; `null`: more than `most` files. Rejects where the disk does not give them.
+ * Returns the dropped files, including the contents of folders, for which `DataTransfer.files` has only a name. Must be
+ * called during the drop event. Returns `null` for more than `maxFiles` files, and rejects if the disk cannot be read.
  */
 export async function droppedFiles(
   { items, files }: Pick<DataTransfer, 'items' | 'files'>,
@@ -28,7 +28,7 @@ export function namedFiles(files: FileList): readonly DroppedFile[] {
   return [...files].map((file) => ({ name: file.name, content: file }));
 }
 
-/** Browsers tell some at a time, and none at the end. */
+/** Browsers return entries in batches and end with an empty one. */
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];

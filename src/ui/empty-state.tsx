@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 
 export interface EmptyStateProps {
-  /** Why there is nothing: none exist, filtered away, not permitted, not known. */
+  /** Why the list is empty: none exist, filtered out, not permitted or unknown. */
   readonly title: string;
   readonly children?: ReactNode;
   /** The next step. */
   readonly action?: ReactNode;
 }
 
-/** Stands in the frame of the list it replaces. */
+/** Rendered inside the frame of the list that it replaces. */
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div className="flex flex-col items-start gap-1 px-3 py-6">

@@ -12,11 +12,11 @@ const box =
 
 interface FieldParts {
   readonly label: string;
-  /** Shown beneath; stays while there is an error. */
+  /** Shown below the field, even while there is an error. */
   readonly hint?: ReactNode;
-  /** What is wrong with the value. */
+  /** The validation error. */
   readonly error?: string | undefined;
-  /** The label is read out but not drawn. */
+  /** Shows the label only to screen readers. */
   readonly labelHidden?: boolean;
 }
 
@@ -59,7 +59,7 @@ function Field({
 type FieldInputProps<T> = Omit<T, 'id' | 'className' | 'aria-invalid' | 'aria-describedby'> &
   FieldParts & { readonly mono?: boolean };
 
-/** One line of text with its label, hint and error. */
+/** A single-line input with label, hint and error. */
 export function TextField({
   label,
   hint,
@@ -83,7 +83,7 @@ export function TextField({
   );
 }
 
-/** Several lines of text. */
+/** A multi-line input. */
 export function TextArea({
   label,
   hint,
@@ -107,7 +107,7 @@ export function TextArea({
   );
 }
 
-/** The choice of one file. */
+/** A picker for one file. */
 export function FileField({ onFile, ...field }: FieldParts & { readonly onFile: (file: File | null) => void }) {
   return (
     <Field {...field}>
@@ -135,7 +135,7 @@ export interface SelectProps<Value extends string> extends FieldParts {
   readonly disabled?: SelectHTMLAttributes<HTMLSelectElement>['disabled'];
 }
 
-/** The browser's own select: best on phones and for screen readers, and it needs no script. */
+/** The native select, which works best on phones and with screen readers and needs no script. */
 export function Select<Value extends string>(props: SelectProps<Value>) {
   const { label, hint, error, labelHidden, value, options, onValue, disabled } = props;
   return (

@@ -9,7 +9,7 @@ export interface FilterFieldProps {
   readonly onValue: (value: string) => void;
 }
 
-/** Narrows a list. `/` puts the cursor here from anywhere on the page, Escape clears and leaves. */
+/** Filters a list. `/` focuses it from anywhere on the page; Escape clears it and removes the focus. */
 export function FilterField({ label, value, onValue }: FilterFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {

@@ -4,11 +4,11 @@ import type { ReactNode } from 'react';
 export interface KeyValue {
   readonly label: string;
   readonly value: ReactNode;
-  /** Exact value where `value` is rounded. */
+  /** The exact value if `value` is rounded. */
   readonly title?: string | undefined;
 }
 
-/** Label and value in two columns. */
+/** Labels and values in two columns. */
 export function KeyValues({ items, className }: { readonly items: readonly KeyValue[]; readonly className?: string }) {
   return (
     <dl className={clsx('grid grid-cols-[minmax(6rem,auto)_1fr] gap-x-4 gap-y-1.5', className)}>
@@ -40,7 +40,7 @@ export function StatRow({ items }: { readonly items: readonly KeyValue[] }) {
   );
 }
 
-/** A value and its unit: the number strong, the unit weak. */
+/** An emphasised number with a muted unit. */
 export function Amount({
   value,
   unit,

@@ -1,4 +1,4 @@
-/** True while a key press belongs to a text field or a list of the browser, so that shortcuts must keep out. */
+/** Whether a key press goes to a text field or native select, in which case shortcuts must ignore it. */
 export function isTyping(event: KeyboardEvent): boolean {
   const target = event.target;
   return target instanceof HTMLElement && target.closest('input, textarea, select, [contenteditable]') !== null;

@@ -12,7 +12,7 @@ interface LinkTabsProps {
   readonly current: string;
 }
 
-/** Screens of one thing, side by side; each has an address of its own. */
+/** Tabs for the screens of one object, each with its own URL. */
 export function LinkTabs({ label, tabs, current }: LinkTabsProps) {
   return (
     <nav aria-label={label} className="flex shrink-0 gap-4 overflow-x-auto border-b border-line">

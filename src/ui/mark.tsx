@@ -11,13 +11,13 @@ const fill: Readonly<Record<Tone, string>> = {
 
 export interface MarkProps {
   readonly tone: Tone;
-  /** The word of the state. Left out only where the word stands beside the mark. */
+  /** The state's label. Omit it only if the same text appears next to the mark. */
   readonly label?: string | undefined;
   readonly size?: number;
   readonly className?: string;
 }
 
-/** Status as colour and shape: disc, half disc, triangle, octagon, dashed ring. */
+/** Shows a status as colour and shape: disc, half disc, triangle, octagon or dashed ring. */
 export function Mark({ tone, label, size = 12, className }: MarkProps) {
   const named = label === undefined ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label };
   return (

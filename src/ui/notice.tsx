@@ -9,12 +9,12 @@ export interface NoticeProps {
   readonly title: ReactNode;
   readonly code?: { readonly text: string; readonly label: string; readonly copy: string; readonly copied: string };
   readonly actions?: ReactNode;
-  /** Read out as soon as it appears: for the answer to something just done. */
+  /** Announces the notice to screen readers when it appears. For the result of a user action. */
   readonly announce?: boolean;
   readonly children?: ReactNode;
 }
 
-/** Something to know: a title that says it, why, and what to do, with a text to copy where that helps. */
+/** A notice with a title, an explanation, actions and optional text to copy. */
 export function Notice({ tone, title, code, actions, announce = false, children }: NoticeProps) {
   return (
     <div

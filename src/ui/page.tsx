@@ -3,17 +3,17 @@ import type { ReactNode } from 'react';
 
 export interface PageProps {
   readonly title: ReactNode;
-  /** One quiet sentence under the title. */
+  /** One muted sentence below the title. */
   readonly lead?: ReactNode;
   readonly actions?: ReactNode;
-  /** The content takes the height of the window and scrolls inside, as a long table does. */
+  /** The content fills the window's height and scrolls inside, as a long table does. */
   readonly fill?: boolean;
   readonly children: ReactNode;
 }
 
-/** The one skeleton of all screens, so that the title stands at the same pixel everywhere. */
+/** The shared layout of all screens, so that the title is in the same position everywhere. */
 export function Page({ title, lead, actions, fill = false, children }: PageProps) {
-  // A condition that does not hold leaves no gap.
+  // Conditional actions that render nothing leave no gap.
   const hasActions = actions !== undefined && actions !== null && actions !== false;
   return (
     <div className={clsx('@container flex flex-col gap-4 p-3 sm:p-5', fill && 'h-full min-h-0')}>

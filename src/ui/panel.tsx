@@ -3,17 +3,17 @@ import { useId, type ReactNode } from 'react';
 
 export interface PanelProps {
   readonly title: ReactNode;
-  /** Set in mono capitals beside the title, for example a count or a term. */
+  /** Shown in monospace capitals next to the title, for example a count or a term. */
   readonly meta?: ReactNode;
-  /** Right end of the head: a control or a reading. */
+  /** A control or value at the right end of the header. */
   readonly right?: ReactNode;
-  /** `none`: the content brings its own, as tables and lists with full-width rules do. */
+  /** `none` for content with its own padding, such as tables and lists with full-width rules. */
   readonly padding?: 'normal' | 'none';
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }
 
-/** A titled region: one hairline, no shadow. */
+/** A titled region with a hairline border and no shadow. */
 export function Panel({ title, meta, right, padding = 'normal', className, children }: PanelProps) {
   const heading = useId();
   return (

@@ -1,7 +1,10 @@
-/** ms: as long as a browser may take to begin with the file. */
+/** How long a browser may take to start the download, in ms. */
 const revokeDelayMs = 30_000;
 
-/** Hands a file to the browser to keep. Its name comes from a cluster: only what every disk takes stays in it. */
+/**
+ * Saves a file through the browser. The name comes from a cluster, so only characters that every file system accepts
+ * are kept.
+ */
 export function saveFile(content: Blob, name: string): void {
   const address = URL.createObjectURL(content);
   const link = document.createElement('a');

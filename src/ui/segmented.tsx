@@ -7,7 +7,7 @@ interface SegmentedProps<Id extends string> {
   readonly onChoose: (id: Id) => void;
 }
 
-/** One of a few ways to look at the same thing. */
+/** Switches between a few views of the same data. */
 export function Segmented<Id extends string>({ label, current, options, onChoose }: SegmentedProps<Id>) {
   return (
     <div role="group" aria-label={label} className="flex flex-wrap gap-1">

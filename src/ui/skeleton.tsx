@@ -1,6 +1,9 @@
 import { clsx } from 'clsx';
 
-/** Grey of the final size, shown only after 200 ms so that a quick answer does not flicker. Never used on a refresh. */
+/**
+ * A grey placeholder of the final size. It appears after 200 ms so that a fast response does not flicker. Never used
+ * for a refresh.
+ */
 export function Skeleton({
   lines = 3,
   label,

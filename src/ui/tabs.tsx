@@ -15,7 +15,7 @@ export interface TabsProps<Id extends string> {
   readonly onTab: (id: Id) => void;
 }
 
-/** Tabs with the selected one held by the page, which keeps it in the URL. Arrow keys move. */
+/** Controlled tabs; the page keeps the selection in the URL. Arrow keys switch tabs. */
 export function Tabs<Id extends string>({ label, tabs, current, onTab }: TabsProps<Id>) {
   const base = useId();
   const at = Math.max(

@@ -1,7 +1,7 @@
-/** Five states, drawn as colour, shape and word together. `unknown` never looks like `ok`. */
+/** Five states, each shown as colour, shape and text. `unknown` never looks like `ok`. */
 export type Tone = 'ok' | 'busy' | 'warn' | 'crit' | 'unknown';
 
-/** Class names by tone; written out so that the style sheet finds them. */
+/** Class names by tone, written out in full so that Tailwind finds them. */
 export const toneText: Readonly<Record<Tone, string>> = {
   ok: 'text-ok-ink',
   busy: 'text-busy-ink',

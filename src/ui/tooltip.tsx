@@ -1,15 +1,15 @@
 import { useId, useRef, type ReactNode } from 'react';
 
 export interface TooltipProps {
-  /** What is said on hover and focus. */
+  /** Shown on hover and focus. */
   readonly text: ReactNode;
-  /** The thing itself; gets a tab stop of its own, since what matters must not need a pointer. */
+  /** The anchor. It gets its own tab stop, so that the text does not require a pointer. */
   readonly children: ReactNode;
-  /** Leave out the tab stop where `children` holds a control. */
+  /** Set to `false` if `children` contains a control. */
   readonly focusable?: boolean;
 }
 
-/** More words on hover and focus, in the browser's top layer so that nothing cuts them off. Escape closes. */
+/** Shows extra text on hover and focus, in the browser's top layer so that nothing clips it. Escape closes it. */
 export function Tooltip({ text, children, focusable = true }: TooltipProps) {
   const id = useId();
   const bubble = useRef<HTMLSpanElement>(null);
@@ -51,7 +51,7 @@ export function Tooltip({ text, children, focusable = true }: TooltipProps) {
   );
 }
 
-/** Below the anchor, above it where there is no room, always inside the window. */
+/** Places the tooltip below the anchor, or above if there is no room, and always inside the window. */
 function place(element: HTMLElement, anchor: DOMRect) {
   const { offsetWidth: width, offsetHeight: height } = element;
   const below = anchor.bottom + 4;

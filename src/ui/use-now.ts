@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** One clock for the whole page: ages tick together, once a second, and only while someone can see them. */
+/** One clock for the whole page, so that all ages tick together once a second, and only while the page is visible. */
 const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | null = null;
 let now = Date.now();
@@ -32,7 +32,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** Milliseconds since 1970 by this browser's clock, renewed once a second while the page is visible. */
+/** Returns the browser time in ms since 1970, updated once a second while the page is visible. */
 export function useNow(): number {
   return useSyncExternalStore(subscribe, () => now);
 }

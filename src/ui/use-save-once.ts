@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import { saveFile } from './save-file';
 
-/** Handed to the browser already: a screen that is come back to does it not once more. */
+/** Files already saved, so that returning to a screen does not save them again. */
 const saved = new WeakSet<Blob>();
 
-/** Hands a file to the browser to keep as soon as it is there, once. */
+/** Saves a file through the browser once, as soon as it is available. */
 export function useSaveOnce(content: Blob | null, name: string): void {
   useEffect(() => {
     if (content === null || saved.has(content)) return;

@@ -1,8 +1,8 @@
 import { startTransition, useEffect, useRef, useState } from 'react';
 
 /**
- * A value that changes at most once in so many milliseconds: the first change at once, those that come on its heels
- * together. With 0 it is the value itself.
+ * Throttles a value to one change per `intervalMs`. The first change applies immediately; those that follow are
+ * batched. 0 disables throttling.
  */
 export function useThrottled<Value>(value: Value, intervalMs: number): Value {
   const [taken, take] = useState({ value });

@@ -2,19 +2,19 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { useRef, type ReactNode } from 'react';
 
 interface VirtualLinesProps {
-  /** Name of the text for those who do not see it. */
+  /** The accessible name of the text. */
   readonly label: string;
   readonly count: number;
   readonly line: (index: number) => ReactNode;
 }
 
-/** px; the line height of `type-mono`. */
+/** The line height of `type-mono`, in px. */
 const lineHeight = 16;
 
-/** Lines of text of one height, of which only those in sight are drawn. Scrolls by keyboard. */
+/** Fixed-height lines of text, of which only the visible ones render. Scrolls by keyboard. */
 export function VirtualLines({ label, count, line }: VirtualLinesProps) {
   const scroller = useRef<HTMLDivElement>(null);
-  // The library mutates what it returns, so a compiler must leave this component alone.
+  // The library mutates its return value, so the React Compiler must skip this component.
   // oxlint-disable-next-line react/incompatible-library
   const virtual = useVirtualizer({
     count,

@@ -10,7 +10,7 @@ interface ActivityListProps {
   readonly hrefOf: (place: NonNullable<ActivityRow['place']>) => string;
 }
 
-/** The time line, newest first. */
+/** The event timeline, newest first. */
 export function ActivityList({ rows, maxRows, hrefOf }: ActivityListProps) {
   const { t } = useTranslation();
   const latest = rows.toSorted((a, b) => b.at - a.at).slice(0, maxRows);

@@ -4,8 +4,8 @@ import { useNow } from '../ui/use-now';
 import { formatAge } from './format';
 
 /**
- * Time since a moment of this browser's clock (ms since 1970), ticking by itself; the exact moment on hover. `ago` where
- * it stands alone: "14 s ago".
+ * Shows the ticking time since `at` (browser time, ms since 1970), with the exact time on hover. Set `ago` where it
+ * stands alone: "14 s ago".
  */
 export function Age({ at, ago = false }: { readonly at: number; readonly ago?: boolean }) {
   const { t } = useTranslation();

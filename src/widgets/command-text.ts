@@ -6,23 +6,23 @@ import type { Translate } from '../ui/translate';
 import { formatCount, formatDuration } from './format';
 import { literal } from './literal';
 
-/** A member of the meta group as a person names it. */
+/** Returns a meta group peer's server name, or its ID if it has none. */
 export function targetText(target: PeerTarget): string {
   return target.kind === 'server' ? target.name : target.id;
 }
 
-/** Which of the words for a kind of command: of one, two of them go by the same kind. */
+/** Returns a command's message key. Pause and resume share a kind but have separate texts. */
 export function commandMessageKey(command: Command): CommandKind | 'consumerResume' {
   return command.kind === 'consumerPause' && command.until === null ? 'consumerResume' : command.kind;
 }
 
-/** What a command is about, as one name after the other. `nameOf`: what an account is called. */
+/** Returns a command's target as a path of names. `nameOf` resolves an account's display name. */
 export function commandTargetPath(command: Command, nameOf: (account: string) => string): string {
   const { account, names } = subjectOf(command);
   return (account === null ? names : [nameOf(account), ...names]).join('/');
 }
 
-/** What came of a command: the tone of a notice and its text. */
+/** Returns the tone and text for a command's outcome. */
 export function describeOutcome(t: Translate, outcome: Outcome): { readonly tone: Tone; readonly text: string } {
   switch (outcome.kind) {
     case 'verified':

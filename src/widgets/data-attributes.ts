@@ -9,31 +9,32 @@ import type {
 } from '../domain/cluster/model/cluster-model';
 
 /**
- * What a screen says, for programs: tests of truth read these attributes from the page, not the model behind it.
+ * A screen's state in machine-readable form. Truthfulness tests read these attributes from the page, not from the model
+ * behind it.
  *
- * `data-testid` names the thing, `data-state` is its mark (ok, busy, warn, crit, unknown), `data-as-of` the moment the
- * statement is from (ms since 1970 by this browser's clock; empty or missing: nobody ever said). A number that is not
- * known is empty or missing, never 0.
+ * `data-testid` names the element, `data-state` is its mark (ok, busy, warn, crit, unknown), and `data-as-of` is the
+ * time of the data (browser time in ms since 1970; empty or missing if never reported). An unknown number is empty or
+ * missing, never 0.
  *
- * | data-testid | further attributes |
- * | --- | --- |
- * | `overview-sentence` | streams, unreachable |
- * | `meta-leader` | leader (empty: none), leadership |
- * | `meta-peer`, `peer-row` | server, role, presence, ghost, entries-behind |
- * | `meta-outsider` | server, why |
- * | `leadership` | kind, leader, begin, from, to (empty: still so) |
- * | `server-row`, `server-title` | server, presence, leads, copies |
- * | `stream-row`, `stream-title` | account, stream, health, intake, source, leader, messages, last-seq, messages-behind |
- * | `copy-row` | server, role, presence, contact, heard (ms, by the leader), log, store, entries-behind, last-entries, messages-behind |
- * | `consumer-row` | consumer, leader, pending |
- * | `finding` | code, phase |
- * | `activity` | kind, times |
- * | `resilience` | survives |
- * | `what-if` | servers (lost), stops, unreachable |
- * | `consequence-bar` | servers (chosen), stops |
- * | `what-if-consumer` | stream, consumer, fate |
- * | `stopping-set` | servers, streams, single |
- * | `outcome` | state only: verified, notVerified, failed, aborted, or why the engine did not answer |
+ * Further attributes, by `data-testid`:
+ * - `overview-sentence`: streams, unreachable
+ * - `meta-leader`: leader (empty if none), leadership
+ * - `meta-peer`, `peer-row`: server, role, presence, ghost, entries-behind
+ * - `meta-outsider`: server, why
+ * - `leadership`: kind, leader, begin, from, to (empty if ongoing)
+ * - `server-row`, `server-title`: server, presence, leads, copies
+ * - `stream-row`, `stream-title`: account, stream, health, intake, source, leader, messages, last-seq, messages-behind
+ * - `copy-row`: server, role, presence, contact, heard (ms since the leader saw it), log, store, entries-behind,
+ *   last-entries, messages-behind
+ * - `consumer-row`: consumer, leader, pending
+ * - `finding`: code, phase
+ * - `activity`: kind, times
+ * - `resilience`: survives
+ * - `what-if`: servers (failed), stops, unreachable
+ * - `consequence-bar`: servers (selected), stops
+ * - `what-if-consumer`: stream, consumer, fate
+ * - `stopping-set`: servers, streams, single
+ * - `outcome`: state only (verified, notVerified, failed, aborted, or why the engine did not respond)
  */
 export type DataAttributes = Readonly<Record<`data-${string}`, string | number | null>>;
 
@@ -64,7 +65,7 @@ export function streamAttributes(stream: StreamModel): DataAttributes {
   };
 }
 
-/** Messages that the copy furthest behind is behind; empty while that of any copy is not known. */
+/** Returns the highest replica lag in messages; empty while any replica's lag is unknown. */
 function furthestBehind({ replicas: copies }: StreamModel): string {
   let maxLag: Count = 0;
   for (const { store, role } of copies) {
@@ -125,7 +126,7 @@ export function consumerAttributes(consumer: ConsumerModel): DataAttributes {
   };
 }
 
-/** The server that leads, by its own claim; empty where none does. */
+/** Returns the server that reports itself as leader; empty if none does. */
 export function leaderOf({ group: { leadership } }: Pick<StreamModel | ConsumerModel, 'group'>): string {
   return leadership.kind === 'led' ? leadership.by : '';
 }

@@ -4,17 +4,17 @@ import type { Translate } from '../ui/translate';
 import { formatBytes } from './format';
 import { literal, shorten } from './literal';
 
-/** A finding in words. */
+/** The texts of a finding. */
 export interface FindingText {
-  /** What is wrong, with whom. */
+  /** What is wrong, and where. */
   readonly title: string;
-  /** What it is known from; empty where the title says all. */
+  /** The evidence; empty if the title is enough. */
   readonly evidence: string;
   /** The one safe next step. */
   readonly advice: string;
 }
 
-/** Words for the codes and values of a finding. Names in it are made literal here. */
+/** Builds a finding's texts from its code and values. Names are made literal here. */
 export function describeFinding(t: Translate, { code, values }: Finding): FindingText {
   const text = (name: string) => shorten(literal(String(values[name] ?? '')), 60);
   const number = (name: string) => Number(values[name] ?? 0);

@@ -2,33 +2,33 @@ import { approximate, type Count } from '../domain/base/count';
 import type { DurationMs } from '../domain/base/time';
 import { formatDecimal, formatNumber, withUnit, type DurationUnit } from '../ui/locale';
 
-/** A rounded value with its unit apart, so that the unit can be drawn weaker; `exact` for hover and copy. */
+/** A rounded value with a separate unit, so that the unit can be muted. `exact` is for hover and copying. */
 export interface FormattedValue {
   readonly value: string;
   readonly unit: string;
   readonly exact: string;
 }
 
-/** Shown in place of a value nobody knows. */
+/** Shown in place of an unknown value. */
 export const unknownText = '—';
 
-/** Three figures or so: `1.94`, `19.4`, `194`. */
+/** About three significant digits: `1.94`, `19.4`, `194`. */
 function figures(value: number): string {
   return formatDecimal(value, value < 10 ? 2 : value < 100 ? 1 : 0);
 }
 
-/** Every digit, grouped: `328,917`. */
+/** All digits, grouped: `328,917`. */
 export function formatCount(value: Count | null): string {
   return value === null ? unknownText : formatNumber(value);
 }
 
-/** Short: `980`, `1.2 k`, `3.4 M`. */
+/** Abbreviated: `980`, `1.2 k`, `3.4 M`. */
 export function formatCountParts(value: Count | null): FormattedValue {
   if (value === null) return { value: unknownText, unit: '', exact: unknownText };
   return scaled(approximate(value), 1000, ['', 'k', 'M', 'G', 'T', 'P', 'E'], formatCount(value));
 }
 
-/** Every digit as long as a column of a table can hold them, else short: `328,917`, `1.23 G`. */
+/** All digits if they fit in a table column, otherwise abbreviated: `328,917`, `1.23 G`. */
 export function formatTallyParts(value: Count | null): FormattedValue {
   const exact = formatCount(value);
   return exact.length <= 9 ? { value: exact, unit: '', exact } : formatCountParts(value);
@@ -44,7 +44,7 @@ export function formatBytesParts(bytes: Count | null): FormattedValue {
 function scaled(value: number, step: number, units: readonly string[], exact: string): FormattedValue {
   let size = Math.abs(value);
   let unit = 0;
-  // A value that would be written as 1,000 or 1,024 of its unit belongs to the next.
+  // A value that would round to 1,000 or 1,024 moves to the next unit.
   while (Math.round(size) >= step && unit < units.length - 1) {
     size /= step;
     unit += 1;
@@ -53,7 +53,7 @@ function scaled(value: number, step: number, units: readonly string[], exact: st
   return { value: value < 0 ? `−${text}` : text, unit: units[unit] ?? '', exact };
 }
 
-/** Messages a second; a rate of less than ten keeps one decimal. `per` is empty where a header says the unit. */
+/** Messages per second; rates below ten keep one decimal. Pass an empty `per` if a header shows the unit. */
 export function formatRateParts(perSecond: number | null, per: '/s' | '' = '/s'): FormattedValue {
   if (perSecond === null) return { value: unknownText, unit: '', exact: unknownText };
   const exact = `${formatDecimal(perSecond, 2)}/s`;
@@ -62,17 +62,17 @@ export function formatRateParts(perSecond: number | null, per: '/s' | '' = '/s')
   return { value: reading.value, unit: `${reading.unit}${per}`, exact };
 }
 
-/** A value and its unit as one text. */
+/** Joins a value and its unit. */
 export function joinValueAndUnit(reading: FormattedValue): string {
   return reading.unit === '' ? reading.value : `${reading.value} ${reading.unit}`;
 }
 
-/** Bytes as one text. */
+/** Formats bytes as one string. */
 export function formatBytes(bytes: Count | null): string {
   return joinValueAndUnit(formatBytesParts(bytes));
 }
 
-/** A share from 0 to 1 as `31%`; above 0 it is never written as 0, below 1 never as 100. */
+/** Formats a share from 0 to 1 as `31%`. A share above 0 never shows as 0%, and one below 1 never as 100%. */
 export function formatShare(share: number | null): string {
   if (share === null) return unknownText;
   if (share > 0 && share < 0.01) return '<1%';

@@ -1,19 +1,20 @@
 /**
- * What cannot be seen, looks like a plain space, or changes the direction of writing: controls, formats, lone surrogates,
- * private use, line and paragraph separators, odd spaces and fillers; and a backslash that would pass for an escape.
+ * Matches characters that are invisible, look like a plain space or change the text direction: control and format
+ * characters, lone surrogates, private use, line and paragraph separators, unusual spaces and fillers. Also matches a
+ * backslash that would look like an escape.
  */
 const hidden =
   /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000\u115f\u1160\u3164\uffa0]|\\(?=u[0-9a-f{])/gu;
 
 /**
- * Text of a cluster as it is, not as it would like to look: hidden characters become visible escapes, so that a name
- * cannot pass for another one.
+ * Makes text from a cluster safe to display: hidden characters become visible escapes, so that one name cannot pass for
+ * another.
  */
 export function literal(text: string): string {
   return text.replace(hidden, escape).replace(/(?<=^| ) | $/g, hardSpace);
 }
 
-/** A browser draws several spaces as one, and none at the ends: this one is always drawn. */
+/** Browsers collapse runs of spaces and trim them at the ends. This one always shows. */
 const hardSpace = '\u00a0';
 
 function escape(character: string): string {
@@ -22,7 +23,7 @@ function escape(character: string): string {
   return code > 0xffff ? `\\u{${code.toString(16)}}` : `\\u${code.toString(16).padStart(4, '0')}`;
 }
 
-/** Shortens in the middle to that many characters: the ends are what tells names apart. */
+/** Truncates in the middle to `maxLength` characters, because names usually differ at their ends. */
 export function shorten(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   const characters = Array.from(text);

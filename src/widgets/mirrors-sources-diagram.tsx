@@ -11,7 +11,7 @@ interface MirrorsAndSourcesDiagramProps {
   readonly markOf: (feed: UpstreamLink) => HealthMark;
 }
 
-/** Boxes on one side; more are in the table only. */
+/** Maximum boxes per side. The rest appear only in the table. */
 const maxBoxesPerSide = 8;
 const box = { width: 200, height: 30, gap: 10 };
 const reach = 130;
@@ -25,7 +25,10 @@ const strokes: Readonly<Record<HealthMark, string>> = {
   unknown: 'stroke-unknown [stroke-dasharray:1_4]',
 };
 
-/** Origins on the left, the stream in the middle, on the right the streams that take from it. The table beneath says the same. */
+/**
+ * Draws upstream streams on the left, this stream in the middle and downstream streams on the right. The table below
+ * has the same data.
+ */
 export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSourcesDiagramProps) {
   const { t } = useTranslation();
   const into = feeds.into.slice(0, maxBoxesPerSide);
@@ -71,7 +74,7 @@ export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSour
   );
 }
 
-/** Middle of a box, all of them around the middle of the drawing. */
+/** Returns a box's vertical centre, with all boxes centred in the drawing. */
 function heightOf(index: number, count: number, middle: number): number {
   return middle + (index - (count - 1) / 2) * (box.height + box.gap);
 }
@@ -85,7 +88,7 @@ interface ArmProps {
   readonly to: readonly [x: number, y: number];
 }
 
-/** Another stream, and the way of the messages between it and this one. */
+/** Another stream and the arrow between it and this one. */
 function Arm({ feed, mark, box: x, from: [x1, y1], to: [x2, y2] }: ArmProps) {
   const { t } = useTranslation();
   const bend = (x1 + x2) / 2;

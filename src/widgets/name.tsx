@@ -1,21 +1,23 @@
 import { clsx } from 'clsx';
 import { literal, shorten } from './literal';
 
-/** Longer names are shown shortened. */
+/** Longer names are truncated. */
 const maxLength = 80;
-/** Longer ones may be cut off by a column, and are shown whole on hover. */
+/** Longer names may be clipped by a column, so they get a title with the full text. */
 const fits = 12;
-/** A title of more is no help, and costs the browser. */
+/** A longer title is useless and slows the browser down. */
 const maxTitleLength = 4096;
 
 interface NameProps {
   readonly text: string;
-  /** What the cluster itself knows it by, such as a key, where that is something else. */
+  /** The cluster's own identifier, such as a key, if it differs from the text. */
   readonly full?: string;
   readonly className?: string;
 }
 
-/** A name or text that came from the cluster: literal, isolated from the direction of its neighbours, never in capitals. */
+/**
+ * Renders a name or text from the cluster: literal, isolated from the surrounding text direction and never capitalised.
+ */
 export function Name({ text, full = text, className }: NameProps) {
   const shown = literal(text);
   const isWhole = full === text && shown.length <= fits;

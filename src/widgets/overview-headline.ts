@@ -7,7 +7,7 @@ import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';
 import { literal } from './literal';
 
-/** What the first line of the overview says: what is wrong, and what the next failure would cost. */
+/** The overview's first line: what is wrong and what the next failure would cost. */
 export interface OverviewHeadline {
   readonly head: string;
   readonly rest: string;
@@ -18,7 +18,7 @@ export interface OverviewHeadlineInput {
   readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
   readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
   readonly findings: readonly Pick<Finding, 'phase'>[];
-  /** Why nothing is known now: our connection, or the engine of this page. `null`: it is. */
+  /** Why the data is stale: our connection or the engine. `null` if it is current. */
   readonly stale: 'link' | 'engine' | null;
   readonly now: LocalMs;
 }
@@ -74,7 +74,7 @@ function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly strin
   return wrong.length === 0 && count > 0 ? [t('overview:sentence.problems', { count })] : wrong;
 }
 
-/** What is wrong stands first, as far as two lines of a screen hold it. */
+/** Problems come first, as many as fit on two lines. */
 const maxHeadSentences = 3;
 
 function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadlineInput): readonly string[] {
@@ -113,7 +113,10 @@ function stopped(t: Translate, summary: Summary): readonly string[] {
   ];
 }
 
-/** One server never holds two copies of a stream: with one server silent, all copies there are the only copy. */
+/**
+ * A server never holds two replicas of a stream. So if only one server is not responding, a stream with all replicas
+ * there has just one.
+ */
 function whereUnreachable({ unreachable, stranded, silent }: Summary): 'onlyThere' | 'allThere' | 'gone' {
   if (stranded < unreachable || silent.length === 0) return 'gone';
   return silent.length === 1 ? 'onlyThere' : 'allThere';
@@ -149,7 +152,7 @@ function survival(t: Translate, summary: Summary): readonly string[] {
   ];
 }
 
-/** Of the replicated streams whose quorum is known: how many would keep it. */
+/** Reports how many of the replicated streams with a known quorum would keep it. */
 function surviving(t: Translate, { replicated, uncertain, surviveOne, ...summary }: Summary): readonly string[] {
   const known = replicated - uncertain;
   if (known === 0) return [];
@@ -195,15 +198,15 @@ function unseen(t: Translate, { summary, accounts }: OverviewHeadlineInput): rea
   return [t(key, { accounts: listed(names) })];
 }
 
-/** Names are written out as long as a sentence can hold them. */
+/** Maximum names that fit in a sentence. */
 const maxNamesShown = 5;
 
-/** Names as `n1, n2 and n3`. */
+/** Formats names as `n1, n2 and n3`. */
 function listed(names: readonly string[], kind: ListKind = 'and'): string {
   return abridged(names.map(literal), kind);
 }
 
-/** Numbers of each server as `n1: 3, n4: 5`. */
+/** Formats per-server counts as `n1: 3, n4: 5`. */
 function counted(entries: readonly (readonly [string, number])[]): string {
   return abridged(
     entries.map(([server, count]) => withLabel(literal(server), formatNumber(count))),

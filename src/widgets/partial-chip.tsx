@@ -9,25 +9,25 @@ import { formatShare } from './format';
 import { literal, shorten } from './literal';
 
 export interface PartialChipProps {
-  /** `null` before the first picture. */
+  /** `null` before the first model. */
   readonly cluster: {
     readonly link: ConnectionState;
     readonly rounds: readonly RoundModel[];
     readonly summary: Pick<Summary, 'reading'>;
   } | null;
-  /** Requests that what stands beside it is counted from; the latest round of any of them tells. */
+  /** The requests that the adjacent figures come from. The latest round of any of them decides. */
   readonly of: readonly RequestKind[];
 }
 
 /**
- * "Partial: 4 of 5", beside whatever was counted from a round that not every known server answered readably; "Reading streams:
- * 54%" while not every account has been asked.
+ * Marks figures from a poll in which some known servers did not respond or could not be decoded. Shows the loading
+ * progress instead until all accounts have been queried.
  */
 export function PartialChip({ cluster, of }: PartialChipProps) {
   const { t } = useTranslation();
   const reading = cluster?.link === 'live' && of.includes('placement') ? cluster.summary.reading : null;
   if (reading !== null) return <ReadingChip reading={reading} />;
-  // While the link is down nothing is of now, and the frame says so.
+  // While disconnected all data is stale, and the shell already says so.
   const round = cluster?.link === 'live' ? latest(cluster.rounds, of) : null;
   if (round === null || round.interrupted) return null;
   const unread = [...new Set(round.undecodable.map(({ server }) => server ?? '?'))];
@@ -68,7 +68,7 @@ function latest(rounds: readonly RoundModel[], of: readonly RequestKind[]): Roun
   return rounds.filter(({ request }) => of.includes(request)).toSorted((a, b) => b.endedAt - a.endedAt)[0] ?? null;
 }
 
-/** Names written out before the rest is counted. */
+/** Maximum names listed; the rest are counted. */
 const maxNamesShown = 8;
 
 function listed(names: readonly string[]): string {

@@ -4,7 +4,7 @@ import { Message } from '../ui/message';
 import { useTranslation, type MessageKey } from '../ui/translate';
 import { Age } from './age';
 
-/** The word for it in `model:presence`. */
+/** Returns the message key under `model:presence`. */
 export function presenceKey(presence: Presence) {
   if (presence.kind === 'silent') return presence.announced ?? 'silent';
   if (presence.kind !== 'answering' || !presence.leaving) return presence.kind;
@@ -19,7 +19,7 @@ export function presenceSince(presence: Presence): { readonly id: MessageKey; re
   return at === null ? null : { id: 'model:presenceFor.leaving', at };
 }
 
-/** Whether a server answers, in words; for one that is silent or leaves with the time since. */
+/** Shows whether a server is responding. If it is not, or is in lame duck mode, also shows for how long. */
 export function PresenceLabel({ presence }: { readonly presence: Presence }) {
   const { t } = useTranslation();
   const since = presenceSince(presence);
@@ -27,7 +27,10 @@ export function PresenceLabel({ presence }: { readonly presence: Presence }) {
   return <Message id={since.id} elements={{ age: <Age at={since.at} /> }} />;
 }
 
-/** Silence and lame duck mode are worth a warning; not knowing, because our own connection is down, is not. */
+/**
+ * Not responding and lame duck mode get the warning colour. An unknown state caused by our own lost connection does
+ * not.
+ */
 export function presenceTextClass(presence: Presence): string {
   switch (presence.kind) {
     case 'answering':

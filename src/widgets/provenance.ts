@@ -2,17 +2,17 @@ import { formatClock, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { literal, shorten } from './literal';
 
-/** Where and when a number is from. */
+/** The source and time of a value. */
 export interface Provenance {
-  /** Server that said it; empty where it is not known which. */
+  /** The server that reported it; empty if unknown. */
   readonly by: string;
-  /** Milliseconds since 1970, by this browser's clock; `null`: nobody ever said it. */
+  /** Browser time in ms since 1970; `null` if it was never reported. */
   readonly at: number | null;
-  /** Nobody says it now: it is the last that was known, which may be long ago. */
+  /** The value is no longer reported. It is the last known one and may be old. */
   readonly isStale?: boolean;
 }
 
-/** For hover: "said by n2 at 01:03:46"; empty where nobody ever said it. */
+/** Returns hover text that names the reporting server and the time; empty if the value was never reported. */
 export function provenanceLabel(t: Translate, { by, at, isStale = false }: Provenance): string {
   if (at === null) return '';
   const server = shorten(literal(by), 40);

@@ -3,11 +3,11 @@ import { joinValueAndUnit, type FormattedValue } from './format';
 
 interface QuantityProps {
   readonly reading: FormattedValue;
-  /** Where and when it is from, as `toldWords` says it. */
+  /** The value's source and time, from `provenanceLabel`. */
   readonly provenance?: string;
 }
 
-/** A rounded value with its unit; the exact one, and where it is from, on hover. */
+/** A rounded value with its unit. Shows the exact value and its source on hover. */
 export function Quantity({ reading, provenance = '' }: QuantityProps) {
   const exact = joinValueAndUnit(reading) === reading.exact && provenance !== '' ? '' : reading.exact;
   return (

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 
 interface RangeStripProps {
-  /** Share of each equal part that is deleted, 0 to 1. Empty: not known, or nothing. */
+  /** The deleted share of each equal-sized bin, 0 to 1. Empty if unknown or nothing is deleted. */
   readonly bins: readonly number[];
-  /** Where the list begins, of `steps`. */
+  /** The step at which the list starts, out of `steps`. */
   readonly step: number;
   readonly steps: number;
   readonly label: string;
@@ -11,7 +11,7 @@ interface RangeStripProps {
   readonly onGo: (step: number) => void;
 }
 
-/** The sequences of a stream as a bar with a handle; what is deleted is hatched out of it, the more the taller. */
+/** Shows a stream's sequences as a slider. Deleted ranges are hatched; the more is deleted, the taller the hatching. */
 export function RangeStrip({ bins, step, steps, label, formatStep, onGo }: RangeStripProps) {
   const [dragged, drag] = useState<number | null>(null);
   const at = dragged ?? step;

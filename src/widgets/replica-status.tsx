@@ -9,7 +9,10 @@ import { formatDuration, formatLastSeen, formatShare, unknownText } from './form
 import { PresenceLabel, presenceTextClass } from './presence';
 import { Status } from './status';
 
-/** Lamp 1. A copy on a server that does not answer is silent, whatever its leader last heard. */
+/**
+ * Status 1: contact. A replica on a server that is not responding shows as such, regardless of when its leader last saw
+ * it.
+ */
 export function ContactIndicator({
   lamp: status,
   presence,
@@ -46,7 +49,7 @@ function contactMark(status: ContactStatus): HealthMark {
   }
 }
 
-/** Lamp 2: entries of the Raft log, never messages. */
+/** Status 2: the Raft log, in entries and never messages. */
 export function RaftLogIndicator({ lamp: status }: { readonly lamp: LogStatus }) {
   const { t } = useTranslation();
   switch (status.kind) {
@@ -74,8 +77,8 @@ export function RaftLogIndicator({ lamp: status }: { readonly lamp: LogStatus })
 }
 
 /**
- * Lamp 3: messages, by the copy's own position, never entries. A silent copy is given a bound and the time it is from; a
- * copy without a leader to be held against, what it has.
+ * Status 3: stream data, in messages and never entries, from the replica's own position. A replica that is not
+ * responding shows an upper bound and its time; one without a leader to compare with shows its message count.
  */
 export function StreamDataIndicator({
   copy: replica,

@@ -5,12 +5,12 @@ import { useTranslation } from '../ui/translate';
 import { Crown } from './crown';
 import { Name } from './name';
 
-/** All copies in one line: the leader first with its crown, each with its mark. */
+/** Shows all replicas on one line, each with its status mark. The leader comes first, with a crown. */
 export function ReplicaSummary({ copies }: { readonly copies: readonly ReplicaModel[] }) {
   const { t } = useTranslation();
   const leaderFirst = copies.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
   return (
-    // Long names give way to each other, the marks never do.
+    // Long names shrink; the marks never do.
     <span className="flex min-w-0 gap-2.5">
       {leaderFirst.map((replica) => (
         <span key={replica.server ?? replica.peer ?? ''} className="inline-flex min-w-4 items-center gap-1">

@@ -7,7 +7,7 @@ import { formatBytesParts, formatTallyParts, type FormattedValue } from './forma
 import { provenanceLabel } from './provenance';
 import { Quantity } from './quantity';
 
-/** What each server holds and is asked, with the columns of `nats server report jetstream`: local copies, by its own word. */
+/** The columns of `nats server report jetstream`: each server's local replicas and API requests, as it reports them. */
 export function reportColumns(t: Translate): readonly Column<ServerModel>[] {
   const total = (
     id: string,

@@ -27,12 +27,15 @@ export interface ServerTableProps {
   readonly hrefOf: (server: ServerModel) => string;
   readonly sort?: Sort | null;
   readonly onSort?: (sort: Sort) => void;
-  /** `report`: what each holds and is asked, as the report of the `nats` tool has it. */
+  /** `report`: each server's contents and API requests, as in the `nats` CLI's report. */
   readonly view?: 'health' | 'report';
   readonly empty: ReactNode;
 }
 
-/** Servers with what they hold and how loaded they are; a silent one keeps its last values, hatched, with their time. */
+/**
+ * Lists servers with their contents and load. One that is not responding keeps its last values, hatched and with their
+ * time.
+ */
 export function ServerTable({ servers, hrefOf, sort, onSort, view = 'health', empty }: ServerTableProps) {
   const { t } = useTranslation();
   const common = commonVersion(servers);
@@ -58,7 +61,7 @@ export function ServerTable({ servers, hrefOf, sort, onSort, view = 'health', em
   );
 }
 
-/** The version most servers have; another one is marked. */
+/** Returns the most common version. Other versions are flagged. */
 function commonVersion(servers: readonly ServerModel[]): string | null {
   const counts = new Map<string, number>();
   for (const { version } of servers) if (version !== null) counts.set(version, (counts.get(version) ?? 0) + 1);
@@ -179,7 +182,7 @@ function healthColumns(
   ];
 }
 
-/** Another version than most have is told by a mark, not by its colour alone. */
+/** An uncommon version gets a mark, not just a colour. */
 function Version({ version, common }: { readonly version: string | null; readonly common: string | null }) {
   const { t } = useTranslation();
   const differs = version !== null && version !== common;
@@ -194,7 +197,10 @@ function Version({ version, common }: { readonly version: string | null; readonl
   );
 }
 
-/** Streams it leads or holds, by its own word; of one that was never heard, what the others say of it: at least so many. */
+/**
+ * The streams that a server reports leading or holding. For one that has never responded, a lower bound from the other
+ * servers' reports.
+ */
 function Shares({ server, count }: { readonly server: ServerModel; readonly count: number | null }) {
   const { t } = useTranslation();
   const value = sharesOf(server, count);
@@ -213,7 +219,7 @@ function sharesOf({ presence }: Pick<ServerModel, 'presence'>, count: number | n
   return count === 0 ? unknownText : `≥ ${formatCount(count)}`;
 }
 
-/** A load is of the moment: of a server that does not answer it is not shown. */
+/** Load is a momentary value, so it is hidden for a server that is not responding. */
 function Load({ server, reading }: { readonly server: ServerModel; readonly reading: FormattedValue }) {
   const { t } = useTranslation();
   if (server.presence.kind !== 'answering') return unknownText;

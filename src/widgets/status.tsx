@@ -2,7 +2,7 @@ import type { HealthMark as MarkValue } from '../domain/cluster/model/cluster-mo
 import { Mark } from '../ui/mark';
 import { toneText } from '../ui/tone';
 
-/** A mark and its word: colour, shape and word together. */
+/** A mark with its label: colour, shape and text together. */
 export function Status({ mark, word }: { readonly mark: MarkValue; readonly word: string }) {
   return (
     <span className="inline-flex max-w-full items-center gap-1.5">

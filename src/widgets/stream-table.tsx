@@ -25,7 +25,7 @@ export interface StreamTableProps {
   readonly empty: ReactNode;
 }
 
-/** Streams with where their copies are and how they are. */
+/** Lists streams with their state and replica locations. */
 export function StreamTable({
   streams,
   hrefOf,
@@ -67,7 +67,7 @@ function toneOf(stream: StreamModel) {
   return stream.source === 'reported' && stream.mark !== 'unknown' ? 'normal' : 'silent';
 }
 
-/** With its domain, where it has one: a leaf node may have a stream of the same name. */
+/** Includes the domain, if any, because a leaf node may have a stream with the same name. */
 function StreamName({ stream: { name, domain } }: { readonly stream: StreamModel }) {
   if (domain === '') return <Name text={name} className="type-strong" />;
   return (
@@ -92,7 +92,7 @@ function Health({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-/** A number of a stream with where it is from on hover; weak where nobody says it now. */
+/** A stream's value, with its source on hover. Muted if it is stale. */
 function ReportedValue({ stream, reading }: { readonly stream: StreamModel; readonly reading: FormattedValue }) {
   const { t } = useTranslation();
   const isStale = stream.source !== 'reported' || stream.mark === 'unknown';

@@ -5,11 +5,11 @@ type StreamTab = 'overview' | 'messages' | 'subjects';
 
 interface StreamTabsProps {
   readonly current: StreamTab;
-  /** Where each one is. */
+  /** The URL of each tab. */
   readonly hrefs: Readonly<Record<StreamTab, string>>;
 }
 
-/** The screens of one stream. */
+/** Tabs for the screens of one stream. */
 export function StreamTabs({ current, hrefs }: StreamTabsProps) {
   const { t } = useTranslation();
   return (

@@ -6,16 +6,16 @@ import { formatAge, formatLastSeen } from './format';
 import { presenceKey, presenceSince } from './presence';
 
 export interface PeerStatusText {
-  /** Whether it answers, and when the leader heard it: `heard 0.3 s ago`, `silent 14 s`. */
+  /** Whether the peer is responding and when the leader last saw it: `seen 0.3 s ago`, `not responding 14 s`. */
   readonly contact: string;
-  /** How far it is behind; `null`: nothing to say of it. */
+  /** The peer's lag; `null` if there is nothing to show. */
   readonly log: string | null;
-  /** Both in a few letters, for a narrow column: `0.3 s`, `41 behind`, `silent 14 s`. */
+  /** Both in short form, for a narrow column, such as `0.3 s`. */
   readonly short: string;
   readonly all: readonly string[];
 }
 
-/** What is to be said of a member: that it is silent, else when it was heard and how far it is behind. */
+/** Returns a peer's status texts: that it is not responding, or else when it was last seen and its lag. */
 export function usePeerStatusText(peer: MetaPeer): PeerStatusText {
   const { t } = useTranslation();
   const now = useNow();
@@ -30,7 +30,7 @@ function describeContact(t: Translate, { presence, contact }: MetaPeer, now: num
     if (since === null) return t(`model:presence.${presenceKey(presence)}`);
     return t(since.id, { age: formatAge(Math.max(now - since.at, 0)) });
   }
-  // Nobody leads, so that nobody says when it was heard.
+  // Without a leader, no server reports when the peer was last seen.
   if (contact.kind === 'unknown') return t('model:presence.answering');
   return t(`model:contact.${contact.kind}`, { age: 'age' in contact ? formatLastSeen(contact.age) : '' });
 }

@@ -29,7 +29,7 @@ import { family } from './family';
 
 const prefix = 'io.nats.jetstream.advisory.v1.';
 
-/** `$JS.EVENT.ADVISORY.>`. Under a prefix the same one comes again: tell them apart by `id`. */
+/** `$JS.EVENT.ADVISORY.>`. The same advisory arrives again under a prefix, so deduplicate by `id`. */
 export const advisoryEvent = family<Advisory>('ADVISORY', (value) => {
   const event = fields(value);
   const type = field(event, 'type', text);
@@ -37,7 +37,7 @@ export const advisoryEvent = family<Advisory>('ADVISORY', (value) => {
   const kind = type.startsWith(prefix) ? type.slice(prefix.length) : type;
   switch (kind) {
     case 'domain_leader_elected':
-      // The only one that names the peer id; where there is no leader the server sends none.
+      // The only advisory that contains the peer id. The server does not send it when there is no leader.
       return { kind: 'metaLeaderElected', ...head, leader: field(event, 'leader', named(peerId)) };
     case 'stream_leader_elected':
     case 'consumer_leader_elected':
@@ -80,7 +80,7 @@ const assetEvents: Readonly<Record<string, AssetEvent>> = {
   terminated: 'messageTerminated',
 };
 
-/** Both ends of a pause have one type, and so have a backup that ended well and one that did not. */
+/** Pausing and resuming share one type, and so do a successful and a failed backup. */
 function assetEvent(kind: string, event: ReplyFields): AssetEvent | null {
   if (kind === 'consumer_pause' && !field(event, 'paused', flag)) return 'consumerResumed';
   if (kind === 'snapshot_complete' && reasonOf(event) !== null) return 'backupFailed';
@@ -95,7 +95,7 @@ function server(event: ReplyFields) {
   return { server: field(event, 'server', named(serverName)) };
 }
 
-/** The account is missing in the actions, and in the consumers' advisories of 2.9. */
+/** The account is missing from action advisories, and from consumer advisories in 2.9. */
 function asset(event: ReplyFields) {
   return {
     ...domainOf(event),
@@ -105,7 +105,7 @@ function asset(event: ReplyFields) {
   };
 }
 
-/** Left out for the nameless domain. */
+/** Omitted for the default domain. */
 function domainOf(event: ReplyFields): { readonly domain?: DomainName } {
   const domain = optional(event, 'domain', nameOrNull(domainName), null);
   return domain === null ? {} : { domain };

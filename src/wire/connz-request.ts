@@ -2,13 +2,13 @@ import type { AccountId } from '../domain/base/ids';
 import { invariant } from '../lib/invariant';
 import { body, filter, type ServerFilter } from './requests';
 
-/** Pages really are pages here. `limit` is 1 to 1,024 connections. */
+/** CONNZ paging is reliable. `limit` is 1 to 1,024 connections. */
 interface ConnzPage extends ServerFilter {
   readonly offset: number;
   readonly limit: number;
   readonly account?: AccountId;
   readonly state?: 'open' | 'closed' | 'all';
-  /** The largest first; by number unless told. */
+  /** Largest first. Default: by `cid`. */
   readonly sort?: 'pending';
 }
 /** One connection, or a page of them. */

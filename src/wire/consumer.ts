@@ -51,7 +51,7 @@ const knownNames = new Set([
   ...['filter_subjects', 'num_replicas', 'mem_storage', 'max_ack_pending', 'ack_wait', 'max_deliver'],
 ]);
 
-/** Without `config` in the request servers leave it out. `filter_subjects` is 2.10+. */
+/** Servers omit this unless the request sets `config`. `filter_subjects` is 2.10+. */
 function consumerConfig(value: unknown): ReportedConsumerConfig {
   const config = fields(value);
   const single = optional(config, 'filter_subject', textOrNull, null);

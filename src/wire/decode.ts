@@ -4,18 +4,18 @@ import { maxDepth } from '../lib/max-depth';
 import { exactInteger, isMarked } from './json';
 
 /**
- * The kit that the decoders are made of. A decoder returns a value or throws a {@link Mismatch}, which is caught in
- * `family.ts` and never leaves this folder: it keeps the path of 20,000 fields per poll free of bookkeeping.
+ * The building block of all decoders. A decoder returns a value or throws a {@link Mismatch}, which is caught in
+ * `family.ts` and never leaves this folder. Throwing keeps bookkeeping off the hot path of 20,000 fields per poll.
  */
 export type Decoder<T> = (value: unknown) => T;
 
-/** An object of a reply, its fields not looked at yet. */
+/** An object from a reply, with its fields not yet validated. */
 export type ReplyFields = Readonly<Record<string, unknown>>;
 
-/** A value of the wrong shape, and where. Holds no part of the payload. */
+/** A value of the wrong shape, and its path. Contains no part of the payload. */
 export class Mismatch extends Error {
   override readonly name = 'Mismatch';
-  /** From the outside in, for example `data`, `streams`, `[3]`. */
+  /** Outermost first, for example `data`, `streams`, `[3]`. */
   readonly path: string[] = [];
   constructor(readonly reason: string) {
     super(reason);
@@ -26,12 +26,12 @@ export class Mismatch extends Error {
   }
 }
 
-/** Characters of one text, more than any name or subject may have. */
+/** Maximum characters per string, more than any name or subject may have. */
 const maxText = 4096;
-/** Rows of one list. */
+/** Maximum items per list. */
 const maxRows = 100_000;
 
-/** Adds the outer part of its path to a mismatch on its way out. */
+/** Prepends a path segment to a mismatch as it propagates. */
 function within(part: string, error: unknown): unknown {
   if (error instanceof Mismatch) error.path.unshift(part);
   return error;
@@ -50,7 +50,7 @@ export function field<T>(from: ReplyFields, name: string, decoder: Decoder<T>): 
   }
 }
 
-/** For what some versions leave out: absent and `null` are the same to Go. */
+/** For fields that some versions omit. Go treats absent and `null` alike. */
 export function optional<T, U>(from: ReplyFields, name: string, decoder: Decoder<T>, otherwise: U): T | U {
   const value = from[name];
   if (value === undefined || value === null) return otherwise;
@@ -61,7 +61,7 @@ export function optional<T, U>(from: ReplyFields, name: string, decoder: Decoder
   }
 }
 
-/** Absent and `null` are an empty list, as Go writes one. */
+/** Absent and `null` both mean an empty list, which is how Go writes one. */
 export function rows<T>(from: ReplyFields, name: string, decoder: Decoder<T>): readonly T[] {
   const value = from[name];
   if (value === undefined || value === null) return none;
@@ -90,12 +90,12 @@ function listOf<T>(decoder: Decoder<T>, value: unknown): readonly T[] {
   return read;
 }
 
-/** The entries of an object whose names come from the cluster. */
+/** Decodes the entries of an object whose keys come from the cluster. */
 export function entries<T>(decoder: (name: string, value: unknown) => T): Decoder<readonly T[]> {
   return (value) => {
     const all = Object.entries(fields(value));
     if (all.length > maxRows) throw new Mismatch(`more than ${maxRows} rows`);
-    // The place instead of the name, which is a part of the payload.
+    // The path uses the index, because the key is part of the payload.
     const read: T[] = [];
     try {
       for (const [name, item] of all) read.push(decoder(name, item));
@@ -106,15 +106,19 @@ export function entries<T>(decoder: (name: string, value: unknown) => T): Decode
   };
 }
 
-/** Text for people, kept literally; a longer one is cut, since nobody's description may blind the console. */
+/**
+ * Human-readable text, kept verbatim. Long text is truncated rather than rejected, so that one description cannot make
+ * a whole reply undecodable.
+ */
 export function text(value: unknown): string {
   if (typeof value !== 'string' || isMarked(value)) throw new Mismatch('not a text');
   return value.length > maxText ? `${value.slice(0, maxText - 1)}…` : value;
 }
 
 /**
- * Text that names something: never empty, cut or with a line feed, which separates the parts of our own keys. Other
- * control characters are taken, since servers take them in names of streams: who may create one must not blind the console.
+ * A name: never empty, never truncated, and without line feeds, which separate the parts of our own keys. Other control
+ * characters are accepted because servers allow them in stream names, and one such stream must not make a whole reply
+ * undecodable.
  */
 export function name(value: unknown): string {
   if (typeof value !== 'string' || isMarked(value)) throw new Mismatch('not a text');
@@ -124,7 +128,7 @@ export function name(value: unknown): string {
   return value;
 }
 
-/** {@link name}, of a kind. The empty text is "none" in many replies: then `null`. */
+/** A branded {@link name}. Many replies use the empty string for "none", which becomes `null`. */
 export function nameOrNull<T>(brand: (text: string) => T): Decoder<T | null> {
   return (value) => (value === '' ? null : brand(name(value)));
 }
@@ -142,24 +146,24 @@ export function flag(value: unknown): boolean {
   return value;
 }
 
-/** One of some words; `null` for a word that this console does not know. */
+/** One of the known values, or `null` for a value that this console does not know. */
 export function oneOf<T extends string>(...known: readonly T[]): Decoder<T | null> {
   return (value) => known.find((word) => word === text(value)) ?? null;
 }
 
-/** A number that may have a fraction, such as per cent of a processor. */
+/** A number that may be fractional, such as a CPU percentage. */
 export function decimal(value: unknown): number {
   if (typeof value !== 'number' || !Number.isFinite(value)) throw new Mismatch('not a number');
   return value;
 }
 
-/** An integer that no server lets grow beyond 2^53. */
+/** An integer that never exceeds 2^53 on any server. */
 export function integer(value: unknown): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value)) throw new Mismatch('not an integer');
   return value;
 }
 
-/** A number of things: never negative. */
+/** A non-negative count. */
 export function size(value: unknown): number {
   const amount = integer(value);
   if (amount < 0) throw new Mismatch('negative');
@@ -168,7 +172,7 @@ export function size(value: unknown): number {
 
 const beyond64Bits = 2n ** 64n;
 
-/** A 64-bit counter, exact. */
+/** An exact 64-bit counter. */
 export function counter(value: unknown): Count {
   if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
   const exact = exactInteger(value);
@@ -178,12 +182,12 @@ export function counter(value: unknown): Count {
 
 const firstUnsigned = 2n ** 63n;
 
-/** -1 is "no limit", also as unsigned 64 bits, which is how servers write reservations that are not limited. */
+/** -1 means "no limit", also as an unsigned 64-bit value, which is how servers write unlimited reservations. */
 export function limit(value: unknown): Limit {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return value < 0 ? 'unlimited' : value;
   const exact = exactInteger(value);
   if (typeof exact === 'bigint') return exact < 0n || exact >= firstUnsigned ? 'unlimited' : count(exact);
-  // What went through a plain parser once holds the same number rounded up, 18446744073709552000.
+  // A value that has been through a plain JSON parser holds the same number rounded up, 18446744073709552000.
   if (typeof value === 'number' && Number.isInteger(value) && value >= Number(firstUnsigned)) return 'unlimited';
   throw new Mismatch('not a limit');
 }
@@ -196,7 +200,7 @@ export function time(value: unknown): ServerMs {
   return found;
 }
 
-/** Go's zero time, in the year 1, is "never": `null`. */
+/** Go's zero time, in the year 1, means "never" and becomes `null`. */
 export function timeOrNull(value: unknown): ServerMs | null {
   if (typeof value !== 'string' || value.length > 40 || !rfc3339.test(value)) throw new Mismatch('not a time');
   const ms = Date.parse(value);
@@ -204,14 +208,14 @@ export function timeOrNull(value: unknown): ServerMs | null {
   return value.startsWith('0001-') ? null : serverMs(ms);
 }
 
-/** Nanoseconds become milliseconds. */
+/** Converts nanoseconds to milliseconds. */
 export function nanoseconds(value: unknown): DurationMs {
   const exact = exactInteger(value);
   if (typeof exact === 'bigint' || (typeof exact === 'number' && Number.isInteger(exact))) return Number(exact) / 1e6;
   throw new Mismatch('not an integer');
 }
 
-/** Go's text form, such as `301µs` or `1h2m3.5s`; `null` for a form that is not understood. */
+/** Parses a Go duration such as `301µs` or `1h2m3.5s`. `null` for an unknown format. */
 export function durationText(value: unknown): DurationMs | null {
   const whole = text(value);
   if (!/^(?:\d+(?:\.\d+)?(?:ns|us|µs|μs|ms|s|m|h|d|y))+$/u.test(whole) || whole.length > 60) return null;
@@ -232,7 +236,7 @@ const unitMs: Readonly<Record<string, number>> = {
   y: 31_536_000_000,
 };
 
-/** A value that this console only shows: kept as it came, long texts cut. */
+/** A value that this console only displays. Kept as received, with long strings truncated. */
 export function raw(value: unknown): unknown {
   return copy(value, 0);
 }
@@ -245,7 +249,7 @@ function copy(value: unknown, depth: number): unknown {
   return Object.fromEntries(entries((key, item) => [key, copy(item, depth + 1)] as const)(value));
 }
 
-/** The fields that have no place of their own. */
+/** The fields that have no dedicated property. */
 export function otherThan(known: ReadonlySet<string>, from: ReplyFields): ReplyFields {
   return fields(raw(Object.fromEntries(Object.entries(from).filter(([key]) => !known.has(key)))));
 }

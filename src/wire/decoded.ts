@@ -2,33 +2,33 @@ import type { ServerName } from '../domain/base/ids';
 import type { Undecodable } from '../domain/replies/observation';
 import type { Result } from '../lib/result';
 
-/** What became of a reply: a typed value, an answer that says no, or something that could not be read. */
+/** The result of decoding a reply: a typed value, an error response, or an undecodable payload. */
 export type Decoded<T> = Result<T, ReplyProblem>;
 
 export type ReplyProblem =
   | { readonly kind: 'refused'; readonly refusal: Refusal }
   | { readonly kind: 'undecodable'; readonly undecodable: Undecodable };
 
-/** An error that the server sent instead of an answer: it is alive and says no. */
+/** An error response: the server is alive but rejected the request. */
 export interface Refusal {
   /** Subject family, for example `JSZ`. */
   readonly what: string;
   /** Like HTTP: 400, 404, 500, 503. */
   readonly code: number;
-  /** `err_code` of the JetStream API, for example 10008; `null` in `$SYS` replies, which have none. */
+  /** The JetStream API's `err_code`, for example 10008. `null` in `$SYS` replies, which have none. */
   readonly errorCode: number | null;
-  /** Text of the server; shown literally. */
+  /** The server's text, shown verbatim. */
   readonly description: string;
-  /** Who answered, where the reply says so. */
+  /** The responding server, if the reply names it. */
   readonly server: ServerName | null;
 }
 
-/** Reads the replies or events of one family of subjects. Neither way ever throws. */
+/** Decodes the replies or events of one family of subjects. Neither method throws. */
 export interface Family<T> {
   /** As in {@link Undecodable.what}, for example `JSZ`. */
   readonly name: string;
-  /** From the bytes of a message. */
+  /** Decodes the bytes of a message. */
   read(payload: Uint8Array): Decoded<T>;
-  /** From a value that was parsed already, for example out of a recording. */
+  /** Decodes an already parsed value, for example from a recording. */
   decode(value: unknown): Decoded<T>;
 }

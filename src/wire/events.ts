@@ -2,5 +2,9 @@ import type { ServerInfo } from '../domain/replies/server';
 import { family } from './family';
 import { serverInfo } from './server';
 
-/** `$SYS.SERVER.<id>.SHUTDOWN` and `.LAMEDUCK`: the bare server, at the beginning of its end. None after a crash. */
+/**
+ * `$SYS.SERVER.<id>.SHUTDOWN` and `.LAMEDUCK`: only the server info, sent when it starts to shut down. Not sent after a
+ * crash.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L60
+ */
 export const departureEvent = family<ServerInfo>('DEPARTURE', serverInfo);

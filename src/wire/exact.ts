@@ -3,8 +3,8 @@ import { Mismatch } from './decode';
 import { exactInteger } from './json';
 
 /**
- * A part of a reply as it came: integers beyond 2^53 as a `bigint`, and no text cut. For configurations, which are sent
- * back whole.
+ * Part of a reply exactly as received: integers beyond 2^53 as `bigint`, and no truncation. For configurations, which
+ * are sent back in full.
  */
 export function exact(value: unknown): unknown {
   return copy(value, 0);

@@ -22,7 +22,7 @@ export function family<T>(name: string, decoder: Decoder<T>): Family<T> {
   return { name, decode, read: (payload) => read(name, payload, decode) };
 }
 
-/** Replies of a `$SYS.REQ` subject: `{server, data}`, or `{server, error}` which is a refusal. */
+/** Replies on a `$SYS.REQ` subject: `{server, data}`, or `{server, error}` for a refusal. */
 export function systemFamily<T>(name: string, decoder: (data: ReplyFields, server: ServerInfo) => T): Family<T> {
   return refusable(name, (reply) => {
     const server = field(reply, 'server', serverInfo);
@@ -30,7 +30,7 @@ export function systemFamily<T>(name: string, decoder: (data: ReplyFields, serve
   });
 }
 
-/** Replies of the JetStream API: the answer itself, or `{error: {code, err_code, description}}`. */
+/** JetStream API replies: the response itself, or `{error: {code, err_code, description}}`. */
 export function apiFamily<T>(name: string, decoder: (reply: ReplyFields) => T): Family<T> {
   return refusable(name, decoder);
 }
@@ -65,7 +65,7 @@ function read<T>(what: string, payload: Uint8Array, decode: (value: unknown) => 
   return err({ kind: 'undecodable', undecodable: { what, reason: parsed.error, server: null } });
 }
 
-/** The one place where a {@link Mismatch} ends. */
+/** The only place that catches a {@link Mismatch}. */
 function attempt<T>(what: string, value: unknown, run: () => Decoded<T>): Decoded<T> {
   try {
     return run();
@@ -75,11 +75,11 @@ function attempt<T>(what: string, value: unknown, run: () => Decoded<T>): Decode
   }
 }
 
-/** The `server` part of a reply, or its name alone. */
+/** Accepts a reply's `server` object, or just the name. */
 const senderName: Decoder<ServerName> = (value) =>
   serverName(typeof value === 'string' ? nameText(value) : field(fields(value), 'name', nameText));
 
-/** Who sent it, as far as that can be told of something that cannot be read. */
+/** Extracts the sender of an undecodable reply, if possible. */
 function serverOf(value: unknown): ServerName | null {
   try {
     return field(fields(value), 'server', senderName);

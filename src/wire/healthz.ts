@@ -3,7 +3,7 @@ import type { HealthError, HealthzReply } from '../domain/replies/servers';
 import { field, fields, nameOrNull, oneOf, optional, rows, text, textOrNull } from './decode';
 import { systemFamily } from './family';
 
-/** `$SYS.REQ.SERVER.*.HEALTHZ`. An unhealthy server answers with data, too, so this is no refusal. */
+/** `$SYS.REQ.SERVER.*.HEALTHZ`. An unhealthy server also responds with data, so that is not a refusal. */
 export const healthzReply = systemFamily<HealthzReply>('HEALTHZ', (data, server) => {
   const first = optional(data, 'error', textOrNull, null);
   return {

@@ -28,7 +28,7 @@ export const jszReply = systemFamily<JszReply>('JSZ', (data, server) => ({
   accounts: rows(data, 'account_details', accountDetail),
 }));
 
-/** One account of one server, with who answered: an `accountPlacement`. */
+/** One account on one server, plus the responding server: an `accountPlacement`. */
 export interface AccountJszReply {
   readonly server: ServerInfo;
   readonly account: AccountDetail;
@@ -40,7 +40,7 @@ export const accountJszReply = systemFamily<AccountJszReply>('ACCOUNT.JSZ', (dat
   account: accountDetail(data),
 }));
 
-/** Totals of the server; what a server with JetStream disabled leaves out is 0. */
+/** The server's totals. Fields that a server without JetStream omits become 0. */
 function totals(data: ReplyFields): JszTotals {
   const config = optional(data, 'config', fields, {});
   const api = optional(data, 'api', fields, {});

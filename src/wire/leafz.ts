@@ -15,7 +15,7 @@ import {
 } from './decode';
 import { systemFamily } from './family';
 
-/** `$SYS.REQ.SERVER.*.LEAFZ`. `leafs` is `null` where there are none, up to 2.9. */
+/** `$SYS.REQ.SERVER.*.LEAFZ`. Up to 2.9, `leafs` is `null` if there are none. */
 export const leafzReply = systemFamily<LeafzReply>('LEAFZ', (data, server) => ({
   server,
   leafs: rows(data, 'leafs', leafFacts),

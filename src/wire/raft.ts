@@ -22,22 +22,27 @@ import {
   type Decoder,
 } from './decode';
 
-/** A member's name, or `null` for the text that servers put where they do not know it. */
+/**
+ * A peer's name, or `null` for the placeholder that servers send when they do not know it.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L11028
+ */
 export const peerNameOrNull: Decoder<ServerName | null> = (value) => {
   if (value === '' || (typeof value === 'string' && value.startsWith('Server name unknown at this time'))) return null;
   return serverName(name(value));
 };
 
-/** Above 1e16 ns (115 days) it is no span: 2.9 and 2.10 write the time since 1970 for "never seen". */
+/** A value above 1e16 ns (115 days) is not a duration: 2.9 and 2.10 report the time since 1970 for "never seen". */
 const longestContactMs: DurationMs = 1e10;
 
-/** Time since a peer was heard. 0 is also what followers write of peers that they know nothing of; negative is "never". */
+/**
+ * Time since a peer was last seen. Followers also report 0 for peers they know nothing about. Negative means "never".
+ */
 export const contact: Decoder<DurationMs | null> = (value) => {
   const span = nanoseconds(value);
   return span <= 0 || span > longestContactMs ? null : span;
 };
 
-/** 2.9 and 2.10 invent lags in followers' replies, never negative ones. */
+/** 2.9 and 2.10 report bogus lags in followers' replies, but never negative ones. */
 const entriesBehind: Decoder<Count> = counter;
 
 /** One row of `replicas`, of a stream, a consumer or the meta group. */
@@ -67,7 +72,7 @@ export function groupFacts(value: unknown): GroupFacts {
   };
 }
 
-/** 2.15+: a running reconfiguration. Its status is an object there, a text elsewhere in the family of replies. */
+/** A reconfiguration in progress (2.15+). Its status is an object here, but a string in related replies. */
 function desiredFacts(value: unknown): DesiredFacts {
   const desired = fields(value);
   const status = optional(desired, 'status', desiredStatus, { status: null, description: null });
@@ -83,7 +88,7 @@ function desiredStatus(value: unknown): Pick<DesiredFacts, 'status' | 'descripti
   };
 }
 
-/** `meta_cluster` of JSZ, `meta` of STATSZ and VARZ. Its name is the responder's own cluster, so it is left out. */
+/** `meta_cluster` in JSZ, `meta` in STATSZ and VARZ. Its name is the responder's own cluster, so it is omitted. */
 export function metaFacts(value: unknown): MetaFacts {
   const meta = fields(value);
   const rescue = optional(meta, 'rescue', flag, false);

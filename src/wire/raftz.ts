@@ -19,7 +19,7 @@ import {
 import { systemFamily } from './family';
 import { peerNameOrNull } from './raft';
 
-/** `$SYS.REQ.SERVER.*.RAFTZ`, 2.10.26+: groups by account. An unknown account is an empty answer. */
+/** `$SYS.REQ.SERVER.*.RAFTZ`, 2.10.26+: groups by account. An unknown account yields an empty response. */
 export const raftzReply = systemFamily<RaftzReply>('RAFTZ', (data, server) => ({
   server,
   groups: entries((account, groups) => entries((group, node) => raftNode(account, group, node))(groups))(data).flat(),
@@ -65,7 +65,7 @@ function raftNode(account: string, group: string, value: unknown): RaftNode {
 
 function raftPeer(peer: string, value: unknown): RaftPeer {
   const facts = fields(value);
-  // Seen as the text of an absent time by a member that never heard that peer: no span then.
+  // A server that has never seen the peer reports text that is not a duration.
   const lastSeen = optional(facts, 'last_seen', text, null);
   return {
     peer: peerId(name(peer)),

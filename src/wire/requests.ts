@@ -2,20 +2,20 @@ import type { AccountId, ServerName } from '../domain/base/ids';
 import { invariant } from '../lib/invariant';
 
 /**
- * Bodies of reading requests. Since 2.12 servers refuse fields that they do not know, and older ones ignore them, so
- * that each option states since when it works. Unset options are left out of the body.
+ * Bodies of read requests. Since 2.12, servers reject unknown fields, while older ones ignore them, so each option
+ * states the version that introduced it. Unset options are omitted from the body.
  */
 
-/** Picks the servers that answer; the others send nothing. */
+/** Selects the servers that respond. The others send nothing. */
 export interface ServerFilter {
-  /** A part of the name matches, too, before 2.12: check who answered. */
+  /** Before 2.12 a substring also matches, so check which server responded. */
   readonly server?: ServerName;
   readonly cluster?: string;
 }
 
 /**
- * Options of JSZ. It is never asked for a part of the accounts, which older servers (before 2.10.29) list in random order:
- * ask account by account instead.
+ * JSZ options. Never page through accounts, because servers before 2.10.29 list them in random order. Request one
+ * account at a time instead.
  */
 export interface JszRequestOptions extends ServerFilter {
   readonly accounts?: boolean;
@@ -27,7 +27,7 @@ export interface JszRequestOptions extends ServerFilter {
   readonly config?: boolean;
   /** Names of the Raft groups; 2.10+. */
   readonly raft?: boolean;
-  /** 2.9 answers with every account when it knows none of that name: check the id. */
+  /** 2.9 returns every account if it has none with this name, so check the id. */
   readonly account?: AccountId;
 }
 
@@ -38,7 +38,10 @@ export function jszBody(options: JszRequestOptions = {}): string {
   return body({ accounts, streams, consumer: consumers, config, raft, account, limit, ...filter(options) });
 }
 
-/** Servers list 1,024 accounts unless told how many. */
+/**
+ * Servers list only 1,024 accounts by default.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/monitor.go#L3268
+ */
 const maxAccounts = 100_000;
 
 /** Options of `$SYS.REQ.ACCOUNT.<acc>.JSZ`: the account is in the subject. */
@@ -49,19 +52,22 @@ export function accountJszBody(
   return body({ streams, consumer: consumers, config, raft });
 }
 
-/** HEALTHZ with every reason, and not only the first one; 2.10+. */
+/** Requests all HEALTHZ errors instead of only the first (2.10+). */
 export function healthzBody(): string {
   return body({ details: true });
 }
 
-/** Without an account: the groups of the system account, which is the meta group. 2.10.26+. */
+/** Without an account, returns the system account's groups, that is, the meta group. 2.10.26+. */
 export function raftzBody(
   options: ServerFilter & { readonly account?: AccountId; readonly group?: string } = {},
 ): string {
   return body({ account: options.account, group: options.group, ...filter(options) });
 }
 
-/** The page of `STREAM.NAMES` that begins after `offset` names; pages have 1,024. */
+/**
+ * The page of `STREAM.NAMES` that starts after `offset` names. Pages hold 1,024.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L453
+ */
 export function streamNamesBody(offset: number): string {
   invariant(Number.isSafeInteger(offset) && offset >= 0, 'an offset is not negative');
   return body({ offset });
@@ -71,7 +77,7 @@ export function filter(options: ServerFilter) {
   return { server_name: options.server, cluster: options.cluster };
 }
 
-/** Empty rather than `{}`: every version takes it as "all servers, no options". */
+/** Sends an empty body rather than `{}`, which every version reads as "all servers, no options". */
 export function body(options: Record<string, unknown>): string {
   const set = Object.entries(options).filter(([, value]) => value !== undefined && value !== false);
   return set.length === 0 ? '' : JSON.stringify(Object.fromEntries(set));

@@ -1,7 +1,7 @@
 import type { StoredData } from '../domain/config/stream/stored-data';
 import { counter, field, fields, optional, timeOrNull, type ReplyFields } from './decode';
 
-/** What a reply to `STREAM.INFO` says of the messages. */
+/** The message counts and timestamps in a `STREAM.INFO` reply. */
 export function storedOf(reply: ReplyFields): StoredData {
   const state = field(reply, 'state', fields);
   return {

@@ -3,7 +3,10 @@ import type { StreamNamesPage } from '../domain/replies/js-api';
 import { field, named, nameOrNull, optional, rows, size } from './decode';
 import { apiFamily } from './family';
 
-/** `$JS.API.STREAM.NAMES`, one page of 1,024. `streams` is `null` where the account has none. */
+/**
+ * `$JS.API.STREAM.NAMES`, one page of 1,024. `streams` is `null` if the account has none.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L453
+ */
 export const streamNamesPage = apiFamily<StreamNamesPage>('STREAM.NAMES', (reply) => ({
   total: field(reply, 'total', size),
   offset: optional(reply, 'offset', size, 0),
@@ -11,15 +14,15 @@ export const streamNamesPage = apiFamily<StreamNamesPage>('STREAM.NAMES', (reply
   names: rows(reply, 'streams', named(streamName)),
 }));
 
-/** Of an account, by the API that answered. */
+/** Account info, from the API that responded. */
 export interface ApiInfo {
-  /** The empty string where none is configured: servers leave it out then. */
+  /** Empty if no domain is configured, in which case servers omit it. */
   readonly domain: DomainName;
   readonly streams: number;
   readonly consumers: number;
 }
 
-/** `$JS.API.INFO`, asked under an account's prefix to find out whether the account is reached there. */
+/** `$JS.API.INFO`, requested under an account's prefix to check whether the account is reachable there. */
 export const apiInfoReply = apiFamily<ApiInfo>('INFO', (reply) => ({
   domain: optional(reply, 'domain', nameOrNull(domainName), null) ?? domainName(''),
   streams: optional(reply, 'streams', size, 0),
@@ -28,11 +31,11 @@ export const apiInfoReply = apiFamily<ApiInfo>('INFO', (reply) => ({
 
 const streamInfo = apiFamily('STREAM.INFO', () => null);
 
-/** Stands before the reason, in the text of the error alone. */
+/** Precedes the reason, which appears only in the error text. */
 const offline = /^stream is offline: /;
 
 /**
- * Why a stream is not run, by the answer to its `STREAM.INFO`. `null`: it is, or nobody says why not. 2.11+.
+ * Why a stream is offline, from its `STREAM.INFO` response (2.11+). `null`: it is running, or no reason is given.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/errors.json (`JSStreamOfflineReasonErrF`)
  */
 export function offlineReason(payload: Uint8Array): string | null {

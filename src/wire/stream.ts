@@ -38,7 +38,7 @@ export function streamDetail(value: unknown): ReportedStream {
   };
 }
 
-/** The responder's own copy. */
+/** The state of the responding server's own replica. */
 export function streamState(value: unknown): StreamState {
   const state = fields(value);
   return {
@@ -55,16 +55,16 @@ export function streamState(value: unknown): StreamState {
   };
 }
 
-/** `lost: {msgs, bytes}`: the sequences, of which their number is all that matters here. */
+/** `lost: {msgs, bytes}`. `msgs` lists sequences, but only their number matters here. */
 const lostMessages: Decoder<number> = (value) => optional(fields(value), 'msgs', length, 0);
 
-/** Only counted: there may be any number, and a reply comes with every poll. */
+/** Only counts the items, because the list can be any length and arrives with every poll. */
 const length: Decoder<number> = (value) => {
   if (!Array.isArray(value)) throw new Mismatch('not a list');
   return value.length;
 };
 
-/** `mirror` and `sources` of a stream's record: how far it follows another stream. */
+/** `mirror` and `sources` in a stream's details: how far it has replicated its upstream. */
 function sourceFacts(value: unknown): SourceFacts {
   const source = fields(value);
   const external = optional(source, 'external', externalApi, null);
@@ -90,7 +90,7 @@ const knownNames = new Set([
   ...['discard', 'placement', 'mirror', 'sources', 'sealed'],
 ]);
 
-/** Configuration as stored: unlike the request that made it, with every default filled in. */
+/** The stored configuration. Unlike the create request, it has every default filled in. */
 export function streamConfig(value: unknown): ReportedStreamConfig {
   const config = fields(value);
   const placement = optional(config, 'placement', fields, {});

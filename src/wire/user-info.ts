@@ -4,7 +4,10 @@ import { field, fields, list, named, nanoseconds, optional, rows, text, textOrNu
 import { refusable } from './family';
 import { serverInfo } from './server';
 
-/** `$SYS.REQ.USER.INFO`, 2.10+; up to 2.9 nobody answers it. */
+/**
+ * `$SYS.REQ.USER.INFO`, 2.10+. Up to 2.9 it gets no response.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L76
+ */
 export const userInfoReply = refusable<UserInfoReply>('USER.INFO', (reply) => {
   const server = optional(reply, 'server', serverInfo, null);
   return field(reply, 'data', (value) => {
@@ -16,7 +19,7 @@ export const userInfoReply = refusable<UserInfoReply>('USER.INFO', (reply) => {
       accountName: optional(data, 'account_name', textOrNull, null),
       userName: optional(data, 'user_name', textOrNull, null),
       permissions: optional(data, 'permissions', permissions, null),
-      // 0 is "never": Go leaves it out.
+      // 0 means "never", and Go omits it.
       expiresIn: optional(data, 'expires', nanoseconds, 0) || null,
     };
   });

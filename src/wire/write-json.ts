@@ -2,7 +2,7 @@ import { mark } from './json';
 
 const markedInteger = new RegExp(`"${mark}(-?\\d+)"`, 'g');
 
-/** Writes what `parseJson` read, with the integers as they were. Apart from it: only commands write. */
+/** Serialises what `parseJson` read, with the original integers. In a separate module because only commands need it. */
 export function writeJson(value: unknown): string {
   return JSON.stringify(value).replaceAll(markedInteger, '$1');
 }

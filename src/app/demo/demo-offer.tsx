@@ -11,7 +11,7 @@ export interface DemoOfferProps {
   readonly onRole: (role: DemoRole) => void;
 }
 
-/** One click into the cluster that was started with this page. */
+/** One-click sign-in to the demo cluster that was started with this page. */
 export function DemoOffer({ cluster, onRole }: DemoOfferProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();

@@ -4,7 +4,7 @@ import type { DemoCluster } from './demo';
 
 export type DemoRole = 'admin' | 'observer';
 
-/** Logs in to the demo's cluster. */
+/** Builds the request that signs in to the demo cluster. */
 export function connectRequest(cluster: DemoCluster, role: DemoRole): ConnectRequest {
   const { user, password } = cluster.logins[role];
   return {

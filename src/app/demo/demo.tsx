@@ -20,8 +20,8 @@ const roleKey = 'conclave.demo.role';
 const roleSchema = v.fallback(v.nullable(v.picklist(['admin', 'observer'])), null);
 
 /**
- * Trades the code that `npm start` printed for the logins of its own cluster. A tab that was open before logs in again
- * as the one last chosen. `null`: this page was opened without a code.
+ * Exchanges the code printed by `npm start` for the demo cluster's credentials. A reloaded tab signs in again with the
+ * role last chosen. Returns `null` if the page was opened without a code.
  */
 export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
   addEventListener('popstate', reloadOnNewCode);
@@ -37,16 +37,16 @@ export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
   return <DemoOffer cluster={cluster} onRole={onRole} />;
 }
 
-/** The printed address pasted into this tab changes nothing but the fragment: no document is loaded for that alone. */
+/** Pasting the printed URL into this tab changes only the fragment, which does not reload the document. */
 function reloadOnNewCode(event: PopStateEvent) {
   if (codeInAddress() === null) return;
-  // Not for the router, which would look for a screen of that name.
+  // Hide the event from the router, which would look for a route with that name.
   event.stopImmediatePropagation();
   takeCode();
   location.reload();
 }
 
-/** Out of the address at once: neither the history nor a copied link keeps it. */
+/** Removes the code from the URL immediately, so that it stays out of the history and copied links. */
 function takeCode(): string | null {
   const code = codeInAddress();
   if (code === null) return tabStorage.get(codeKey);

@@ -28,7 +28,7 @@ import { loadScreenWords, loadWizardWords } from '../i18n/start';
 import { ConsoleShell } from '../shell/console-shell';
 import { start } from '../start';
 
-/** A wizard comes with its words. */
+/** Lazily loads a wizard together with its translations. */
 function wizard<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
   return lazy(async () => {
     const [component] = await Promise.all([load(), loadScreenWords(), loadWizardWords()]);

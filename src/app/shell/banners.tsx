@@ -14,7 +14,7 @@ import { Banner } from './banner';
 import { ConfigBanner } from './config-banner';
 import { SizeBanner } from './size-banner';
 
-/** Says when and why what is shown is not of now. `controls`: off on a wall, where nobody could press them. */
+/** Shows when and why the displayed data is stale. `controls` is off on a wall display, which has no input. */
 export function Banners({ controls }: { readonly controls: boolean }) {
   return (
     <>
@@ -24,7 +24,7 @@ export function Banners({ controls }: { readonly controls: boolean }) {
   );
 }
 
-/** The worst of what is wrong with the engine, the login and the connection. */
+/** Shows the most severe problem with the engine, the sign-in or the connection. */
 function SessionBanner({ controls }: { readonly controls: boolean }) {
   const { t } = useTranslation();
   const engine = useEngine();
@@ -117,7 +117,7 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
   );
 }
 
-/** Why nobody can change anything, although the login may. */
+/** Explains why changes are disabled even though the user has permission. */
 function ReadOnlyBanner({ login: signInLink }: { readonly login: ReactNode }) {
   const { t } = useTranslation();
   const reading = useInstallation();

@@ -6,10 +6,10 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { Banner } from './banner';
 
-/** As many faults are told at once: with the next reading others come up. */
+/** Maximum number of errors shown at once. The rest appear once these are fixed and the file is read again. */
 const maxFaultsShown = 3;
 
-/** What is wrong with `config.json`: which field, what it has to be, and what follows from it. */
+/** Shows errors in `config.json`: the field, its expected form and the consequence. */
 export function ConfigBanner() {
   const { t } = useTranslation();
   const reading = useInstallation();

@@ -15,7 +15,7 @@ const ShortcutList = lazy(async () => ({ default: (await import('./shortcut-list
 
 type Overlay = 'palette' | 'help' | 'menu' | null;
 
-/** The frame of the console. */
+/** The console's layout. */
 export function ConsoleShell() {
   const { t } = useTranslation();
   const row = useCluster();
@@ -68,7 +68,7 @@ export function ConsoleShell() {
   );
 }
 
-/** The hash is the address of the screen: the browser must not follow the link itself. */
+/** The hash holds the route, so the browser must not follow this link. */
 function skip(event: { preventDefault: () => void }) {
   event.preventDefault();
   document.getElementById('content')?.focus();

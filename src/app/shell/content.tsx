@@ -11,12 +11,12 @@ import { literal } from '../../widgets/literal';
 import { ErrorBoundary } from './error-boundary';
 import { useRouteInfo } from './route-info';
 
-/** The screen itself, once there is a picture of the cluster that the address names. */
+/** Renders the current screen once the model of the cluster in the URL is available. */
 export function Content() {
   const { t } = useTranslation();
   const row = useCluster();
   const wanted = useRouteInfo().cluster;
-  // The address changes before the screen does: a fault of the screen before would stand for the new one.
+  // The URL changes before the screen does. Without both paths, the previous screen's error would show for the new one.
   const place = useRouterState({
     select: ({ location, resolvedLocation }) => `${location.pathname}\n${resolvedLocation?.pathname ?? ''}`,
   });
@@ -34,7 +34,7 @@ export function Content() {
   );
 }
 
-/** An address of one cluster is never answered with the picture of another. */
+/** A URL for one cluster never shows the data of another. */
 function OtherCluster({ wanted, actual }: { readonly wanted: string; readonly actual: string }) {
   const { t } = useTranslation();
   const shown = literal(actual);

@@ -4,7 +4,7 @@ import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 
 interface Props {
-  /** A new place forgets the fault of the old one. */
+  /** The error is cleared when this value changes. */
   readonly place: string;
   readonly children: ReactNode;
 }
@@ -13,7 +13,7 @@ interface ErrorBoundaryState {
   readonly failed: { readonly text: string } | null;
 }
 
-/** Keeps the frame standing when a screen throws. */
+/** Keeps the shell rendered when a screen throws. */
 export class ErrorBoundary extends Component<Props, ErrorBoundaryState> {
   override state: ErrorBoundaryState = { failed: null };
 
@@ -31,7 +31,7 @@ export class ErrorBoundary extends Component<Props, ErrorBoundaryState> {
   }
 }
 
-/** What browsers say when code of the console is not there: Chromium, Firefox, WebKit. */
+/** Matches the errors that Chromium, Firefox and WebKit throw when a chunk fails to load. */
 const chunkLoadError = /dynamically imported module|Importing a module script failed/;
 
 function Failure({ text, onRetry }: { readonly text: string; readonly onRetry: () => void }) {
@@ -46,7 +46,7 @@ function Failure({ text, onRetry }: { readonly text: string; readonly onRetry: (
         title={t(`shell:error.${kind}.title`)}
         code={{ text, label: t('shell:error.detail'), copy: t('ui:copy'), copied: t('ui:copied') }}
         actions={
-          // Browsers and React keep that it could not be loaded until the page itself is loaded anew.
+          // Browsers and React cache a failed import until the page is reloaded.
           isChunkLoadError ? (
             <Button onClick={() => location.reload()}>{t('shell:banner.reload')}</Button>
           ) : (

@@ -6,7 +6,7 @@ import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatAge } from '../../widgets/format';
 
-/** Live or not, and how old the picture is. Never live without a picture of which the age is known. */
+/** Shows the connection state and the age of the data. Never shows as live without a model of known age. */
 export function Freshness() {
   const { t } = useTranslation();
   const staleness = useStaleness();

@@ -4,7 +4,7 @@ import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 
-/** Names what would end, and what becomes of each. */
+/** Lists the tasks that would be interrupted and what happens to each. */
 export function LeavingDialog({ works, answer }: InterruptPrompt) {
   const { t } = useTranslation();
   return (

@@ -13,13 +13,13 @@ const LeavingDialog = lazy(loadDialog);
 
 const ask = (event: BeforeUnloadEvent) => event.preventDefault();
 
-/** Asks before the page closes, or its login ends, while something is under way that would end with it. */
+/** Asks for confirmation before closing the page or signing out interrupts a running task. */
 export function LeaveGuard() {
   const { works, question } = useWorkInProgress();
   const isBusy = works.length > 0;
   useEffect(() => {
     if (isBusy) addEventListener('beforeunload', ask);
-    // While the files of this build are there: another one may be installed by the time of the question.
+    // Preload while this build's files still exist: another build may be deployed before the dialog is needed.
     if (isBusy) loadDialog().catch(() => undefined);
     return () => removeEventListener('beforeunload', ask);
   }, [isBusy]);
@@ -35,7 +35,10 @@ export function LeaveGuard() {
   );
 }
 
-/** The engine drives an evacuation, and goes with the page. What is shown of it stays when the engine was lost. */
+/**
+ * Registers an evacuation as a running task, because the engine drives it and ends with the page. Its last state stays
+ * visible after the engine is lost.
+ */
 function useEvacuationWork() {
   const run = useEvacuationRun();
   const { health, sessionLost: loginLost } = useEngineState();

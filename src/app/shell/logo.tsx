@@ -1,6 +1,6 @@
 import { useTranslation } from '../../ui/translate';
 
-/** A ring of members around one that leads. */
+/** A ring of peers around a leader. */
 function Logo() {
   return (
     <svg viewBox="0 0 20 20" width="20" height="20" aria-hidden className="shrink-0 text-accent">
@@ -10,7 +10,7 @@ function Logo() {
   );
 }
 
-/** The sign with the name. */
+/** The logo and the product name. */
 export function Brand() {
   const { t } = useTranslation();
   return (

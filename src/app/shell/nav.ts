@@ -29,11 +29,11 @@ export type Screen =
 
 export interface NavItem {
   readonly screen: Screen;
-  /** Pressed after `g`. */
+  /** Shortcut key, pressed after `g`. */
   readonly key: string;
   readonly icon: LucideIcon;
   readonly href: (cluster: string) => string;
-  /** Short reading beside the name; `null`: nothing known. */
+  /** Short count shown beside the label; `null` if unknown. */
   readonly count: (cluster: ClusterRow) => string | null;
 }
 
@@ -62,7 +62,7 @@ export const navItems: readonly NavItem[] = [
   { screen: 'what-if', key: 'w', icon: FlaskConical, href: (c) => paths.whatIf(c), count: () => null },
 ];
 
-/** Members that answer, of all, in the first meta group. */
+/** Responding and total peers of the first meta group. */
 function metaCount(cluster: ClusterRow): string | null {
   const quorum = cluster.metas[0]?.quorum;
   return quorum === undefined ? null : `${quorum.have ?? '?'}/${quorum.of}`;

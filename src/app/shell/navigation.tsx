@@ -8,7 +8,7 @@ import { navItems } from './nav';
 import { useRouteInfo } from './route-info';
 import { SessionPanel } from './session-panel';
 
-/** Left edge on screens wide enough for it. */
+/** Side navigation for wide screens. */
 export function Sidebar({ cluster }: { readonly cluster: string }) {
   const { t } = useTranslation();
   return (
@@ -25,7 +25,7 @@ export function Sidebar({ cluster }: { readonly cluster: string }) {
   );
 }
 
-/** Lower edge on a phone; what has no room there is behind its last button. */
+/** Bottom navigation for phones. The last button opens whatever does not fit. */
 export function BottomBar({ cluster, onMenu }: { readonly cluster: string; readonly onMenu: () => void }) {
   const { t } = useTranslation();
   return (
@@ -86,7 +86,7 @@ function NavLinks({ cluster, look }: { readonly cluster: string; readonly look: 
           aria-hidden
           className={current ? 'text-accent' : ''}
         />
-        {/* Nine words do not fit beside each other on a phone; where one is stands above the page. */}
+        {/* Nine labels do not fit side by side on a phone. The top bar shows the current location. */}
         <span className={look === 'side' ? 'truncate' : 'sr-only'}>{t(`shell:nav.${screen}`)}</span>
         {look === 'side' && reading !== null && <span className="type-mono ml-auto text-text-3">{reading}</span>}
       </a>

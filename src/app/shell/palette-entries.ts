@@ -13,7 +13,7 @@ export interface PaletteEntry {
     | { readonly kind: 'stream'; readonly account: string };
 }
 
-/** Every place that has an address, under its literal name. */
+/** Lists every navigable page under its literal name. */
 export function paletteEntries(
   cluster: string,
   screenName: (screen: Screen) => string,
@@ -42,7 +42,7 @@ export function paletteEntries(
   ];
 }
 
-/** Names that begin with the wish first, then those that hold all its words; at most `most`. */
+/** Returns up to `maxResults` entries: names that start with the query first, then those that contain all its words. */
 export function matchEntries(
   entries: readonly PaletteEntry[],
   query: string,

@@ -9,12 +9,12 @@ const maxResults = 12;
 
 interface PaletteProps {
   readonly cluster: string;
-  /** What was typed before it was there. */
+  /** Text typed before the palette loaded. */
   readonly typed: { readonly current: string };
   readonly onClose: () => void;
 }
 
-/** Ctrl/Cmd-K: a name leads to its place. A combobox whose list stays open. */
+/** The Ctrl/Cmd-K palette for jumping to a page by name. A combobox whose list stays open. */
 export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const { t } = useTranslation();
   const list = useId();

@@ -3,7 +3,7 @@ import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
 import { SessionPanel } from './session-panel';
 
-/** On a phone: what the left edge and the upper edge hold elsewhere. */
+/** Phone drawer with the controls that the sidebar and top bar hold on wider screens. */
 export function PhoneMenu({ onClose, onJump }: { readonly onClose: () => void; readonly onJump: () => void }) {
   const { t } = useTranslation();
   return (

@@ -6,11 +6,11 @@ import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
 import { useTabStatus } from './tab-status';
 
-/** A frame of the same screens without navigation and without anything to press. */
+/** A shell for the same screens without navigation or controls. */
 export function PlainShell({
   head,
 }: {
-  /** A wall: a head with the cluster's name, everything half as large again. */ readonly head: boolean;
+  /** Wall display: adds a header with the cluster name and scales everything by 1.5. */ readonly head: boolean;
 }) {
   const name = useCluster()?.name;
   useTabStatus();

@@ -9,12 +9,12 @@ import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 import { recentUndecodable } from './undecodable-replies';
 
-/** Unreadable replies named in full. */
+/** Maximum number of undecodable responses listed in detail. */
 const maxUndecodableShown = 3;
 
 /**
- * How much of the cluster the picture is of: "4 of 5 answered", with the names of those that did not, and how many
- * replies could not be read.
+ * Shows how much of the cluster the model covers: how many servers responded, the names of those that did not, and how
+ * many responses could not be decoded.
  */
 export function RespondingServers() {
   const { t } = useTranslation();
@@ -56,7 +56,10 @@ function undecodableParams({ what, server, reason }: Undecodable) {
   return { what, server: literal(server ?? '?'), reason: shorten(literal(reason), 120) };
 }
 
-/** Liveness asks everybody every two seconds; before its first round any other will do. */
+/**
+ * Prefers the liveness poll, which queries all servers every two seconds. Before its first round, any other poll will
+ * do.
+ */
 function latest(rounds: readonly RoundModel[]): RoundModel | null {
   return rounds.find((round) => round.request === 'liveness') ?? rounds[0] ?? null;
 }

@@ -5,13 +5,13 @@ import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
 import { navItems, type Screen } from './nav';
 
-/** Where the address leads, as far as the frame needs it. */
+/** The parts of the current route that the shell needs. */
 export interface RouteInfo {
   readonly cluster: string | null;
   readonly screen: Screen | null;
-  /** Names below the screen: a server, or an account, a stream and a consumer. */
+  /** Path segments below the screen: a server, or an account, a stream and a consumer. */
   readonly rest: readonly string[];
-  /** A screen below another one. */
+  /** The sub-screen, if any. */
   readonly part: SubScreen | null;
 }
 
@@ -27,7 +27,7 @@ type SubScreen =
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
 
-/** Path of an address: `/c/C1/streams/APP/ORDERS`. Parts that cannot be decoded stand as they are. */
+/** Parses a path such as `/c/C1/streams/APP/ORDERS`. Segments that cannot be decoded are kept as they are. */
 export function parseRoute(pathname: string): RouteInfo {
   const [mark, cluster = null, screen = '', ...rest] = pathname.split('/').slice(1).map(decoded);
   if (mark !== 'c') return { cluster: null, screen: null, rest: [], part: null };
@@ -35,7 +35,7 @@ export function parseRoute(pathname: string): RouteInfo {
   const [first, second = '', sub, name, deeper] = rest;
   switch (screen) {
     case 'create':
-      // What is made is not there yet: it is seen below the list that it will be in.
+      // The new asset does not exist yet, so the screen goes under the list that will contain it.
       return { cluster, screen: 'streams', rest: [], part: 'create' };
     case 'restore':
       return { cluster, screen: 'streams', rest: [], part: screen };
@@ -83,7 +83,10 @@ export interface Crumb {
   readonly href: string | null;
 }
 
-/** The way to a place; the last crumb is the place itself. Its names are made literal here: titles take texts. */
+/**
+ * Builds the breadcrumbs of a route; the last one is the current page. Names are made literal here because titles take
+ * plain text.
+ */
 export function crumbsOf(
   place: RouteInfo,
   screenName: (screen: Screen | SubScreen) => string,
@@ -109,6 +112,6 @@ export function crumbsOf(
     crumbs.push(...rest.filter(Boolean).map((text) => ({ text: literal(text), href: null })));
   }
   if (part !== null) crumbs.push({ text: screenName(part), href: null });
-  // Nobody needs a way to where one is.
+  // The current page needs no link.
   return crumbs.map((crumb, index) => (index === crumbs.length - 1 ? { ...crumb, href: null } : crumb));
 }

@@ -10,7 +10,7 @@ import { Freshness } from './freshness';
 import { LanguageSwitch } from './language-switch';
 import { useTheme } from './theme';
 
-/** How live the picture is, who we are and where; theme and leaving. */
+/** Shows data freshness, the signed-in user and the connected server, with theme and sign-out buttons. */
 export function SessionPanel({ className }: { readonly className?: string }) {
   return (
     <div className={clsx('flex flex-col gap-1', className)}>

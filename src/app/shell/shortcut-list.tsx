@@ -4,7 +4,7 @@ import { Dialog } from '../../ui/dialog';
 import { Kbd } from '../../ui/kbd';
 import { navItems } from './nav';
 
-/** What the keyboard does. */
+/** Lists the keyboard shortcuts. */
 export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTranslation();
   const rows: readonly (readonly [keys: readonly string[], text: string])[] = [

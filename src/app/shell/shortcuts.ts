@@ -5,17 +5,17 @@ import { navItems } from './nav';
 export interface ShortcutActions {
   readonly cluster: string;
   readonly onPalette: () => void;
-  /** Takes what is typed between Ctrl-K and the palette, which is loaded only then. */
+  /** Buffers what is typed after Ctrl-K while the palette is still loading. */
   readonly typed: { current: string };
   readonly onHelp: () => void;
 }
 
-/** How long `g` waits for its letter, ms. */
+/** How long `g` waits for the next key, in ms. */
 const chordTimeoutMs = 1200;
-/** How long letters are kept for the palette, ms. */
+/** How long keystrokes are buffered for the palette, in ms. */
 const paletteBufferMs = 3000;
 
-/** Keys of the whole console. None of them does anything to the cluster. */
+/** Global keyboard shortcuts. None of them changes the cluster. */
 export function useShortcuts({ cluster, onPalette, onHelp, typed }: ShortcutActions): void {
   useEffect(() => {
     let pressedG = -Infinity;

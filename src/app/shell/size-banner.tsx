@@ -4,10 +4,13 @@ import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Banner } from './banner';
 
-/** Up to these the picture keeps up. Beyond them nothing is left out: a server that is not listened to would pass for dead. */
+/**
+ * The model keeps up with clusters up to this size. Larger ones are not truncated, because an ignored server would
+ * appear to be down.
+ */
 const limits = { servers: 500, streams: 10_000 } as const;
 
-/** Says that a cluster is larger than this page is made for. */
+/** Warns that the cluster is larger than the console is designed for. */
 export function SizeBanner({ controls }: { readonly controls: boolean }) {
   const { t } = useTranslation();
   const summary = useCluster()?.summary;

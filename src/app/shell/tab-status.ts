@@ -15,7 +15,7 @@ const titlePrefixes: Readonly<Record<HealthMark, string>> = {
   unknown: '◌ ',
 };
 
-/** Title and icon of the tab carry the worst mark; a picture that is not live is unknown, never good. */
+/** Shows the worst status in the tab's title and icon. Stale data shows as unknown, never as healthy. */
 export function useTabStatus(): void {
   const { t } = useTranslation();
   const staleness = useStaleness();
@@ -31,8 +31,8 @@ export function useTabStatus(): void {
 }
 
 /**
- * After a change of place: the new title is read out and the focus goes to the content. Its ring is for who came there by
- * keys: a browser draws it also where what had the focus before is gone, as the form of a login is.
+ * After navigation, announces the new title and moves focus to the content. The focus ring is only for keyboard users:
+ * browsers also draw it when the previously focused element, such as the sign-in form, is removed.
  */
 export function useRouteAnnouncer(): void {
   const byKey = useRef(false);
@@ -58,7 +58,7 @@ export function useRouteAnnouncer(): void {
     if (announcer === null || announcer.dataset['place'] === pathname) return;
     const first = announcer.dataset['place'] === undefined;
     announcer.dataset['place'] = pathname;
-    // The first page is announced by the browser itself.
+    // The browser announces the first page itself.
     if (first) return;
     announcer.textContent = document.title;
     main?.toggleAttribute('data-quiet', !byKey.current);

@@ -5,7 +5,10 @@ export type Theme = 'dark' | 'light';
 
 const root = document.documentElement;
 
-/** What `<html>` is marked with: by `theme-init.js` before the first paint and with the system, here by choice. */
+/**
+ * The theme on `<html>`. `theme-init.js` sets it before the first paint and follows the system; this module sets the
+ * user's choice.
+ */
 const currentTheme = (): Theme => (root.dataset['theme'] === 'light' ? 'light' : 'dark');
 
 function subscribe(onChange: () => void): () => void {
@@ -19,7 +22,7 @@ function choose(theme: Theme): void {
   preferences.set('conclave.theme', theme);
 }
 
-/** The theme that is shown, and what chooses one for good. */
+/** Returns the current theme and a setter that persists the choice. */
 export function useTheme(): readonly [Theme, (theme: Theme) => void] {
   return [useSyncExternalStore(subscribe, currentTheme), choose];
 }

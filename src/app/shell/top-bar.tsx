@@ -7,7 +7,7 @@ import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
 import { crumbsOf, useRouteInfo } from './route-info';
 
-/** Crumbs, how many servers answered, and the way to everything else. */
+/** Breadcrumbs, the number of responding servers and the palette button. */
 export function TopBar({ onJump }: { readonly onJump: () => void }) {
   const { t } = useTranslation();
   const apple = navigator.userAgent.includes('Mac');
@@ -37,7 +37,7 @@ function Crumbs() {
   const { t } = useTranslation();
   const place = useRouteInfo();
   const row = useCluster();
-  // What it is called, rather than how addresses write that.
+  // Use the cluster's display name, not its URL key.
   const name = row !== null && row.key === place.cluster ? row.name : null;
   const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
   const domain = typeof search['domain'] === 'string' ? search['domain'] : '';

@@ -8,9 +8,15 @@ import { accountLimitsReply, consumerListPage, streamListPage, type Page } from 
 import type { PipelineDeps } from '../deps';
 import { requestApi, type ApiAddress } from './api-request';
 
-/** The servers wait 4 s themselves for leaders that do not answer, and name those then (ms). */
+/**
+ * Servers wait 4 s for unresponsive leaders and then list them as missing (ms).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L9073
+ */
 const listDeadline: DurationMs = 6_000;
-/** Pages of 256 that are read: an account with more is told of in part. */
+/**
+ * Maximum pages of 256 to read. An account with more is listed only in part.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L454
+ */
 const maxPages = 80;
 
 type AccountInfoResult<Name extends keyof AccountInfoQueries> = Promise<
@@ -45,7 +51,7 @@ export async function streamConsumers(
   return ok({ consumers: items.filter(({ config }) => !config.direct && !config.sourcing), complete });
 }
 
-/** One page after the other: a list has no other order that would hold while it is read. */
+/** Reads pages sequentially, because the list has no other order that stays stable while it is read. */
 async function pages<Item>(
   deps: PipelineDeps,
   place: ApiAddress,
@@ -63,7 +69,7 @@ async function pages<Item>(
     items.push(...answer.value.items);
     missing += answer.value.missing;
     offset += answer.value.limit;
-    // A page behind the end, where something was deleted meanwhile, tells no total.
+    // A page past the end, after a concurrent deletion, reports no total.
     total = Math.max(answer.value.total, items.length + missing);
     if (offset >= total) return ok({ items, total, complete: missing === 0 });
   }

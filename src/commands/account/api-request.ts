@@ -8,7 +8,7 @@ import type { TransportError } from '../../transport/transport';
 import type { Family, ReplyProblem } from '../../wire/decoded';
 import type { PipelineDeps } from '../deps';
 
-/** Leaders answer in 2 to 9 ms; one that does not is silent, not slow (ms). */
+/** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 const deadline: DurationMs = 3000;
 
 /** The API of one account in one domain. */
@@ -17,7 +17,7 @@ export interface ApiAddress {
   readonly domain: DomainName;
 }
 
-/** One request to the API of an account: `STREAM.INFO.ORDERS` is `['STREAM', 'INFO', 'ORDERS']`. Reads only. */
+/** Sends one read-only request to an account's API. `STREAM.INFO.ORDERS` is `['STREAM', 'INFO', 'ORDERS']`. */
 export async function requestApi<T>(
   deps: PipelineDeps,
   { account, domain }: ApiAddress,
@@ -36,7 +36,7 @@ export async function requestApi<T>(
   return reply.ok ? ok(reply.value) : err(refusalOf(reply.error));
 }
 
-/** A server's word in place of an answer. Its text may name paths of the host. */
+/** Converts a server's error response. Its text may contain host paths, which are removed. */
 export function refusalOf(problem: ReplyProblem): AccountQueryFailure {
   if (problem.kind === 'undecodable') return { kind: 'unreadable' };
   const { errorCode, description } = problem.refusal;

@@ -12,13 +12,13 @@ import { err, ok, type Result } from '../../lib/result';
 import { descriptionFamily, type BackupDescription } from '../../wire/ops/backup';
 import { backupsAmong, partsOf } from './backup-folders';
 
-/** A backup as it was chosen, its description read. */
+/** A selected backup, with its description parsed. */
 export interface BackupFile {
   readonly description: BackupDescription;
   readonly data: Blob;
 }
 
-/** Bytes read in one go. */
+/** Bytes per read. */
 const readSize = 1024 * 1024;
 
 export async function readBackup({
@@ -33,7 +33,7 @@ export async function readBackup({
   return ok(format.ok ? { facts: { ...description, format: format.value, size: data.size } } : { fault: format.error });
 }
 
-/** One backup, in any form that this console or the `nats` tool writes. */
+/** Opens one backup, in any format that this console or the `nats` CLI writes. */
 export async function openBackup(files: readonly ChosenFile[]): Promise<Result<BackupFile, BackupFault>> {
   const found = await fromDisk(() => backupsAmong(files));
   return found.ok ? openFound(found.value) : found;
@@ -45,7 +45,7 @@ async function openFound([one, another]: readonly BackupFolder[]): Promise<Resul
   const parts = partsOf(one);
   if (!parts.ok) return parts;
   const { description: text, data } = parts.value;
-  // The tool writes the description last, after all data have come.
+  // The CLI writes the description last, after all data has arrived.
   if (text.size === 0) return err('unfinished');
   if (text.size > maxBackupJsonBytes) return err('notDescription');
   if (data.size > maxBackupBytes) return err('tooLarge');
@@ -55,7 +55,7 @@ async function openFound([one, another]: readonly BackupFolder[]): Promise<Resul
   });
 }
 
-/** Reads the data to their end, so that nothing of a damaged backup is sent. `null`: it was stopped. */
+/** Reads the data to the end, so that no part of a damaged backup is sent. `null`: aborted. */
 export async function checkData(
   data: Blob,
   signal: AbortSignal,
@@ -72,7 +72,7 @@ export async function checkData(
   });
 }
 
-/** By its first bytes. */
+/** Detects the format from the first bytes. */
 async function formatOf(data: Blob): Promise<Result<ArchiveFormat, BackupFault>> {
   const check = new ArchiveCheck();
   return fromDisk(async () => {
@@ -87,7 +87,7 @@ async function formatOf(data: Blob): Promise<Result<ArchiveFormat, BackupFault>>
   });
 }
 
-/** What was chosen may be gone from the disk at any time. */
+/** A selected file may disappear from disk at any time. */
 async function fromDisk<T>(read: () => Promise<Result<T, BackupFault>>): Promise<Result<T, BackupFault>> {
   try {
     return await read();

@@ -2,19 +2,21 @@ import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/account
 import { readTarHeader, tarBlock, tarPadding } from '../../domain/account/backup/tar';
 import { err, ok, type Result } from '../../lib/result';
 
-/** Entries of a tar that are looked at: those of an account with some thousand streams. */
+/** Maximum tar entries to inspect. Enough for an account with several thousand streams. */
 const maxTarEntries = 20_000;
 
 /**
- * What belongs to a backup is told by the end of its name: browsers put a number before it where a file of that name is
- * there (`stream.tar (1).s2`). What begins with a dot was left by a desktop.
+ * Backup files are recognised by extension, because browsers insert a number before it if the name is taken
+ * (`stream.tar (1).s2`). Dotfiles are left by desktop environments.
  */
 const isDescription = hasExtension('json');
 const isData = hasExtension('s2');
 const isTar = hasExtension('tar');
 const isCompressed = hasExtension('zip|t?gz|bz2|xz|zst|7z|rar');
 
-/** The backups among some files: each folder with data is one, and each tar. A tar alone is taken for a folder. */
+/**
+ * Finds the backups among the files: each folder with data and each tar is one. A single tar is treated as a folder.
+ */
 export async function backupsAmong(
   files: readonly ChosenFile[],
 ): Promise<Result<readonly BackupFolder[], BackupFault>> {
@@ -36,7 +38,7 @@ export async function backupsAmong(
   return ok((whole.length > 0 ? whole : all).sort((a, b) => a.name.localeCompare(b.name)));
 }
 
-/** The two files of a backup, out of those of its folder. */
+/** Picks the two files of a backup from its folder. */
 export function partsOf({
   files,
 }: BackupFolder): Result<{ readonly description: Blob; readonly data: Blob }, BackupFault> {

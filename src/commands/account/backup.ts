@@ -23,15 +23,18 @@ import { failureOf, refusalOf } from './api-request';
 import type { JobStarter } from './jobs';
 import { ownConnection } from './own-connection';
 
-/** A server answers within some 10 ms; before 2.15 it looks through all its data first where a check is asked for (ms). */
+/**
+ * Deadline for the first response (ms). A server responds within about 10 ms, but before 2.15 it first scans all its
+ * data if a check is requested.
+ */
 const firstResponseDeadline: DurationMs = 10_000;
 const checkedResponseDeadline: DurationMs = 30 * 60_000;
-/** The size of a piece that the nats tool asks for, too (bytes). */
+/** Chunk size in bytes, the same as the `nats` CLI requests. */
 const chunkSize = 128 * 1024;
-/** Bytes held in memory before they are handed to the browser to keep. */
+/** Bytes buffered in memory before they are handed to the browser as a Blob. */
 const partSize = 8 * 1024 * 1024;
 
-/** Receives a stream as one file. */
+/** Downloads a stream as a single file. */
 export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStarter, AccountQueryFailure> {
   const { account, domain, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
@@ -57,7 +60,7 @@ class Backup {
   #part: Uint8Array<ArrayBuffer>[] = [];
   #partSize = 0;
   #begun: SnapshotResponse | null = null;
-  /** Why the answer was none. */
+  /** Why the snapshot request was rejected. */
   #refusal: AccountQueryFailure | null = null;
 
   constructor(
@@ -121,7 +124,7 @@ class Backup {
   }
 
   #take(bytes: Uint8Array): boolean {
-    // Of its own: what the socket's buffer holds beside it is not kept.
+    // Copies the bytes so that the rest of the socket's buffer is not retained.
     this.#part.push(new Uint8Array(bytes));
     this.#partSize += bytes.byteLength;
     if (this.#partSize >= partSize) this.#keep();
@@ -157,7 +160,7 @@ class Backup {
   }
 }
 
-/** Both files of a backup in one. */
+/** Packs both files of a backup into one tar. */
 function fileOf(description: string, data: Blob, now: number): Blob {
   const text = new TextEncoder().encode(description);
   const seconds = now / 1000;

@@ -18,13 +18,16 @@ import type { PipelineDeps } from '../deps';
 import { failureOf } from './api-request';
 import { clientFailure, ownConnection } from './own-connection';
 
-/** The consumer's leader confirms within some 10 ms (ms). */
+/** The consumer leader confirms within about 10 ms (ms). */
 const settleDeadline: DurationMs = 5000;
 
-/** Last of a message's headers: what the server adds stands behind what its publisher wrote. */
+/**
+ * Use the last header of this name: the server appends its headers after the publisher's.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L5371
+ */
 const pinHeader = 'Nats-Pin-Id';
 
-/** Asks a consumer for its next messages as a client does: they are delivered here, and count as delivered. */
+/** Fetches a consumer's next messages like a client. They are delivered here and count as delivered. */
 export async function fetchNext(
   deps: PipelineDeps,
   { consumer, batch, wait, group }: FetchArgs,
@@ -52,7 +55,7 @@ export async function fetchNext(
   return ok({ deliveries: messages.map(deliveryOf), ...ended, canSettle: own !== null, pin });
 }
 
-/** Says what becomes of a delivery, once, and waits until the consumer's leader has taken it. */
+/** Sends the acknowledgement for a delivery once, and waits for the consumer leader to confirm it. */
 export async function settle(deps: PipelineDeps, args: AckArgs): Promise<Result<null, AccountQueryFailure>> {
   const { stream } = consumerPlace(args.consumer);
   const transport = ownConnection(deps, streamPlace(stream).account);
@@ -69,7 +72,7 @@ function deliveryOf({ subject: sentTo, headers, body, reply }: PulledMessage): D
   return { subject: sentTo, headers, body, reply: reply.startsWith('$JS.ACK.') ? reply : null, ...facts };
 }
 
-/** The words of the server, from its source (2.10 to 2.15). */
+/** Status texts from the server source (2.10 to 2.15). */
 const ends: readonly (readonly [code: number, pattern: RegExp, end: FetchEnd])[] = [
   [404, /./, 'empty'],
   [408, /./, 'expired'],

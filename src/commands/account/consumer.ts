@@ -7,15 +7,22 @@ import { consumerInfoReply } from '../../wire/ops/consumer-info';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 
-/** `JSConsumerNotFoundErr` */
+/**
+ * `JSConsumerNotFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L756
+ */
 export const consumerNotFound = 10014;
 
-/** Below the half second for which servers hold back what the leader may know better (ms). */
+/**
+ * Just under the half second by which servers delay an error that the leader may contradict (ms).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L1045
+ */
 const delayedErrorThreshold: DurationMs = 400;
 
 /**
- * What the leader of a consumer tells of it. The meta leader says at once that there is none. From 2.14.10 and 2.15.3 on a
- * server says so, too, of one that it is to hold and has not made yet, and holds that back: then it is asked once more.
+ * Requests a consumer's info from its leader. The meta leader responds immediately if the consumer does not exist. From
+ * 2.14.10 and 2.15.3 on, a server also reports "not found", after a delay, for a consumer that is assigned to it but
+ * not created yet. In that case the request is retried once.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_api.go#L5713-L5721
  */
 export async function requestConsumerInfo(

@@ -2,12 +2,12 @@ import { detectCompression, type BodyCompression } from '../../domain/account/bo
 import { zstdFrame, zstdParts } from '../../domain/account/bodies/zstd';
 import type { DecompressedBody } from '../../domain/account/queries/messages';
 
-/** Bytes that are opened of one body: a small one may hold any number. */
+/** Maximum decompressed bytes per body. A small body can expand to any size. */
 const maxDecompressedBytes = 8 * 1024 * 1024;
-/** Of a body that is packed, the bytes that are looked at. */
+/** Maximum bytes of a compressed body to read. */
 const maxCompressedBytes = 16 * 1024 * 1024;
 
-/** The body as it was before it was compressed; `null`: it does not look compressed. */
+/** Decompresses a body. `null`: it does not look compressed. */
 export async function decompressBody(body: Uint8Array, encoding: string): Promise<DecompressedBody | null> {
   const packing = detectCompression(body, encoding);
   if (packing === null) return null;
@@ -15,7 +15,7 @@ export async function decompressBody(body: Uint8Array, encoding: string): Promis
   if (chunks === null) return { kind: 'notOpened', packing };
   const read = await collect(chunks, maxDecompressedBytes);
   if (read === null) {
-    // Bytes that pass for a zlib header by chance are no reason to speak of damage.
+    // Bytes that only look like a zlib header by chance are not reported as damaged.
     return packing === 'zlib' && encoding === '' ? null : { kind: 'damaged', packing };
   }
   return { kind: 'opened', packing, bytes: read.bytes, whole: read.whole && body.length <= maxCompressedBytes };
@@ -49,8 +49,8 @@ async function* inflated(format: CompressionFormat, body: Uint8Array): AsyncGene
 }
 
 /**
- * The library is given one block after the other, so that it unpacks one too many at most; what it does not check itself is
- * kept from it.
+ * Feeds the library one block at a time, so it decompresses at most one block too many. Input that the library does not
+ * validate itself never reaches it.
  */
 async function* unzstd(body: Uint8Array): AsyncGenerator<Uint8Array> {
   const { Decompress } = await import('fzstd');
@@ -65,7 +65,7 @@ async function* unzstd(body: Uint8Array): AsyncGenerator<Uint8Array> {
   if (at < body.length) throw new Error('no block that is opened here');
 }
 
-/** As many bytes as are asked for; `null`: nothing but damage. */
+/** Collects up to `maxBytes` bytes. `null`: the data is damaged. */
 async function collect(
   chunks: AsyncIterable<Uint8Array>,
   maxBytes: number,

@@ -8,10 +8,10 @@ import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 import { streamFacts } from './stream-facts';
 
-/** A list of half a million sequences takes its time (ms). */
+/** A list of half a million sequences takes a while (ms). */
 const detailsDeadline = 15_000;
 
-/** Where messages are deleted between the first and the last. */
+/** Finds the deleted messages between the first and the last sequence. */
 export async function deleted(
   deps: PipelineDeps,
   { stream }: { readonly stream: StreamKey },

@@ -10,7 +10,7 @@ import { publishMany } from './publish';
 import { restoreJob } from './restore';
 import { uploadJob } from './upload';
 
-/** The jobs of each session. They end with the connections that they go over. */
+/** The jobs of each session. They end with the connections they use. */
 const sessions = new WeakMap<PipelineDeps, Jobs>();
 
 function jobsOf(deps: PipelineDeps): Jobs {

@@ -4,29 +4,31 @@ import type { DurationMs } from '../../domain/base/time';
 import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
 
-/** A job that nobody asks for in that long (ms) is stopped: its page is closed, or elsewhere. */
+/** A job that is not read for this long (ms) is stopped: its page has closed or navigated away. */
 const expireAfter: DurationMs = 60_000;
-/** Without news a question is answered after that long (ms), so that it is asked again. */
+/** Without an update, a read returns after this long (ms) so that the caller reads again. */
 const longPollTimeout: DurationMs = 10_000;
-/** Between two answers (ms): news are gathered, and a page is not flooded. */
+/** Minimum time between responses (ms). Updates are batched so that the page is not flooded. */
 const minResponseInterval: DurationMs = 150;
 
-/** What a job is given. */
+/** What a job receives when it starts. */
 export interface JobContext {
-  /** Aborted when it is to stop; it then ends by itself, as soon as what is on its way is known. */
+  /** Aborted to stop the job. It then ends by itself once the outcome of its in-flight requests is known. */
   readonly signal: AbortSignal;
-  /** To be called with every news; the number is that of the revision. */
+  /** Call on every update. Returns the new revision number. */
   readonly changed: () => number;
-  /** Resolves after that long (ms), or with the signal. */
+  /** Resolves after this long (ms), or when the signal aborts. */
   readonly pause: (ms: DurationMs) => Promise<void>;
 }
 
 interface StartedJob {
-  /** News since a revision; `upTo`: not yet all of them, but up to that one. */
+  /** Returns the updates since a revision. `upTo`: the report is partial and ends at that revision. */
   readonly report: (after: number) => { readonly report: JobReport; readonly upTo?: number };
-  /** Resolves at the end with why it failed; `null`: it did not. `done`: it was done, although it was stopped. */
+  /**
+   * Resolves at the end with the failure, or `null` if there was none. `done`: the job completed despite being stopped.
+   */
   readonly run: () => Promise<AccountQueryFailure | 'done' | null>;
-  /** The connection that it goes over; with it, it ends. */
+  /** The connection that the job uses. The job ends when it is lost. */
   readonly link: Transport;
 }
 
@@ -42,7 +44,7 @@ interface RunningJob {
   cancelUnread: () => void;
 }
 
-/** What goes on for longer than one question: each has a number, tells its news to who asks, and can be stopped. */
+/** Long-running operations. Each job has an id, reports its progress when read, and can be stopped. */
 export class Jobs {
   readonly #clock: CommandDeps['clock'];
   readonly #jobs = new Map<JobId, RunningJob>();
@@ -90,7 +92,7 @@ export class Jobs {
     return id;
   }
 
-  /** `null`: there is no such job, or nobody asked for too long. */
+  /** `null`: there is no such job, or it expired because it was not read. */
   async read(id: JobId, after: number, signal: AbortSignal): Promise<JobUpdate | null> {
     const job = this.#jobs.get(id);
     if (job === undefined) return null;

@@ -26,7 +26,7 @@ type KeyQueryResult<Name extends keyof ClientQueries> = Promise<
   Result<ClientQueries[Name]['value'], AccountQueryFailure>
 >;
 
-/** All revisions that the bucket keeps of a key, the newest first. */
+/** All revisions of a key that the bucket keeps, newest first. */
 export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): KeyQueryResult<'keyHistory'> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
@@ -36,7 +36,10 @@ export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): 
   return read.ok ? ok(read.value.map(entryOf).reverse()) : err(clientFailure(read.error));
 }
 
-/** Writes once. A revision that is not the expected one is refused by the server (10071). */
+/**
+ * Writes once. The server rejects an unexpected revision (10071).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L896
+ */
 export async function keyWrite(deps: PipelineDeps, { stream, key, write }: KeyWriteArgs): KeyQueryResult<'keyWrite'> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
@@ -52,7 +55,7 @@ export async function keyWrite(deps: PipelineDeps, { stream, key, write }: KeyWr
   return written.ok ? ok({ revision: written.value }) : err(clientFailure(written.error));
 }
 
-/** The keys of a bucket, kept up to date until it is stopped. */
+/** Watches the keys of a bucket until the job is stopped. */
 export function keysJob(
   deps: PipelineDeps,
   { stream, filter }: BucketArgs & { readonly filter: string },
@@ -67,7 +70,7 @@ export function keysJob(
     const key = (entry: StoredKey) => {
       if (rows.size >= maxKeys && !rows.has(entry.key)) state.cut = true;
       else {
-        // Moved to the end: rows stay in the order of their changes.
+        // Moves the key to the end, so that rows stay ordered by last change.
         rows.delete(entry.key);
         rows.set(entry.key, { row: rowOf(entry), changed: changed() });
       }
@@ -87,7 +90,7 @@ export function keysJob(
   });
 }
 
-/** Rows of one answer: a page takes in more of them at once with a jerk. */
+/** Maximum rows per response. More at once would make the page stutter. */
 const maxChangedRows = 5000;
 
 function reportSince(

@@ -9,17 +9,17 @@ import type { PipelineDeps } from '../deps';
 import { scanLeader, scanReplicas, type ScannedMessage, type ScanRequest, type ScanResult } from './scan-forward';
 import { streamFacts } from './stream-facts';
 
-/** Bytes of bodies that one batch, and one page, may bring. */
+/** Maximum body bytes per batch and per page. */
 const batchBytes = 4 * 1024 * 1024;
 const pageBytes = 2 * batchBytes;
-/** Batches, or walks, of one page: for a subject that is rare in a long stream. */
+/** Maximum batches or scans per page. Limits the search for a rare subject in a long stream. */
 const maxReads = 40;
 const maxPageMessages = 500;
 
 type PageScan = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly ScannedMessage[] };
 type ScanForward = (scan: ScanRequest) => Promise<Result<ScanResult, AccountQueryFailure>>;
 
-/** Messages from a place on, in either direction. */
+/** Reads a page of messages from a position, in either direction. */
 export async function messagePage(
   deps: PipelineDeps,
   request: PageRequest,
@@ -60,14 +60,14 @@ async function oldestFirst(
   if (!read.ok) return read;
   const { messages: found, more } = read.value;
   const last = found.at(-1);
-  // A copy may be a little behind the leader: what it does not have yet is looked for again.
+  // A replica may lag slightly behind the leader, so the next page starts right after the last message found.
   const next = last === undefined ? start : add(last.seq, 1);
   return ok({ found, next, ended: !more ? 'end' : found.length < limit ? 'bytes' : 'full' });
 }
 
 /**
- * No version reads downwards: windows of sequences are read upwards, one below the other. A window with more in it than
- * one batch brings is made smaller, one with little in it larger.
+ * No server version reads backwards, so this reads successively lower windows of sequences forwards. The window shrinks
+ * if it holds more than one batch, and grows if it holds little.
  */
 async function newestFirst(
   scanForward: ScanForward,
@@ -102,7 +102,7 @@ async function newestFirst(
   return ok({ found: kept, next, ended: compare(next, first) < 0 ? 'end' : 'full' });
 }
 
-/** Sequences that hold as many messages as are wanted, if they are spread evenly and are of the usual size. */
+/** Estimates how many sequences hold the wanted number of messages, assuming an even spread and average size. */
 function firstWidth({ messages, bytes, firstSeq, lastSeq }: StreamFacts, filter: string, limit: number): number {
   const count = Math.max(approximate(messages), 1);
   const share = count / Math.max(approximate(subtract(lastSeq, firstSeq)) + 1, 1);
@@ -111,7 +111,7 @@ function firstWidth({ messages, bytes, firstSeq, lastSeq }: StreamFacts, filter:
   return clamp(wanted / Math.min(share, 1));
 }
 
-/** As many again as the last window promises, at most eight times as many. */
+/** Extrapolates from the last window, growing at most eightfold. */
 function nextWidth(width: number, found: number, wanted: number): number {
   return clamp(Math.min(found === 0 ? width * 8 : (width * wanted) / found, width * 8));
 }

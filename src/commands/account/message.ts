@@ -9,12 +9,15 @@ import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 import { decompressBody } from './decompress-body';
 
-/** `JSNoMessageFoundErr` */
+/**
+ * `JSNoMessageFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L820
+ */
 const noMessageFound = 10037;
-/** A body of many megabytes takes its time over a slow line (ms). */
+/** A body of many megabytes takes a while over a slow connection (ms). */
 const messageDeadline = 15_000;
 
-/** One whole message. Asked of the leader, whose answer holds the headers byte for byte. */
+/** Fetches one full message from the leader, whose response contains the headers byte for byte. */
 export async function message(
   deps: PipelineDeps,
   { stream, at }: { readonly stream: StreamKey; readonly at: MessageAt },
@@ -27,12 +30,12 @@ export async function message(
   return ok({ ...rest, headers, opened: await decompressBody(rest.body, encodingOf(headers)) });
 }
 
-/** What `STREAM.MSG.GET` is asked for. */
+/** The request body of `STREAM.MSG.GET`. */
 export interface MessageQuery {
   readonly seq?: Count;
   readonly last_by_subj?: string;
   readonly next_by_subj?: string;
-  /** RFC 3339; from 2.11 on, older servers do not see it. */
+  /** RFC 3339. Supported from 2.11 on; older servers ignore it. */
   readonly start_time?: string;
 }
 
@@ -50,7 +53,7 @@ export async function getMessage(
   return answer.error.kind === 'refused' && answer.error.code === noMessageFound ? ok(null) : answer;
 }
 
-/** JSON by hand: a sequence may be larger than JSON of this language holds. */
+/** Builds the JSON by hand, because a sequence may be too large for a JavaScript number. */
 export function bodyOf(query: Readonly<Record<string, Count | string | undefined>> | MessageQuery): string {
   const parts = Object.entries(query).flatMap(([name, value]: [string, Count | string | undefined]) =>
     value === undefined ? [] : [`"${name}":${typeof value === 'string' ? JSON.stringify(value) : String(value)}`],
@@ -69,7 +72,7 @@ function queryOf(at: MessageAt): MessageQuery {
   }
 }
 
-/** The word of whoever published it for how the body is packed. */
+/** The body's compression, as declared by the publisher. */
 function encodingOf(headers: StreamMessage['headers']): string {
   if (headers.kind !== 'read') return '';
   return headers.fields.find(([name]) => name.toLowerCase() === 'content-encoding')?.[1].toLowerCase() ?? '';

@@ -19,7 +19,7 @@ import type { PipelineDeps } from '../deps';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket, writableObjectStore } from './own-connection';
 
-/** The objects of a store. What cannot be read is counted, and whatever is in an entry harms no other. */
+/** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
 export async function objectList(
   deps: PipelineDeps,
   { stream }: BucketArgs,
@@ -33,7 +33,7 @@ export async function objectList(
     state.bytes += body.byteLength;
     state.cut = objects.length >= maxObjects || state.bytes > maxEntryBytes;
     if (state.cut) return false;
-    // What servers leave where an entry was.
+    // An empty body is the marker that servers leave in place of a removed entry.
     if (body.byteLength === 0) return true;
     const read = isPlainToken(entry) ? objectInfo.read(body) : null;
     if (read?.ok !== true) state.unreadable += 1;
@@ -44,7 +44,7 @@ export async function objectList(
   return ok({ objects, unreadable: state.unreadable, cut: state.cut });
 }
 
-/** Deletes an object and its pieces. */
+/** Deletes an object and its chunks. */
 export async function objectDelete(
   deps: PipelineDeps,
   { stream, entry }: BucketArgs & { readonly entry: string },
@@ -57,16 +57,16 @@ export async function objectDelete(
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
   const { object, nuid } = found.value;
-  // As clients write it.
+  // The same format that clients write.
   const about = { name: object.name, description: object.description, bucket: place.bucket, nuid };
   const gone = { ...about, size: 0, chunks: 0, digest: '', mtime: object.modified, deleted: true };
   const body = new TextEncoder().encode(JSON.stringify(gone));
-  // A link has no pieces: none has this name.
+  // A link has no chunks, so purge a name that no chunk has.
   const deleted = await replaceEntry(transport, place, { entry, body }, nuid === '' ? 'none' : nuid);
   return deleted.ok ? ok(null) : err(clientFailure(deleted.error));
 }
 
-/** `null`: there is none of that name, nor what is left of one. */
+/** `null`: there is no such object, not even a deleted one. */
 export async function entryAt(
   transport: Transport,
   place: BucketAddress,
@@ -79,7 +79,7 @@ export async function entryAt(
   return read.ok ? ok(read.value) : err({ kind: 'unreadable' });
 }
 
-/** Reads a file out of a store, and hands it on when its digest is right. */
+/** Downloads an object from a store, and hands it over once its digest is verified. */
 export function downloadJob(
   deps: PipelineDeps,
   { stream, entry, name }: BucketArgs & { readonly entry: string; readonly name: string },
@@ -113,7 +113,7 @@ export function downloadJob(
   });
 }
 
-/** How far a file is on its way. */
+/** Tracks the progress of a file transfer. */
 export class Transfer {
   #report: TransferReport;
 
@@ -131,7 +131,7 @@ export class Transfer {
   }
 
   at(bytes: number, size = this.#report.size): void {
-    // The last acknowledgement is that of the entry about the file.
+    // The last acknowledgement is for the object's entry, not for its data.
     this.#report = { ...this.#report, bytes: Math.min(bytes, size), size };
     this.changed();
   }

@@ -24,12 +24,15 @@ import { requestApi } from './api-request';
 import { clientFailure, ownBucket } from './own-connection';
 import { purgeChunks } from './purge-chunks';
 
-/** Uploads that are measured in one go: the first and the last piece of each are read. */
+/** Maximum uploads to measure at a time. The first and last chunk of each are read. */
 const maxUploads = 100;
-/** The server makes the list of all pieces anew (ms). */
+/** The server rebuilds the list of all chunks for each request (ms). */
 const listDeadline = 20_000;
 
-/** `JSNoMessageFoundErr` */
+/**
+ * `JSNoMessageFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L820
+ */
 const noMessage = 10037;
 
 interface OrphanScan {
@@ -38,7 +41,7 @@ interface OrphanScan {
   readonly isCut: boolean;
 }
 
-/** What no object of a store is made of. */
+/** Finds the chunks that belong to no object in the store. */
 export async function findOrphanedChunks(
   deps: PipelineDeps,
   { stream }: BucketArgs,
@@ -50,7 +53,10 @@ export async function findOrphanedChunks(
   return ok({ old: chunkTotalsOf(old), young: chunkTotalsOf(young), isCut });
 }
 
-/** Removes what has rested, each by the pipe of all deletions; tells how many uploads it was not done of. */
+/**
+ * Removes orphaned chunks that have been idle long enough, each upload through the action pipeline. Returns how many
+ * uploads remain.
+ */
 export async function removeOrphanedChunks(
   deps: PipelineDeps,
   { stream }: BucketArgs,
@@ -77,12 +83,13 @@ async function find(
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
   const at = streamPlace(stream);
-  // Before the entries: one that is written meanwhile names pieces that are there already.
+  // List the chunks before the entries: an entry written in between refers to chunks that already exist.
   const body = JSON.stringify({ subjects_filter: chunksSubject(place.bucket, '*') });
   const there = await requestApi(deps, at, ['STREAM', 'INFO', at.name], body, storeSubjectsReply, listDeadline);
   if (!there.ok) return there;
   const { subjects, total, created, hasUpstream: isCopy } = there.value;
-  // Nobody uploads into a copy: its pieces come with their old times, and the entries that name them later.
+  // A mirror or sourcing store receives no uploads. Its chunks arrive with their old timestamps, and their entries
+  // later.
   if (subjects.length === 0 || isCopy) return ok({ old: [], young: [], isCut: false });
   const named = new Set<string>();
   const read = { entries: 0, bytes: 0, isWhole: true };
@@ -98,7 +105,7 @@ async function find(
   const now = await serverTime(deps);
   if (!read.isWhole || now === null) return ok(null);
   const prefix = chunksSubject(place.bucket, '');
-  // Any client may have published there: purged by a subject with a wildcard, the pieces of every object would go.
+  // Any client may have published there, so only plain tokens are accepted as purge filters, never wildcards.
   const orphaned = subjects.filter(
     ([subject]) => !named.has(subject) && subject.startsWith(prefix) && isPlainToken(subject.slice(prefix.length)),
   );
@@ -112,7 +119,7 @@ async function find(
       measured.push({ subject, bytes, hasRested: isIdleLongEnough(lastCame, created, now, restedFor) });
       continue;
     }
-    // Gone meanwhile: somebody else cleans up.
+    // Removed in the meantime by another client's clean-up.
     const failure = first.ok ? last : first;
     if (!failure.ok && !(failure.error.kind === 'refused' && failure.error.code === noMessage)) return failure;
   }

@@ -7,7 +7,7 @@ import type { Transport } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
 import { failureOf } from './api-request';
 
-/** The connection of the account itself. */
+/** The account's own connection. */
 export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Transport, AccountQueryFailure> {
   const transport = deps.senders.own(account);
   if (transport === null) return err({ kind: 'needsConnection' });
@@ -19,7 +19,7 @@ interface OwnBucket {
   readonly place: BucketAddress;
 }
 
-/** A bucket over the connection of its account. */
+/** A bucket, accessed over its account's own connection. */
 export function ownBucket(
   deps: PipelineDeps,
   stream: StreamKey,
@@ -31,13 +31,13 @@ export function ownBucket(
   const api = deps.apiPrefix(account, domain);
   if (api === null) return err({ kind: 'noAccess' });
   const bucket = name.slice(prefix.length);
-  // What the client library takes; it throws at other names.
+  // The names that the client library accepts. It throws on others.
   if (!name.startsWith(prefix) || !/^[-\w]+$/.test(bucket)) return err({ kind: 'unsendable' });
   return ok({ transport: transport.value, place: { api: api.join('.'), bucket } });
 }
 
 /**
- * An object store that is safe to write to. The subjects of a store name no domain and cross leaf node connections, so a
+ * An object store that is safe to write to. A store's subjects contain no domain and cross leaf node connections, so a
  * write would also change a store of the same name in another domain. A mirror listens on no subject.
  */
 export function writableObjectStore(deps: PipelineDeps, stream: StreamKey): Result<OwnBucket, AccountQueryFailure> {
@@ -48,7 +48,10 @@ export function writableObjectStore(deps: PipelineDeps, stream: StreamKey): Resu
   return hasNamesake ? err({ kind: 'sharedSubjects' }) : ownBucket(deps, stream, 'OBJ_');
 }
 
-/** Of what goes to a stream or consumer itself, and not to the API: nobody is there to take it. */
+/**
+ * For requests sent to a stream or consumer rather than to the API, where no responders means that nothing is
+ * listening.
+ */
 export function clientFailure(fault: StoreFault): AccountQueryFailure {
   if (fault.code === 'noResponders') return { kind: 'nobodyListens' };
   if (fault.code !== 'refused') return failureOf(fault);

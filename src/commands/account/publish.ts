@@ -21,13 +21,13 @@ import { refusalOf } from './api-request';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownConnection } from './own-connection';
 
-/** Leaders acknowledge within some 10 ms, after an election within a second or two (ms). */
+/** Leaders acknowledge within about 10 ms, or within a second or two after an election (ms). */
 const ackDeadline: DurationMs = 5000;
-/** Publications that wait for their acknowledgement at the same time. */
+/** Maximum messages awaiting acknowledgement at a time. */
 const maxUnacknowledged = 64;
-/** So many in a row that were not stored: the stream does not take them, or is gone. An election is over long before. */
+/** After this many consecutive failures, the stream is rejecting messages or is gone. An election ends much sooner. */
 const maxFailures = 40;
-/** After one that was not stored (ms): nobody listens until a leader is elected, and says so at once. */
+/** Pause after a failure (ms). Until a leader is elected, publishing fails immediately with no responders. */
 const failurePause: DurationMs = 250;
 
 type Sent = Result<PublishAck, AccountQueryFailure>;
@@ -48,11 +48,11 @@ async function send(deps: PipelineDeps, transport: Transport, stream: string, pu
   if (!answer.ok) return err(clientFailure(answer.error));
   const ack = pubAckReply.read(answer.value);
   if (ack.ok) return ok(ack.value);
-  // Whoever else listens on the subject may have answered, too: that is no acknowledgement.
+  // Another subscriber on the subject may have replied. That is not an acknowledgement.
   return err(ack.error.kind === 'refused' ? refusalOf(ack.error) : { kind: 'outcomeUnknown' });
 }
 
-/** Publishes one after the other, each once. */
+/** Publishes a series of messages, each once. */
 export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, AccountQueryFailure> {
   const { account, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);

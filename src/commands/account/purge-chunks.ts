@@ -10,13 +10,13 @@ import { pause, planNow, runCommand } from '../run';
 
 type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 
-/** A server that was killed is replaced within seconds, or started again (ms). */
+/** How long to keep trying (ms). A killed server is replaced within seconds, or restarted. */
 const retryFor: DurationMs = 10 * 60_000;
 const retryInterval: DurationMs = 1000;
 
 /**
- * Takes away the pieces of an upload that broke off, as soon as its store answers again: servers keep for good what no entry
- * names. `isNamed`: its entry was stored all the same; `null`: not known yet.
+ * Removes the chunks of an interrupted upload once its store responds again, because servers keep unreferenced chunks
+ * forever. `isNamed`: whether the entry was stored after all, or `null` if that is not known yet.
  */
 export async function cleanUpChunks(
   deps: PipelineDeps,
@@ -34,7 +34,7 @@ export async function cleanUpChunks(
   return 'unknown';
 }
 
-/** Through the pipe of all commands. `null`: it was not done, or not seen, and may be later. */
+/** Purges through the action pipeline. `null`: not done or not verified, and worth retrying. */
 export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand): Promise<LeftoverChunks | null> {
   const plan = await planNow(deps, purge);
   const { permit } = plan;
@@ -59,7 +59,7 @@ function refusedFor(reason: RefusalReason): LeftoverChunks | null {
   return isTransientRefusal(reason) || reason === 'accountNotLive' || reason === 'notReported' ? null : 'there';
 }
 
-/** Not narrowed by an earlier look: time has passed. */
+/** A separate function, so that TypeScript does not narrow the state from an earlier check. */
 function isClosed({ state }: Transport): boolean {
   return state === 'closed';
 }

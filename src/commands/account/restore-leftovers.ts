@@ -22,29 +22,35 @@ import { isRestoring } from './restore-lock';
 type InterruptedRestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 type Left = NonNullable<RestoreReport['left']>;
 
-/** A server gives a restore up when nothing came for 5 s (ms). */
+/**
+ * A server abandons a restore after 5 s without data (ms).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L4027
+ */
 const givenUpAfter: DurationMs = 6500;
-/** A leader that has answered with an error is done (ms). */
+/** A leader that has responded with an error has finished (ms). */
 const afterError: DurationMs = 500;
-/** A stream that nobody leads does not answer; its name is still to be freed (ms). */
+/** How long to wait for a leaderless stream (ms). It does not respond, but its name still has to be freed. */
 const unresponsiveTimeout: DurationMs = 8000;
 const pollInterval: DurationMs = 500;
 const deleteDeadline: DurationMs = 2500;
 
-/** `JSStreamNotFoundErr` */
+/**
+ * `JSStreamNotFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
+ */
 const streamNotFound = 10059;
 
-/** What is known of one that did not come to its end. */
+/** What is known about a restore that did not complete. */
 interface RestoreEnd {
-  /** The leader has said that it failed. */
+  /** The leader reported the failure. */
   readonly hasAnswered: boolean;
-  /** When the last message of the backup came; `null`: there is none. */
+  /** Timestamp of the backup's last message, or `null` if it has none. */
   readonly newest: ServerMs | null;
 }
 
 /**
- * Takes away what a restore has left that did not come to its end. Servers do not: from five seconds after the request on, a
- * cluster keeps the name in its meta group, so that nobody can make a stream of it, and 2.15 keeps the messages that came.
+ * Removes what an incomplete restore left behind. Servers do not: from five seconds after the request, a cluster keeps
+ * the name in its meta group, which blocks creating a stream of that name, and 2.15 keeps the messages received.
  */
 export async function removeRestoreLeftovers(
   deps: PipelineDeps,
@@ -65,23 +71,28 @@ export async function removeRestoreLeftovers(
   return remove(deps, stream, async () => {
     const preflight = await readStream();
     if (preflight.kind === 'streamAgainst' && preflight.comparison.present !== null) {
-      // The name was free when the restore was taken. What is no part of it somebody else has made since.
+      // The name was free when the restore was accepted. A stream that is not part of it was created by someone else
+      // since.
       return isPartialRestore(preflight.comparison, preflight.content, { holding, newest }) ? 'ours' : 'there';
     }
-    // Deleted unseen only where the name is known to be there: a free one may be that of a new stream at any moment.
+    // Only delete a stream unseen if its name is known to be listed. A free name may be taken by a new stream at any
+    // moment.
     const isThere = await isNamed(deps, stream);
     if (isThere === null) return 'unknown';
     return isThere ? 'ours' : 'nothing';
   });
 }
 
-/** What is there of a restore whose end nobody saw: in another session, or while the servers did not answer. */
+/**
+ * Finds what is left of a restore whose end was not observed: it ran in another session, or the servers were not
+ * responding.
+ */
 export async function findRestoreLeftovers(
   deps: PipelineDeps,
   { command }: { readonly command: InterruptedRestoreCommand },
 ): Promise<Result<RestoreLeftovers, AccountQueryFailure>> {
   const stream = restoredStream(command);
-  // Nobody can be asked, which says nothing of the stream.
+  // The account is unreachable, which proves nothing about the stream.
   if (deps.apiPrefix(command.account, command.domain) === null) return err({ kind: 'noAccess' });
   const isRunning = await isRestoring(stream);
   if (isRunning === true) return ok({ kind: 'running' });
@@ -108,8 +119,8 @@ export async function freeRestoredName(
 }
 
 /**
- * Written down like any deletion. The pipe would refuse it: a name without a stream is reported by nobody. `whose`: what is there
- * now. Writing down takes its time, so it is asked again right before sending.
+ * Audited like any deletion, but sent outside the action pipeline, which would refuse a name that no server reports as
+ * a stream. `whose` checks what exists now. Auditing takes time, so it is called again right before sending.
  */
 async function remove(deps: PipelineDeps, stream: StreamKey, whose: () => Promise<'ours' | Left>): Promise<Left> {
   const found = await whose();
@@ -130,7 +141,7 @@ async function remove(deps: PipelineDeps, stream: StreamKey, whose: () => Promis
     if (reply?.ok === true) state.left = 'removed';
     else if (reply?.error.kind === 'refused')
       state.left = reply.error.refusal.errorCode === streamNotFound ? 'nothing' : 'there';
-    // 2.10 frees the name, and nobody is there to say so.
+    // 2.10 frees the name, but no server responds.
     else state.left = await isFree(deps, stream);
     const tookMs = deps.clock.now() - startedAt;
     const isGone = state.left === 'removed' || state.left === 'nothing';
@@ -142,7 +153,7 @@ async function remove(deps: PipelineDeps, stream: StreamKey, whose: () => Promis
   return state.left;
 }
 
-/** Reads the names of the account until it is none of them. */
+/** Polls the account's stream names until this one is gone. */
 async function isFree(deps: PipelineDeps, stream: StreamKey): Promise<Left> {
   let left: Left = 'unknown';
   for (let waited = 0; waited < unresponsiveTimeout; waited += pollInterval) {
@@ -154,7 +165,7 @@ async function isFree(deps: PipelineDeps, stream: StreamKey): Promise<Left> {
   return left;
 }
 
-/** `null`: not known. */
+/** `null`: unknown. */
 async function isNamed(deps: PipelineDeps, stream: StreamKey): Promise<boolean | null> {
   const place = streamPlace(stream);
   for (let offset = 0; ;) {
@@ -164,7 +175,7 @@ async function isNamed(deps: PipelineDeps, stream: StreamKey): Promise<boolean |
     if (names.includes(place.name)) return true;
     offset += names.length;
     if (offset >= total) return false;
-    // Fewer than there are said to be.
+    // Fewer names than the reported total.
     if (names.length === 0) return null;
   }
 }

@@ -1,14 +1,14 @@
 import type { StreamKey } from '../../domain/base/ids';
 import { withWebLock } from '../../lib/web-lock';
 
-/** Shared by all pages of the browser, and let go with a page that is closed. `null`: an insecure context, or Node. */
+/** Shared by all pages of the browser, and released when a page closes. `null` in an insecure context or in Node. */
 const webLocks = () => ('navigator' in globalThis && 'locks' in navigator ? navigator.locks : null);
 const here = new Set<StreamKey>();
 
-/** Without the cluster: how that is called depends on who answered at the login, and each page has its own. */
+/** Omits the cluster, because its name depends on which servers responded at sign-in and may differ between pages. */
 const nameOf = (stream: StreamKey) => `conclave-restore\n${stream}`;
 
-/** Runs a restore, so that every page can tell that it goes on. */
+/** Runs a restore under a lock, so that every page can see that it is in progress. */
 export async function whileRestoring<T>(stream: StreamKey, run: () => Promise<T>): Promise<T | null> {
   here.add(stream);
   try {
@@ -18,7 +18,7 @@ export async function whileRestoring<T>(stream: StreamKey, run: () => Promise<T>
   }
 }
 
-/** `null`: another page may, and nobody can tell. */
+/** `null`: unknown. Another page may be restoring it. */
 export async function isRestoring(stream: StreamKey): Promise<boolean | null> {
   if (here.has(stream)) return true;
   const locks = webLocks();

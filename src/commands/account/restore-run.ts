@@ -26,21 +26,21 @@ type RestoreRunCommand = Extract<Command, { kind: 'streamRestore' }>;
 
 export interface RestoreRunRequest {
   readonly transport: Transport;
-  /** As it was agreed to. */
+  /** The plan as confirmed by the user. */
   readonly plan: Plan;
   readonly command: RestoreRunCommand;
   readonly files: readonly ChosenFile[];
 }
 
-/** A new group first elects its leader, which answers then (ms). */
+/** A new group first has to elect the leader that responds (ms). */
 const replyDeadline: DurationMs = 15_000;
 
-/** One restore: the file is read to its end, sent, and what came of it is read. */
+/** One restore: validates the whole file, sends it and verifies the result. */
 export class RestoreRun {
   #report: RestoreReport;
-  /** The server waits for data, or has them. */
+  /** The server is waiting for data, or has it. */
   #isAccepted = false;
-  /** It has all of them: from here on stopping means nothing. */
+  /** The server has all the data. Stopping no longer has any effect. */
   #isComplete = false;
 
   constructor(
@@ -60,7 +60,7 @@ export class RestoreRun {
     return this.#report;
   }
 
-  /** Other pages of the browser can tell that it runs. */
+  /** Holds a lock so that other pages of the browser can see that the restore is running. */
   run(): Promise<AccountQueryFailure | null> {
     return whileRestoring(this.#report.stream, () => this.#run());
   }
@@ -88,7 +88,7 @@ export class RestoreRun {
     return null;
   }
 
-  /** Through the pipe of all commands: planned anew, written down, sent once, looked for. */
+  /** Goes through the action pipeline: replanned, audited, sent once, verified. */
   async #send(plan: Plan, data: Blob): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
     const run = async () => ok(await runCommand(this.deps, plan, isCancelled, (fresh) => this.#deliver(fresh, data)));
@@ -102,7 +102,7 @@ export class RestoreRun {
     if (!answer.ok) {
       const outcome = outcomeIfUnsent(answer.error);
       this.#isAccepted = outcome === null;
-      // Asked, and no place to send the data to.
+      // The request was sent, but there is no subject to send the data to.
       return outcome ?? { kind: 'notVerified', reason: 'timeout' };
     }
     const reply = restoreReply.read(answer.value.payload);
@@ -137,7 +137,7 @@ export class RestoreRun {
         this.#update({ fault: 'unreadable' });
         return { kind: 'notVerified', reason: 'calledOff' };
       case 'aborted':
-        // With the connection the job ends, too.
+        // Losing the connection also aborts the job.
         return { kind: 'notVerified', reason: isLive(this.order.transport) ? 'calledOff' : 'connectionLost' };
       case 'denied':
       case 'noResponders':
@@ -152,7 +152,7 @@ export class RestoreRun {
       case 'tooLarge':
       case 'damaged':
         this.#update({ stage: 'looking' });
-        // With all data there only reading tells; else the server waits in vain.
+        // If all data was sent, only a read can show the outcome. Otherwise the server waits in vain.
         return this.#isComplete ? null : { kind: 'notVerified', reason: 'connectionLost' };
     }
   }
@@ -180,19 +180,19 @@ function isLive({ state }: Transport): boolean {
   return state === 'live' || state === 'stale';
 }
 
-/** What is to come back: what was counted in the data, and for the rest what the description says. */
+/** The expected stream state: the counts from the data where available, otherwise from the description. */
 function expectedOf({ description }: BackupFile, { messages, consumers }: ArchiveContents): StreamTotals {
   const { holding } = description;
   return { ...holding, messages: messages?.count ?? holding.messages, consumers };
 }
 
-/** `null`: it is none. */
+/** `null`: the response is not an error. */
 function refusalIn(answer: Uint8Array): Outcome | null {
   const reply = streamReply.read(answer);
   return !reply.ok && reply.error.kind === 'refused' ? failed(reply.error.refusal) : null;
 }
 
-/** Up to 2.10 a full disk is told as `-ERR '…'`. */
+/** Up to 2.10, a full disk is reported as `-ERR '…'`. */
 function textOf(answer: Uint8Array): string {
   return withoutPaths(new TextDecoder().decode(answer.subarray(0, 300)));
 }

@@ -6,7 +6,7 @@ import type { JobStarter } from './jobs';
 import { ownConnection } from './own-connection';
 import { RestoreRun } from './restore-run';
 
-/** Makes a stream out of a backup, over the connection of its account. */
+/** Creates a stream from a backup, over its account's own connection. */
 export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Result<JobStarter, AccountQueryFailure> {
   const { command } = plan;
   if (command.kind !== 'streamRestore') return err({ kind: 'unsendable' });

@@ -19,7 +19,7 @@ type QueryHandlers = {
   ) => QueryResponse<Name>;
 };
 
-/** Who answers what. What few sessions ask for is loaded when it is asked for first. */
+/** The handler of each query. Rarely used handlers are loaded on first use. */
 const handlers: QueryHandlers = {
   streamConfig: (deps, { stream }) => {
     const place = streamPlace(stream);
@@ -51,13 +51,13 @@ const handlers: QueryHandlers = {
   subjects: async (...asked) => (await import('./subjects')).subjects(...asked),
 };
 
-/** Asks the inside of an account. */
+/** Runs an account query. */
 export function runAccountQuery(
   deps: PipelineDeps,
   { name, args }: AccountQueryRequest,
   signal: AbortSignal,
 ): Promise<Result<unknown, AccountQueryFailure>> {
-  // The page's side puts both together by the table of questions.
+  // The page pairs the name with its arguments according to the query table.
   // oxlint-disable-next-line typescript/consistent-type-assertions
   const handler = handlers[name] as (
     deps: PipelineDeps,

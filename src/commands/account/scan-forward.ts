@@ -11,15 +11,15 @@ import type { PipelineDeps } from '../deps';
 import { failureOf } from './api-request';
 import { bodyOf, getMessage, type MessageQuery } from './message';
 
-/** Which messages, oldest first. */
+/** Which messages to read, oldest first. */
 export interface ScanRequest {
   readonly from: Count;
   /** Last sequence of interest. */
   readonly upTo: Count;
-  /** Subject, which may have wildcards; empty: all. */
+  /** Subject filter, which may contain wildcards. Empty matches all. */
   readonly filter: string;
   readonly maxMessages: number;
-  /** Bytes of bodies after which it ends. */
+  /** The scan stops after this many body bytes. */
   readonly maxBytes: number;
 }
 
@@ -27,23 +27,23 @@ export type ScannedMessage = Omit<StoredMessage, 'headerBlock'>;
 
 export interface ScanResult {
   readonly messages: readonly ScannedMessage[];
-  /** There are more that fit, up to the last sequence of interest. */
+  /** More messages match, up to the last sequence of interest. */
   readonly more: boolean;
 }
 
-/** After the last reply of a batch, without its end, this long (ms): the rest is lost on the way. */
+/** If a batch has no end marker this long (ms) after its last reply, the rest was lost in transit. */
 const quietMs = 1000;
 const batchDeadline = 5000;
-/** How long copies are not asked again that did not answer in batches (ms). */
+/** How long to skip replicas after a batch request to them failed (ms). */
 const directGetBackoffMs = 60_000;
-/** Requests to the leader at once. */
+/** Concurrent requests to the leader. */
 const parallel = 8;
 
 const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>();
 
 /**
- * Reads a batch from any copy of the stream: 2.11 and later, where the stream allows it. `null`: not to be had so. An
- * account that is reached through an import may let one reply pass only (no `response_type: stream`).
+ * Reads a batch from any replica (2.11+, if the stream allows direct get). `null`: not possible this way. An account
+ * reached through an import may let only one reply through (no `response_type: stream`).
  */
 export async function scanReplicas(
   deps: PipelineDeps,
@@ -84,14 +84,14 @@ export async function scanReplicas(
   const parts = replies.map(read);
   const last = parts.at(-1);
   if (!complete || last === undefined) return backOff();
-  // A message that only the leader can tell byte for byte: headers that the client library does not read.
+  // Only the leader can return a message byte for byte if the client library cannot parse its headers.
   if (damaged.length > 0 || parts.some(({ kind }) => kind === 'unreadable')) return null;
   if (last.kind === 'message') return backOff();
   const messages = parts.flatMap((part) => (part.kind === 'message' ? [part.message] : []));
   return ok(upTo(scan, messages, last.kind === 'end' && last.pending !== null && last.pending > 0));
 }
 
-/** What lies beyond the last sequence of interest is left out. */
+/** Drops messages beyond the last sequence of interest. */
 function upTo(scan: ScanRequest, messages: readonly ScannedMessage[], hasPending: boolean): ScanResult {
   const kept = messages.filter(({ seq }) => compare(seq, scan.upTo) <= 0);
   const last = kept.at(-1);
@@ -102,8 +102,8 @@ function upTo(scan: ScanRequest, messages: readonly ScannedMessage[], hasPending
 }
 
 /**
- * Reads one message after the other from the stream's leader, which every version does: several at once where they are
- * asked for by sequence, and by "the next one" where there was nothing, so that deleted ranges are stepped over.
+ * Reads messages one by one from the stream leader, which works on every version. Requests by sequence run in parallel.
+ * After a gap it requests the next message instead, which skips deleted ranges.
  */
 export async function scanLeader(
   deps: PipelineDeps,

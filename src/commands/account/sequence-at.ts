@@ -8,8 +8,8 @@ import { getMessage } from './message';
 import { streamFacts } from './stream-facts';
 
 /**
- * The first message stored at that time or later. From 2.11 on the leader finds it by `start_time`. Older servers do not
- * see that field and answer with their first message: when it is too early, it is looked for by halving.
+ * Finds the first message stored at or after a time. From 2.11 on the leader finds it by `start_time`. Older servers
+ * ignore that field and return their first message. If that is too early, falls back to binary search.
  */
 export async function sequenceAt(
   deps: PipelineDeps,
@@ -51,7 +51,7 @@ async function binarySearch(
   return ok(best);
 }
 
-/** The sequence in the middle, rounded down. */
+/** The middle sequence, rounded down. */
 function midpoint(low: Count, high: Count): Count {
   const span = subtract(high, low);
   return add(low, typeof span === 'bigint' ? span / 2n : Math.floor(span / 2));

@@ -6,7 +6,7 @@ import { streamFactsReply } from '../../wire/ops/stream-content';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 
-/** Asks the leader of a stream where it stands. */
+/** Requests a stream's state from its leader. */
 export async function streamFacts(
   deps: PipelineDeps,
   place: StreamAddress,

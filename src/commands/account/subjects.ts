@@ -16,26 +16,29 @@ import type { AccountConnections } from '../account-connections';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 
-/** A page of 100,000 subjects is some 4 MB, and the server makes it anew for each (ms). */
+/**
+ * A page of 100,000 subjects is about 4 MB, and the server rebuilds the list for each page (ms).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L435
+ */
 const pageDeadline = 20_000;
-/** Lists that are kept: the one that is looked at, and the one before. */
+/** Lists to cache: the current one and the previous one. */
 const maxCachedLists = 2;
-/** Rows of one answer. */
+/** Maximum rows per response. */
 const maxRows = 1000;
 
-/** What was read of the subjects that fit a filter. */
+/** The subjects read so far for a filter. */
 interface CachedSubjects {
   readonly list: SubjectList;
   readonly total: number;
-  /** Where the next page begins. */
+  /** Offset of the next page. */
   readonly next: number;
-  /** Of the first page. */
+  /** When the first page was read. */
   readonly asOf: LocalMs;
 }
 
 const cache = new WeakMap<AccountConnections, Map<string, CachedSubjects>>();
 
-/** A part of the tree of subjects. The list itself, which may be long, stays here. */
+/** Returns one part of the subject tree. The full list, which may be long, stays in the engine. */
 export async function subjects(
   deps: PipelineDeps,
   request: SubjectsRequest,
@@ -66,7 +69,7 @@ export async function subjects(
   });
 }
 
-/** Page after page, until there are as many as are wanted. */
+/** Reads more pages until there are `wanted` subjects. */
 async function readMore(
   deps: PipelineDeps,
   place: StreamAddress,
@@ -77,7 +80,7 @@ async function readMore(
 ): Promise<Result<CachedSubjects, AccountQueryFailure>> {
   if (known !== null && (known.list.subjects.length >= wanted || known.next >= known.total)) return ok(known);
   const tokens = ['STREAM', 'INFO', place.name];
-  // Between two pages a subject may have come or gone: each counts once.
+  // Subjects may come and go between pages, so count each only once.
   const entries = new Map(known?.list.subjects.map((subject, index) => [subject, known.list.counts[index] ?? 0]));
   const asOf = known?.asOf ?? deps.clock.now();
   let next = known?.next ?? 0;

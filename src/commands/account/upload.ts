@@ -11,7 +11,7 @@ import { entryAt, readRow, rowOf, Transfer } from './objects';
 import { clientFailure, writableObjectStore } from './own-connection';
 import { cleanUpChunks } from './purge-chunks';
 
-/** Writes a file into a store. One that breaks off leaves nothing there, as far as the store can be asked. */
+/** Uploads a file to a store. An interrupted upload leaves nothing behind, provided the store can be reached. */
 export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryFailure> {
   const bucket = writableObjectStore(deps, args.stream);
   if (!bucket.ok) return bucket;
@@ -35,7 +35,7 @@ async function upload(
   signal: AbortSignal,
 ): Promise<AccountQueryFailure | 'done'> {
   const entry = entryOf(name);
-  // The pieces of what was there are removed afterwards: they must be told from those of others.
+  // The old object's chunks are removed afterwards, so its entry must identify them unambiguously.
   const before = await entryAt(transport, place, entry);
   if (!before.ok) return before.error;
   const begun = new Set<string>();

@@ -1,9 +1,9 @@
 import type { DurationMs, LocalMs } from './time';
 
-/** Time and chance, as everything below takes them: so that tests hold both. */
+/** Time and randomness, injected so that tests control both. */
 export interface Clock {
   now(): LocalMs;
-  /** Calls back once, after that many milliseconds. Returns the way to prevent it. */
+  /** Calls `run` once after `delay` milliseconds. Returns a function that cancels it. */
   after(delay: DurationMs, run: () => void): Cancel;
   /** Uniform in [0, 1). */
   random(): number;

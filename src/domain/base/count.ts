@@ -1,10 +1,10 @@
 /**
- * A 64-bit counter of a server (messages, bytes, sequences, log entries). A `number` while that is exact, a `bigint`
- * beyond 2^53: never a rounded value. Always normalised by {@link count}, so that equal counters are identical.
+ * A server's 64-bit counter (messages, bytes, sequences, log entries). A `number` while that is exact and a `bigint`
+ * beyond 2^53, never rounded. Always normalised by {@link count}, so that equal counters are identical.
  */
 export type Count = number | bigint;
 
-/** A configured or reserved amount. Servers write "no limit" as -1, some also as -1 cast to unsigned 64 bits. */
+/** A configured or reserved amount. Servers encode "no limit" as -1, sometimes cast to unsigned 64 bits. */
 export type Limit = Count | 'unlimited';
 
 export function count(value: Count): Count {
@@ -22,7 +22,7 @@ export function subtract(a: Count, b: Count): Count {
   return count(BigInt(a) - BigInt(b));
 }
 
-/** Negative, zero or positive, as `Array.prototype.sort` wants it. */
+/** A comparator for `Array.prototype.sort`. */
 export function compare(a: Count, b: Count): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -31,7 +31,7 @@ export function max(a: Count, b: Count): Count {
   return a < b ? b : a;
 }
 
-/** Nearest `number`, for drawing and ratios only. */
+/** The nearest `number`; only for charts and ratios. */
 export function approximate(value: Count): number {
   return Number(value);
 }

@@ -1,4 +1,4 @@
-/** Equality by value of plain data: objects, arrays, maps, sets of primitives, primitives. */
+/** Deep equality for plain data: objects, arrays, maps, sets of primitives, and primitives. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b || Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -28,12 +28,14 @@ function isRecord(value: object): value is Readonly<Record<string, unknown>> {
   return !Array.isArray(value);
 }
 
-/** The old object where it equals the new one, so that what did not change keeps its identity. */
+/** Returns the old object if it equals the new one, so that unchanged values keep their identity. */
 export function keepIdentity<T>(old: T | undefined, fresh: T): T {
   return old !== undefined && deepEqual(old, fresh) ? old : fresh;
 }
 
-/** As {@link keepIdentity}, for a map: unchanged values keep theirs, and the map too when nothing changed. */
+/**
+ * Like {@link keepIdentity}, for a map: unchanged values keep their identity, and so does the map if nothing changed.
+ */
 export function keepMapIdentity<K, V>(
   old: ReadonlyMap<K, V> | undefined,
   fresh: ReadonlyMap<K, V>,

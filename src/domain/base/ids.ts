@@ -1,10 +1,13 @@
 import type { Brand } from '../../lib/brand';
 
-/** Stable over restarts, unlike {@link ServerId}. The name a server carries in every Raft group. */
+/** Identifies a server in every Raft group. Stable across restarts, unlike {@link ServerId}. */
 export type ServerName = Brand<string, 'ServerName'>;
 /** Public key of one run of a server; new after each restart. */
 export type ServerId = Brand<string, 'ServerId'>;
-/** Eight characters, a hash of the server name: the same on every version and after every restart. */
+/**
+ * An eight-character hash of the server name, stable across versions and restarts.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L1157
+ */
 export type PeerId = Brand<string, 'PeerId'>;
 export type ClusterName = Brand<string, 'ClusterName'>;
 /** JetStream domain; the empty string where none is configured. */
@@ -13,9 +16,9 @@ export type DomainName = Brand<string, 'DomainName'>;
 export type AccountId = Brand<string, 'AccountId'>;
 export type StreamName = Brand<string, 'StreamName'>;
 export type ConsumerName = Brand<string, 'ConsumerName'>;
-/** Identity of a stream among all domains and accounts. Opaque: built by {@link streamKey} only. */
+/** Identifies a stream across all domains and accounts. Opaque: built only by {@link streamKey}. */
 export type StreamKey = Brand<string, 'StreamKey'>;
-/** Identity of a consumer. Opaque: built by {@link consumerKey} only. */
+/** Identifies a consumer. Opaque: built only by {@link consumerKey}. */
 export type ConsumerKey = Brand<string, 'ConsumerKey'>;
 
 export const serverName = (text: string) => text as ServerName;
@@ -24,32 +27,35 @@ export const peerId = (text: string) => text as PeerId;
 export const clusterName = (text: string) => text as ClusterName;
 export const domainName = (text: string) => text as DomainName;
 export const accountId = (text: string) => text as AccountId;
-/** The account of who is given no other. */
+/**
+ * The account for users who are not assigned one.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/const.go#L247
+ */
 export const defaultAccount = accountId('$G');
 export const streamName = (text: string) => text as StreamName;
 export const consumerName = (text: string) => text as ConsumerName;
 
-/** A separator that no NATS name can hold: stream names admit neither white space nor `/`, account names no line feed. */
+/** No NATS name can contain this: stream names allow neither whitespace nor `/`, and account names no line feed. */
 const separator = '\n';
 
 export function streamKey(domain: DomainName, account: AccountId, name: StreamName): StreamKey {
   return [domain, account, name].join(separator) as StreamKey;
 }
 
-/** A stream as an address names it. */
+/** The parts that identify a stream in a page address. */
 export interface StreamAddress {
   readonly domain: DomainName;
   readonly account: AccountId;
   readonly name: StreamName;
 }
 
-/** What {@link streamKey} put together. */
+/** The inverse of {@link streamKey}. */
 export function streamPlace(key: StreamKey): StreamAddress {
   const [domain = '', account = '', name = ''] = key.split(separator);
   return { domain: domainName(domain), account: accountId(account), name: streamName(name) };
 }
 
-/** What {@link consumerKey} put together. */
+/** The inverse of {@link consumerKey}. */
 export function consumerPlace(key: ConsumerKey): { readonly stream: StreamKey; readonly name: ConsumerName } {
   const end = key.lastIndexOf(separator);
   return { stream: key.slice(0, end) as StreamKey, name: consumerName(key.slice(end + 1)) };

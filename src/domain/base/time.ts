@@ -1,16 +1,16 @@
 import type { Brand } from '../../lib/brand';
 import type { Count } from './count';
 
-/** Milliseconds since 1970 by the clock of this browser. Compare only with its own kind. */
+/** Unix time in milliseconds, by the browser's clock. Compare only with other `LocalMs` values. */
 export type LocalMs = Brand<number, 'LocalMs'>;
-/** Milliseconds since 1970 by the clock of one server. Compare only within that server, or with a stated uncertainty. */
+/** Unix time in milliseconds, by one server's clock. Compare only within that server, or with a stated uncertainty. */
 export type ServerMs = Brand<number, 'ServerMs'>;
 
-/** A span in nanoseconds, as configurations hold it; a `bigint` beyond 2^53 ns, which is 104 days. */
+/** A duration in nanoseconds, as in configurations; a `bigint` beyond 2^53 ns (104 days). */
 export type DurationNs = Count;
 
 export const localMs = (ms: number) => ms as LocalMs;
 export const serverMs = (ms: number) => ms as ServerMs;
 
-/** A span in milliseconds; plain, since spans of all clocks are comparable. */
+/** A duration in milliseconds. Unbranded, since durations are comparable across clocks. */
 export type DurationMs = number;

@@ -1,4 +1,4 @@
-/** A server version. Pre-releases (`2.15.0-beta.1`) count as before the release. */
+/** A server version. Pre-releases (`2.15.0-beta.1`) sort before the release. */
 export interface Version {
   readonly major: number;
   readonly minor: number;
@@ -6,7 +6,7 @@ export interface Version {
   readonly pre: string;
 }
 
-/** `null`: not a version. Build metadata after `+` says nothing about order. */
+/** Returns `null` for an invalid version. Build metadata after `+` is ignored. */
 export function parseVersion(text: string): Version | null {
   const match = /^v?(\d{1,6})\.(\d{1,6})\.(\d{1,6})(?:-([0-9A-Za-z.-]{1,64}))?(?:\+.*)?$/.exec(text);
   if (!match) return null;
@@ -14,12 +14,12 @@ export function parseVersion(text: string): Version | null {
   return { major: Number(major), minor: Number(minor), patch: Number(patch), pre: pre ?? '' };
 }
 
-/** Negative, zero or positive. */
+/** A comparator for `Array.prototype.sort`. */
 export function compareVersions(a: Version, b: Version): number {
   return a.major - b.major || a.minor - b.minor || a.patch - b.patch || comparePre(a.pre, b.pre);
 }
 
-/** Is `text` a version of at least `minimum`? Unreadable versions are not. */
+/** Whether `text` is at least version `minimum`; false if it cannot be parsed. */
 export function isAtLeast(text: string | null, minimum: Version): boolean {
   const version = text === null ? null : parseVersion(text);
   return version !== null && compareVersions(version, minimum) >= 0;
@@ -31,7 +31,10 @@ interface Versioned {
   readonly version: string | null;
 }
 
-/** The lowest version among the servers that answer: features are gated on it. `null`: nobody answers, or one is unreadable. */
+/**
+ * The lowest version among the responding servers, which features are gated on. `null` if none responds, or a version
+ * cannot be parsed.
+ */
 export function lowestVersion(servers: Iterable<Versioned>): Version | null {
   let lowest: Version | null = null;
   for (const { presence, version } of servers) {
@@ -43,13 +46,13 @@ export function lowestVersion(servers: Iterable<Versioned>): Version | null {
   return lowest;
 }
 
-/** Is every server that answers at least so new? A cluster is as old as its oldest server. */
+/** Whether every responding server has at least this version. */
 export function allAtLeast(servers: Iterable<Versioned>, since: Version): boolean {
   const version = lowestVersion(servers);
   return version !== null && compareVersions(version, since) >= 0;
 }
 
-/** By the rules of semantic versioning: numbers by value and before words, fewer parts first, a release last. */
+/** Follows semantic versioning: numbers by value and before words, fewer parts first, a release last. */
 function comparePre(a: string, b: string): number {
   if (a === b) return 0;
   if (a === '' || b === '') return a === '' ? 1 : -1;

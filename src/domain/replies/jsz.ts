@@ -4,7 +4,7 @@ import type { DurationMs, DurationNs, ServerMs } from '../base/time';
 import type { GroupFacts, MetaFacts } from './raft';
 import type { ServerInfo } from './server';
 
-/** `$SYS.REQ.SERVER.*.JSZ`. `accounts` is empty unless details were asked for. */
+/** `$SYS.REQ.SERVER.*.JSZ`. `accounts` is empty unless details were requested. */
 export interface JszReply {
   readonly server: ServerInfo;
   readonly totals: JszTotals;
@@ -13,7 +13,7 @@ export interface JszReply {
   readonly accounts: readonly AccountDetail[];
 }
 
-/** Totals of one server. Streams, messages and bytes count the local copies: an R3 stream counts on three servers. */
+/** One server's totals. Streams, messages and bytes count local replicas: an R3 stream counts on three servers. */
 export interface JszTotals {
   readonly disabled: boolean;
   /** Bytes. */
@@ -31,25 +31,31 @@ export interface JszTotals {
   readonly consumers: number;
   readonly messages: Count;
   readonly bytes: Count;
-  /** `jetstream { unique_tag }`: copies of one stream go to servers that differ in the tag that begins so. */
+  /**
+   * `jetstream { unique_tag }`: a stream's replicas go to servers that differ in the tag with this prefix.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L7849
+   */
   readonly uniqueTag: string | null;
-  /** `jetstream { limits { max_ha_assets } }`, told from 2.11 on. `null`: none, or not told. */
+  /** `jetstream { limits { max_ha_assets } }`, reported from 2.11 on. `null`: no limit, or not reported. */
   readonly maxHaAssets: number | null;
-  /** `null`: not told, as up to 2.10. */
+  /** `null` if not reported, as up to 2.10. */
   readonly limits: ServerLimits | null;
 }
 
-/** What `jetstream { limits }` allows each stream and consumer; 0: no limit. */
+/** The `jetstream { limits }` for each stream and consumer; 0: no limit. */
 export interface ServerLimits {
   readonly duplicateWindow: DurationNs;
   readonly maxAckPending: Count;
-  /** Messages that a consumer is asked for at once. */
+  /** Messages per pull request. */
   readonly maxRequestBatch: Count;
-  /** Consumers of a stream where neither it nor its account has a limit: 1,000 from 2.15 on, unless it is told otherwise. */
+  /** Consumers per stream if neither the stream nor its account has a limit. Default: 1,000 from 2.15 on. */
   readonly maxConsumers: Limit;
 }
 
-/** One account on one server; streams with a copy there only. The whole body of `$SYS.REQ.ACCOUNT.<acc>.JSZ`. */
+/**
+ * One account on one server, with only the streams that have a replica there. The whole body of
+ * `$SYS.REQ.ACCOUNT.<acc>.JSZ`.
+ */
 export interface AccountDetail {
   readonly id: AccountId;
   /** Friendly name; equals `id` in configuration mode. */
@@ -61,17 +67,17 @@ export interface AccountDetail {
   readonly streams: readonly ReportedStream[];
 }
 
-/** A stream as one server with a copy sees it. */
+/** A stream as reported by one server with a replica. */
 export interface ReportedStream {
   readonly name: StreamName;
   readonly created: ServerMs | null;
   /** `null` for a server without clustering. */
   readonly group: GroupFacts | null;
-  /** `null` unless the configuration was asked for. */
+  /** `null` unless the configuration was requested. */
   readonly config: ReportedStreamConfig | null;
-  /** The responder's own copy. */
+  /** The state of the responder's own replica. */
   readonly state: StreamState;
-  /** `null` unless consumers were asked for. */
+  /** `null` unless consumers were requested. */
   readonly consumers: readonly ReportedConsumer[] | null;
   readonly mirror: SourceFacts | null;
   readonly sources: readonly SourceFacts[];
@@ -95,11 +101,11 @@ export interface StreamState {
 type Retention = 'limits' | 'interest' | 'workqueue';
 type Storage = 'file' | 'memory';
 
-/** What the screens name by itself is typed; every other field is kept, as it came, in `other`. */
+/** The fields that the interface uses are typed; all others are kept verbatim in `other`. */
 export interface ReportedStreamConfig {
   readonly subjects: readonly string[];
   readonly description: string;
-  /** `null`: a value this console does not know. */
+  /** `null`: a value that Conclave does not know. */
   readonly retention: Retention | null;
   readonly storage: Storage | null;
   readonly replicas: number;
@@ -111,7 +117,7 @@ export interface ReportedStreamConfig {
   /** Bytes. */
   readonly maxMessageSize: Limit;
   readonly maxConsumers: Limit;
-  /** What each consumer may have open, and how long it may idle. */
+  /** Each consumer's limits on outstanding acks and inactivity. */
   readonly consumerMaxAckPending: Limit;
   readonly consumerMaxIdle: DurationMs | 'unlimited';
   readonly discard: 'old' | 'new' | null;
@@ -127,10 +133,10 @@ export interface SourceFacts {
   readonly name: string;
   /** Messages. */
   readonly lag: Count;
-  /** `null`: never heard. */
+  /** `null`: never seen. */
   readonly active: DurationMs | null;
   readonly error: string | null;
-  /** Prefix of the API of the account or domain where it is; left out: this one. */
+  /** The API prefix of the upstream's account or domain; omitted if it is local. */
   readonly external?: string;
 }
 
@@ -144,7 +150,7 @@ export interface ReportedConsumer {
   readonly ackPending: Count;
   readonly redelivered: Count;
   readonly waiting: Count;
-  /** Known to the leader only; followers say 0. */
+  /** Unprocessed messages. Only the leader knows the count; followers report 0. */
   readonly pending: Count;
   readonly pushBound: boolean;
   readonly paused: boolean;
@@ -164,7 +170,7 @@ export interface ReportedConsumerConfig {
   readonly ackPolicy: string;
   readonly deliverPolicy: string;
   readonly filterSubjects: readonly string[];
-  /** 0: as many as the stream. */
+  /** 0 inherits the stream's count. */
   readonly replicas: number;
   readonly memory: boolean;
   readonly maxAckPending: Limit;

@@ -7,8 +7,8 @@ import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './ser
 import type { StatszReply } from './statsz';
 
 /**
- * Everything the model is made of. `wire/` decodes what came in into observations, `domain/facts` folds them, and
- * `domain/cluster` assembles the model. Observations may come in any order, twice or never.
+ * The input of the model. `wire/` decodes incoming messages into observations, `domain/facts` folds them, and
+ * `domain/cluster` assembles the model. Observations may be reordered, duplicated or lost.
  */
 export type Observation =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
@@ -16,7 +16,7 @@ export type Observation =
   | { readonly kind: 'statsz'; readonly at: LocalMs; readonly reply: StatszReply }
   /** JSZ `{}`: totals and meta group, no details. */
   | { readonly kind: 'summary'; readonly at: LocalMs; readonly reply: JszReply }
-  /** JSZ `{streams}` of one server, every account: a stream it does not name has no copy there. */
+  /** JSZ `{streams}` from one server, for every account. A stream that it omits has no replica there. */
   | { readonly kind: 'placement'; readonly at: LocalMs; readonly reply: JszReply }
   /** `$SYS.REQ.ACCOUNT.<acc>.JSZ`: the same for one account. */
   | {
@@ -29,7 +29,7 @@ export type Observation =
   | { readonly kind: 'routes'; readonly at: LocalMs; readonly reply: RoutezReply }
   | { readonly kind: 'gateways'; readonly at: LocalMs; readonly reply: GatewayzReply }
   | { readonly kind: 'leafs'; readonly at: LocalMs; readonly reply: LeafzReply }
-  /** RAFTZ of one group: only its members name it. */
+  /** RAFTZ for one group; only its peers report it. */
   | { readonly kind: 'raft'; readonly at: LocalMs; readonly reply: RaftzReply }
   | { readonly kind: 'access'; readonly at: LocalMs; readonly account: AccountId; readonly access: AccountAccess }
   /** `STREAM.NAMES` of one account, complete (all pages). */
@@ -37,11 +37,11 @@ export type Observation =
       readonly kind: 'names';
       readonly at: LocalMs;
       readonly account: AccountId;
-      /** Of the API that answered, as its `INFO` tells it; left out while that is not known. */
+      /** The domain of the API that responded, from its `INFO`; omitted while unknown. */
       readonly domain?: DomainName;
       readonly names: readonly StreamName[];
     }
-  /** Streams of an account that their servers do not run, with the reason in their words; all of which it was asked. */
+  /** An account's streams that the servers do not run, with their reasons; covers all streams that were queried. */
   | {
       readonly kind: 'offline';
       readonly at: LocalMs;
@@ -72,20 +72,20 @@ export type RequestKind =
   | 'gateways'
   | 'leafs';
 
-/** One scatter/gather over the servers. */
+/** One poll: a request to all servers and their responses. */
 export interface PollRound {
-  /** Unique in the life of the engine. */
+  /** Unique for the lifetime of the engine. */
   readonly id: number;
   readonly request: RequestKind;
   readonly startedAt: LocalMs;
   readonly endedAt: LocalMs;
   readonly answered: readonly ServerName[];
   readonly undecodable: readonly Undecodable[];
-  /** The link was not live from beginning to end: silence in this round says nothing about a server. */
+  /** The connection was not live throughout, so a missing response says nothing about a server. */
   readonly interrupted: boolean;
 }
 
-/** A reply or event that could not be read. */
+/** A reply or event that could not be decoded. */
 export interface Undecodable {
   /** Subject family, for example `JSZ`. */
   readonly what: string;
@@ -114,11 +114,14 @@ export type Advisory =
   | ({
       readonly kind: 'assetEvent';
       readonly event: AssetEvent;
-      /** In the server's words. */
+      /** The server's text. */
       readonly why: string | null;
     } & AssetAdvisory)
   | {
-      /** Its disk is full: this run of the server has turned its JetStream off for good. */
+      /**
+       * The disk is full: the server has disabled JetStream until it restarts.
+       * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L619
+       */
       readonly kind: 'outOfStorage';
       readonly id: string;
       readonly time: ServerMs | null;
@@ -126,7 +129,10 @@ export type Advisory =
       readonly run: ServerId;
     }
   | {
-      /** More requests to the JetStream API waited than a server holds: it has thrown them away. */
+      /**
+       * The server's JetStream API queue overflowed, and it dropped the requests.
+       * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L881
+       */
       readonly kind: 'apiLimitReached';
       readonly id: string;
       readonly time: ServerMs | null;
@@ -134,7 +140,7 @@ export type Advisory =
       readonly dropped: number;
     }
   | {
-      /** A member of a meta group elects its leader by fewer votes for a while. */
+      /** A meta group peer has temporarily lowered its quorum. */
       readonly kind: 'metaRescue';
       readonly id: string;
       readonly time: ServerMs | null;
@@ -143,7 +149,7 @@ export type Advisory =
     }
   | { readonly kind: 'other'; readonly id: string; readonly time: ServerMs | null; readonly type: string };
 
-/** What happened to a stream or a consumer that no poll shows. */
+/** Stream and consumer events that polls do not show. */
 export type AssetEvent =
   | 'batchAbandoned'
   | 'backupBegun'
@@ -162,7 +168,7 @@ export type AssetEvent =
 interface AssetAdvisory {
   readonly id: string;
   readonly time: ServerMs | null;
-  /** Left out, as the servers do, for the nameless one. */
+  /** Omitted for the unnamed domain, as servers do. */
   readonly domain?: DomainName;
   readonly account: AccountId | null;
   readonly stream: StreamName;

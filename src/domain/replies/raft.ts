@@ -2,26 +2,36 @@ import type { Count } from '../base/count';
 import type { ClusterName, PeerId, ServerName } from '../base/ids';
 import type { DurationMs, ServerMs } from '../base/time';
 
-/** One row of a `replicas` list, as the responder sees that peer. Only the leader's rows mean anything. */
+/**
+ * One row of a `replicas` list: the responder's view of that peer. Only the leader's rows are meaningful.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L383
+ */
 export interface PeerFacts {
-  /** `null` when the server itself does not know the name ("Server name unknown at this time"). */
+  /**
+   * `null` when the server itself does not know the name ("Server name unknown at this time").
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L11028
+   */
   readonly name: ServerName | null;
   readonly peer: PeerId;
   readonly current: boolean;
   readonly offline: boolean;
-  /** Time since the responder last heard from the peer; `null` for 0-as-unknown and garbage (> 1e16 ns). */
+  /** Time since the responder last saw the peer; `null` for 0 (unknown) and for garbage values (> 1e16 ns). */
   readonly active: DurationMs | null;
   /** Raft log entries, not messages. The server omits it at 0. */
   readonly lag: Count;
-  /** 2.15: assigned, not yet (or no longer) a member of the Raft group. */
+  /** 2.15: assigned, but not yet (or no longer) a peer of the Raft group. */
   readonly pending: boolean;
 }
 
-/** `cluster` of a stream or consumer, as one server sees its group. `null` leader: the responder knows none. */
+/**
+ * The `cluster` field of a stream or consumer: one server's view of its group. `leader` is `null` if the responder
+ * knows none.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L371
+ */
 export interface GroupFacts {
   readonly cluster: ClusterName | null;
   readonly leader: ServerName | null;
-  /** The other members; the responder itself is left out while it knows a leader. */
+  /** The other peers; the responder omits itself while it knows a leader. */
   readonly replicas: readonly PeerFacts[];
   readonly raftGroup: string | null;
   /** 2.12+, in the leader's own record only. */
@@ -41,7 +51,7 @@ export interface MetaFacts {
   readonly leader: ServerName | null;
   readonly peer: PeerId | null;
   readonly size: number;
-  /** `null` where the responder lists none: followers up to 2.10, everybody there while leaderless. */
+  /** `null` if the responder lists none: up to 2.10, on followers, and on all servers while there is no leader. */
   readonly replicas: readonly PeerFacts[] | null;
   readonly pendingRequests: number | null;
   readonly quorumNeeded: number | null;

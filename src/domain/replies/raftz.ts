@@ -3,19 +3,22 @@ import type { AccountId, PeerId, ServerName } from '../base/ids';
 import type { DurationMs, ServerMs } from '../base/time';
 import type { ServerInfo } from './server';
 
-/** RAFTZ (2.10.26+): the Raft groups that one server is a member of. Without an account in the request: the meta group only. */
+/**
+ * RAFTZ (2.10.26+): the Raft groups in which a server is a peer. A request without an account returns only the meta
+ * group.
+ */
 export interface RaftzReply {
   readonly server: ServerInfo;
   readonly groups: readonly RaftNode[];
 }
 
-/** One Raft group as one of its members sees it. */
+/** One peer's view of a Raft group. */
 export interface RaftNode {
   readonly account: AccountId;
   /** `_meta_`, or `S-R3F-…` for a stream, `C-R3F-…` for a consumer. */
   readonly group: string;
   readonly id: PeerId;
-  /** `null`: a state this console does not know. */
+  /** `null`: a state that Conclave does not know. */
   readonly state: 'leader' | 'follower' | 'candidate' | 'closed' | null;
   readonly size: number;
   readonly quorumNeeded: number;
@@ -24,12 +27,12 @@ export interface RaftNode {
   readonly catchingUp: boolean;
   readonly overrun: boolean;
   readonly leader: PeerId | null;
-  /** 2.12+, of the leader only. */
+  /** 2.12+, reported only by the leader. */
   readonly leaderSince: ServerMs | null;
   readonly everHadLeader: boolean;
   readonly term: Count;
   readonly votedFor: PeerId | null;
-  /** Log entries. The first one that is still kept; earlier ones went into a snapshot. `null`: not told. */
+  /** The first entry still in the log; earlier ones are in a snapshot. `null` if not reported. */
   readonly firstIndex: Count | null;
   readonly committed: Count;
   readonly applied: Count;
@@ -39,7 +42,7 @@ export interface RaftNode {
   readonly walMessages: Count;
   readonly walBytes: Count;
   readonly walError: boolean;
-  /** Waiting: commits to be applied, proposals to be sent, entries that came in, answers of followers. */
+  /** Queue lengths: commits to apply, proposals to send, incoming entries, and follower responses. */
   readonly applyQueue: number;
   readonly proposalQueue: number;
   readonly entryQueue: number;
@@ -50,10 +53,10 @@ export interface RaftNode {
 export interface RaftPeer {
   readonly peer: PeerId;
   readonly name: ServerName | null;
-  /** False while a change of this member is on its way. */
+  /** False while a change to this peer is in progress. */
   readonly known: boolean;
-  /** The leader alone knows it; log entries. */
+  /** In log entries; known only to the leader. */
   readonly lastReplicated: Count | null;
-  /** Time since it was last heard; followers know it of the leader only. */
+  /** Time since it was last seen; followers know this only for the leader. */
   readonly lastSeen: DurationMs | null;
 }

@@ -1,7 +1,7 @@
 import type { ClusterName, DomainName, ServerId, ServerName } from '../base/ids';
 import type { ServerMs } from '../base/time';
 
-/** Who answered: the `server` part of every `$SYS.REQ` reply. Hosts are left out on purpose. */
+/** The responder: the `server` part of every `$SYS.REQ` reply. Hosts are omitted on purpose. */
 export interface ServerInfo {
   readonly name: ServerName;
   readonly id: ServerId;

@@ -4,7 +4,7 @@ import type { DurationMs, ServerMs } from '../base/time';
 import type { MetaFacts } from './raft';
 import type { ServerInfo } from './server';
 
-/** `$SYS.REQ.SERVER.PING.IDZ` (2.10+): the cheapest sign of life, without the usual envelope. */
+/** `$SYS.REQ.SERVER.PING.IDZ` (2.10+): the cheapest liveness check, without the usual envelope. */
 export interface IdzReply {
   readonly name: ServerName;
   readonly id: ServerId;
@@ -24,7 +24,7 @@ export interface VarzReply {
   readonly connections: number;
   readonly slowConsumers: Count;
   readonly cores: number;
-  /** Threads that the server may use at once; fewer than `cores` in a limited container. */
+  /** Threads that the server may run at once; fewer than `cores` in a CPU-limited container. */
   readonly maxProcs: number | null;
   /** Bytes; 2.10+. `null`: no limit known. */
   readonly memoryLimit: Count | null;
@@ -43,10 +43,10 @@ export interface RoutezReply {
 
 export interface RouteFacts {
   readonly remoteId: ServerId;
-  /** Before 2.10 empty in some servers; then `null`. */
+  /** `null` on some servers before 2.10, which leave it empty. */
   readonly remote: ServerName | null;
   readonly rtt: DurationMs | null;
-  /** Bytes that wait to be sent. */
+  /** Bytes waiting to be sent. */
   readonly pendingBytes: Count;
   readonly inMessages: Count;
   readonly outMessages: Count;
@@ -55,23 +55,23 @@ export interface RouteFacts {
   readonly compression: string | null;
 }
 
-/** GATEWAYZ. Inbound connections are spread: only servers that hold some list them. */
+/** GATEWAYZ. Inbound connections are spread across servers, and each lists only its own. */
 export interface GatewayzReply {
   readonly server: ServerInfo;
-  /** Cluster that this server speaks for; `null` where it has no gateway. */
+  /** This server's cluster; `null` if it has no gateway. */
   readonly own: ClusterName | null;
   readonly outbound: readonly GatewayFacts[];
   readonly inbound: readonly GatewayFacts[];
 }
 
-/** One connection with another cluster; a cluster with several inbound ones has several rows. */
+/** One connection to another cluster; a cluster with several inbound connections has several rows. */
 export interface GatewayFacts {
   readonly cluster: ClusterName;
   readonly configured: boolean;
   /** The id of the remote server, on all versions from 2.9.10 to 2.15.1 (the field is called `name`). */
   readonly remoteId: ServerId | null;
   readonly rtt: DurationMs | null;
-  /** Bytes that wait to be sent. */
+  /** Bytes waiting to be sent. */
   readonly pendingBytes: Count;
   readonly uptimeText: string | null;
 }
@@ -85,7 +85,7 @@ export interface LeafzReply {
 export interface LeafFacts {
   /** Name of the remote server; not in 2.9. */
   readonly remote: ServerName | null;
-  /** The account that is joined, by its name on this side. */
+  /** The bound account, by its name on this side. */
   readonly account: AccountId;
   /** This server is the leaf node of the connection (`true`), or its hub. Not in 2.9: `null`. */
   readonly spoke: boolean | null;
@@ -104,7 +104,7 @@ export interface AccountzReply {
   readonly accounts: readonly AccountId[];
 }
 
-/** HEALTHZ: what a server says of itself, and of the streams and consumers that are assigned to it. */
+/** HEALTHZ: a server's report on itself and on its assigned streams and consumers. */
 export interface HealthzReply {
   readonly server: ServerInfo;
   readonly status: 'ok' | 'unavailable' | 'error' | 'unknown';
@@ -116,7 +116,7 @@ export interface HealthError {
   readonly account: AccountId | null;
   readonly stream: StreamName | null;
   readonly consumer: ConsumerName | null;
-  /** In the server's words. */
+  /** The server's text. */
   readonly text: string;
 }
 
@@ -131,14 +131,14 @@ export interface ConnzReply {
 
 export interface ConnectionFacts {
   readonly cid: number;
-  /** What the client calls itself. */
+  /** The name that the client gave itself. */
   readonly name: string | null;
   /** `Client` or `Leafnode` */
   readonly kind: string | null;
   readonly type: string | null;
   readonly language: string | null;
   readonly version: string | null;
-  /** Asked for with `auth`, which is always. */
+  /** Requires the `auth` option, which is always set. */
   readonly account: AccountId | null;
   readonly user: string | null;
   readonly started: ServerMs;
@@ -154,17 +154,17 @@ export interface ConnectionFacts {
   readonly subscriptions: number;
 }
 
-/** `$SYS.REQ.USER.INFO` (2.10+): who we are, by the server that we are connected with. */
+/** `$SYS.REQ.USER.INFO` (2.10+): the current user, according to the connected server. */
 export interface UserInfoReply {
   readonly server: ServerInfo | null;
   readonly user: string;
   readonly account: AccountId;
-  /** What people call both, where they are known by keys: in operator mode, from 2.12 on. */
+  /** Friendly names for an account and user identified by keys: in operator mode, from 2.12 on. */
   readonly accountName: string | null;
   readonly userName: string | null;
   /** `null`: everything is allowed. */
   readonly permissions: UserPermissions | null;
-  /** Time left, when the reply was made, until the login expires; `null` where it does not. */
+  /** Time until the credentials expire, as of the reply; `null` if they do not. */
   readonly expiresIn: DurationMs | null;
 }
 
@@ -174,7 +174,7 @@ export interface UserPermissions {
 }
 
 export interface SubjectPermissions {
-  /** `null`: all but what is denied. */
+  /** `null`: everything that is not denied. */
   readonly allow: readonly string[] | null;
   readonly deny: readonly string[];
 }

@@ -4,7 +4,10 @@ import type { JszTotals } from './jsz';
 import type { MetaFacts } from './raft';
 import type { ServerInfo } from './server';
 
-/** Reply to `$SYS.REQ.SERVER.*.STATSZ` and the broadcast `$SYS.SERVER.<id>.STATSZ` (every 10 s at rest). */
+/**
+ * Reply to `$SYS.REQ.SERVER.*.STATSZ`, and the broadcast `$SYS.SERVER.<id>.STATSZ` (every 10 s when idle).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L101
+ */
 export interface StatszReply {
   readonly server: ServerInfo;
   readonly load: ServerLoad;
@@ -27,14 +30,14 @@ export interface ServerLoad {
   readonly sentBytes: Count;
   /** From clients, and over routes, gateways and leaf nodes. */
   readonly receivedMessages: Count;
-  /** Of these from clients alone; `null`: not told (2.12.8, 2.14.0 and older). */
+  /** From clients only; `null` if not reported (2.12.8, 2.14.0 and older). */
   readonly clientMessages: Count | null;
   readonly receivedBytes: Count;
   readonly slowConsumers: Count;
   readonly routes: number;
 }
 
-/** Time since a server started, from its own two clocks readings. */
+/** Time since a server started, by its own clock. */
 export function uptime(load: ServerLoad, server: ServerInfo): DurationMs {
   return server.time - load.started;
 }

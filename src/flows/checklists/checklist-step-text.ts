@@ -14,7 +14,7 @@ import { literal, shorten } from '../../widgets/literal';
 import { describeRemaining } from '../evacuation/evacuation-text';
 import { nameList } from '../name-list';
 
-/** Names written out before the rest is counted. */
+/** Maximum names listed; the rest are counted. */
 const maxNamesShown = 4;
 
 export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
@@ -27,13 +27,13 @@ export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
 };
 
 export interface StepContext {
-  /** `null`: all servers. */
+  /** `null` for all servers. */
   readonly server: ServerName | null;
-  /** By the clock of this browser (ms). */
+  /** Browser time in ms. */
   readonly now: number;
 }
 
-/** What a step is at, sentence by sentence. Of one whose turn has not come there is nothing to say. */
+/** Describes a step's state, one sentence per entry. Returns nothing for a locked step. */
 export function describeChecklistStep(
   t: Translate,
   step: ChecklistStep,
@@ -86,7 +86,7 @@ function describeHealthStep(
   return [...hindrances.map((one) => describeBlocker(t, one)), ...(state === 'busy' ? [t('checks:waiting')] : [])];
 }
 
-/** What the servers say of themselves, and which of them do not. */
+/** Describes the health that the servers report for themselves, and names those that have not reported. */
 function describeReportedHealth(
   t: Translate,
   { healthy, unreported: untold, asOf }: SelfReportedHealth,
@@ -172,7 +172,7 @@ function describeImpact(
     : [t(`checks:stop.${kind}`, { count: streams.length, streams: streamNames(streams) })];
 }
 
-/** What does not hold. */
+/** Describes an unmet precondition. */
 function describeBlocker(t: Translate, hindrance: Blocker): string {
   switch (hindrance.kind) {
     case 'noMetaLeader':

@@ -20,7 +20,7 @@ import { ServerEvacuation } from '../evacuation/evacuation-button';
 import { LeadersButton } from '../leaders-button';
 import { StepList } from './step-list';
 
-/** A server is taken out for good: what comes next, and why not yet. */
+/** Checklist for decommissioning a server: the next step and what blocks it. */
 export function DecommissionPage({ server: name }: { readonly server: ServerName }) {
   const { t } = useTranslation();
   const key = useClusterKey();

@@ -23,10 +23,12 @@ import { Status } from '../../widgets/status';
 import { LeadersButton } from '../leaders-button';
 import { StepList } from './step-list';
 
-/** `since`: by the servers' own clocks; what started later has been restarted. So the address holds all that is remembered. */
+/**
+ * `since` is in server time: a server that started later counts as restarted. The URL therefore holds all the state.
+ */
 const search = v.object({ since: searchText(''), domain: searchText('') });
 
-/** All servers are restarted, one after the other. */
+/** Checklist for restarting all servers one at a time. */
 export function RestartPage() {
   const { t } = useTranslation();
   const [{ since: text, domain: place }, set] = usePageSearch(search);
@@ -88,7 +90,7 @@ export function RestartPage() {
   );
 }
 
-/** Whose turn it is; without anybody, whether all is whole. */
+/** Shows the steps of the current server or, if there is none, whether the cluster is healthy. */
 function CurrentServerSteps({ list: { current, steps } }: { readonly list: RollingRestart }) {
   const { t } = useTranslation();
   const title =
@@ -144,7 +146,7 @@ function tallyOf({ servers }: RollingRestart): string {
   return `${String(servers.filter(({ state }) => state === 'restarted').length)} / ${String(servers.length)}`;
 }
 
-/** Whatever is written into an address: what is no moment is none. */
+/** Parses a timestamp from the URL. Returns `null` if it is invalid. */
 function parseServerTime(text: string): ServerMs | null {
   const ms = text === '' ? Number.NaN : Date.parse(text);
   return Number.isNaN(ms) ? null : serverMs(ms);

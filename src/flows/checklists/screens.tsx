@@ -5,20 +5,20 @@ import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
-/** Check-lists made of several changes, as screens of their own. */
+/** Screens for checklists that span several actions. */
 export const DecommissionScreen = lazy(async () => ({
   default: (await import('./decommission-page')).DecommissionPage,
 }));
 export const RestartScreen = lazy(async () => ({ default: (await import('./restart-page')).RestartPage }));
 
-/** The way to the check-list of one server. */
+/** Links to a server's decommission checklist. */
 export function DecommissionLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();
   const key = useClusterKey();
   return <ButtonLink href={paths.takeOut(key, server)}>{t('checks:decommission.link')}</ButtonLink>;
 }
 
-/** What can be done to all servers, one after the other. */
+/** Actions that apply to all servers, one at a time. */
 export function FleetActions() {
   const { t } = useTranslation();
   const key = useClusterKey();

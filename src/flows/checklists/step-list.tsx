@@ -11,17 +11,17 @@ import { literal } from '../../widgets/literal';
 import { describeChecklistStep, stepTone } from './checklist-step-text';
 
 export interface StepListProps {
-  /** Whom the steps are about; `null`: all of them. */
+  /** The server that the steps apply to; `null` for all servers. */
   readonly server: ServerName | null;
   readonly steps: readonly ChecklistStep[];
   /**
-   * Controls of a step. They stay mounted whatever its state is, so that what was opened can be read to its end: each of
-   * them is told whether it is offered now.
+   * Renders a step's controls. They stay mounted in every state so that an open dialog can show its outcome; `offered`
+   * says whether they are available now.
    */
   readonly controls?: (step: ChecklistStep, offered: boolean) => ReactNode;
 }
 
-/** Steps in their order; what is behind, what is next, and what has to wait. */
+/** Lists the steps in order: done, current and waiting. */
 export function StepList({ server, steps, controls }: StepListProps) {
   return (
     <ol className="flex flex-col">
@@ -87,7 +87,7 @@ function Step({ server, step, number, children }: StepProps) {
   );
 }
 
-/** What is done outside of this console. */
+/** The command to run outside the console. */
 function LameDuckCommand({ server }: { readonly server: ServerName | null }) {
   const { t } = useTranslation();
   return (

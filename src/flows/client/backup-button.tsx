@@ -6,7 +6,7 @@ import { useTranslation } from '../../ui/translate';
 
 const BackupDialog = lazy(async () => ({ default: (await import('./backup-dialog')).BackupDialog }));
 
-/** A stream as a file. A backup goes on while its dialog is closed, and the button says so. */
+/** Opens the backup dialog. A backup continues while the dialog is closed, and the label shows its state. */
 export function BackupButton({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const { view } = useJob('backup', stream);

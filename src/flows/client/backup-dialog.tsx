@@ -28,7 +28,7 @@ export interface BackupDialogProps {
   readonly onClose: () => void;
 }
 
-/** A stream as a file, over the account's own connection; without one, the commands of the nats tool. */
+/** Backs up a stream to a file over the account's own connection. Without one, shows the `nats` CLI commands. */
 export function BackupDialog({ stream, onClose }: BackupDialogProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -129,7 +129,7 @@ interface CliCommandsProps {
   readonly isFirst: boolean;
 }
 
-/** The same with the nats tool. */
+/** The equivalent `nats` CLI commands. */
 function CliCommands({ stream, account, isFirst }: CliCommandsProps) {
   const { t } = useTranslation();
   const commands = backupCommands(streamPlace(stream));

@@ -22,7 +22,7 @@ interface BackupStateProps {
   readonly isChecked: boolean;
 }
 
-/** How far a backup is, and what came of it. */
+/** Shows a backup's progress and outcome. */
 export function BackupState({ stream, job, isChecked }: BackupStateProps) {
   const { view } = job;
   const report = view.state === 'idle' || view.state === 'starting' ? null : view.report;

@@ -12,7 +12,7 @@ interface BodyFileFieldProps {
   readonly onFile: (file: BodyFile | null) => void;
 }
 
-/** A file in place of a text. It is read when it is chosen, so that what is wrong with it is told at once. */
+/** Picks a file as the body instead of text. The file is read on selection so that errors show immediately. */
 export function BodyFileField({ label, file, onFile }: BodyFileFieldProps) {
   const { t } = useTranslation();
   const limit = formatBytes(maxBodyBytes);

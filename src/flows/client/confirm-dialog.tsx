@@ -10,15 +10,15 @@ import { describeQueryFailure } from './failure-text';
 
 export interface ConfirmDialogProps {
   readonly title: string;
-  /** What it means. */
+  /** Explains the consequences. */
   readonly body: string;
   readonly confirm: string;
-  /** Done once; it stays open when it fails. */
+  /** Runs once per click. The dialog stays open on failure. */
   readonly onConfirm: () => Promise<Result<unknown, AccountQueryFailure | OpError>>;
   readonly onClose: () => void;
 }
 
-/** Something that cannot be taken back. */
+/** Confirms an irreversible operation. */
 export function ConfirmDialog({ title, body, confirm, onConfirm, onClose }: ConfirmDialogProps) {
   const { t } = useTranslation();
   const [busy, setBusy] = useState(false);

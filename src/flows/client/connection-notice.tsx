@@ -13,7 +13,9 @@ export interface ConnectionNoticeProps {
   readonly own: OwnConnectionState;
 }
 
-/** Says that a connection of the account is needed, and leads to where it is added. Nothing while there is one. */
+/**
+ * Explains that the account needs its own connection and links to where one is added. Renders nothing while connected.
+ */
 export function ConnectionNotice({ account, name, own }: ConnectionNoticeProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

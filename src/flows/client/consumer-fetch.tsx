@@ -16,7 +16,7 @@ import { describeQueryFailure } from './failure-text';
 import { FetchForm } from './fetch-form';
 import { useDeliveries, type FetchOutcome } from './use-deliveries';
 
-/** The next messages of a consumer, fetched as a client would, and each settled by hand. */
+/** Fetches a consumer's next messages as a client would. The user acknowledges each by hand. */
 export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) {
   const { t } = useTranslation();
   const { stream } = consumerPlace(consumer);
@@ -27,7 +27,8 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
   const detail = answer?.ok === true ? answer.value : null;
   const policy = model?.config?.ackPolicy ?? null;
   const deliveries = useDeliveries(consumer, policy === 'all' ? 'allBefore' : 'one');
-  // A back-off has a wait of its own for each delivery.
+  // With backoff, each delivery has its own ack wait.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L6027
   const waited = policy === 'none' || hasBackOff(model) ? null : (model?.config?.ackWait ?? null);
   const pushedTo = model?.config?.deliverSubject ?? null;
   const { rows, isFetching, outcome } = deliveries;
@@ -50,7 +51,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
         )}
         <FetchForm
           config={detail?.config ?? null}
-          // Which group, only the consumer tells.
+          // The priority groups are unknown until the consumer's info arrives.
           disabled={pushedTo !== null || answer === null}
           isFetching={isFetching}
           onFetch={(order) => void deliveries.fetch(order)}
@@ -120,7 +121,7 @@ function describeFetchOutcome(t: Translate, outcome: FetchOutcome): string {
     case 'complete':
     case 'empty':
     case 'expired':
-      // i18next takes `_zero` for none where there is such a form.
+      // i18next uses the `_zero` form for a count of 0 if there is one.
       return t(`client:fetch.end.${end}`, { count });
     case 'refused':
       return t('client:fetch.end.refused', { text: literal(text) });

@@ -18,12 +18,12 @@ import type { DeliveryItem, DeliveryState } from './use-deliveries';
 export interface DeliveryRowProps {
   readonly row: DeliveryItem;
   readonly canSettle: boolean;
-  /** How long it is waited for, before it is delivered again; `null`: not known, or for ever. */
+  /** Time until redelivery; `null` if unknown or unlimited. */
   readonly ackWait: DurationMs | null;
   readonly onSettle: (verdict: AckResponse) => void;
 }
 
-/** Later than at once, in ms. */
+/** Delay of a delayed NAK, in ms. */
 const nakDelayMs = 30_000;
 
 const verdicts: readonly {
@@ -37,7 +37,7 @@ const verdicts: readonly {
   { word: 'inProgress', verdict: { kind: 'inProgress' } },
 ];
 
-/** One delivery: what it is, its body, and what can be said of it. */
+/** One delivery: its metadata, body and acknowledgement buttons. */
 export const DeliveryRow = memo(function DeliveryRow({ row, canSettle, ackWait, onSettle }: DeliveryRowProps) {
   const { t } = useTranslation();
   const { delivery, state } = row;
@@ -93,7 +93,7 @@ export const DeliveryRow = memo(function DeliveryRow({ row, canSettle, ackWait, 
   );
 });
 
-/** Until when an acknowledgement is worth something. */
+/** Shows the time left to acknowledge. */
 function Due({ at }: { readonly at: number }) {
   const { t } = useTranslation();
   const left = at - useNow();
@@ -117,7 +117,7 @@ function DeliveryStatus({ t, state }: { readonly t: Translate; readonly state: D
   }
 }
 
-/** Its beginning, and all of it on demand. */
+/** Shows a preview that expands to the full body. */
 function Body({ delivery: { body, headers } }: Pick<DeliveryItem, 'delivery'>) {
   const type = headers?.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
   const [isOpen, setOpen] = useState(false);

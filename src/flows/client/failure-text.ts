@@ -6,7 +6,7 @@ import type { Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 
-/** Error codes that are said in a plain sentence beside the server's own words. */
+/** Error codes that get a plain explanation in addition to the server's message. */
 const explainedErrorCodes = [
   '10002',
   '10008',
@@ -23,7 +23,7 @@ const explainedErrorCodes = [
   '10166',
 ] as const;
 
-/** Why something was not done, in words; the server's own are shown literally. */
+/** Describes why a request failed. The server's message is shown literally. */
 export function describeQueryFailure(t: Translate, failure: AccountQueryFailure | OpError): string {
   if (!('kind' in failure)) return t('client:failure.lost');
   switch (failure.kind) {
@@ -53,7 +53,7 @@ export function describeQueryFailure(t: Translate, failure: AccountQueryFailure 
   }
 }
 
-/** Why a backup was not made, or cannot be restored. */
+/** Describes why a backup failed or cannot be restored. */
 export function describeBackupFault(t: Translate, fault: BackupFault): string {
   return t(`backup:fault.${fault}`, { limit: formatBytes(maxBackupBytes) });
 }

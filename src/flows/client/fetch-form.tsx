@@ -11,23 +11,22 @@ import { literal } from '../../widgets/literal';
 export interface FetchParams {
   readonly batch: number;
   readonly wait: DurationMs;
-  /** The priority group; `null`: the consumer has none. */
+  /** The priority group; `null` if the consumer has none. */
   readonly group: string | null;
 }
 
 interface FormProps {
-  /** As the consumer's leader tells it; `null`: not known yet. */
+  /** As reported by the consumer's leader; `null` until loaded. */
   readonly config: ConsumerConfig | null;
-  /** Nothing can be fetched. */
   readonly disabled: boolean;
   readonly isFetching: boolean;
   readonly onFetch: (order: FetchParams) => void;
   readonly onGiveUp: () => void;
-  /** More buttons. */
+  /** Additional buttons. */
   readonly children: ReactNode;
 }
 
-/** What one fetch asks for, within what the consumer allows. */
+/** The parameters of one fetch, within the consumer's limits. */
 export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, children }: FormProps) {
   const { t } = useTranslation();
   const [batch, setBatch] = useState<string | null>(null);

@@ -7,7 +7,7 @@ import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 import { ConsumerFetch } from './consumer-fetch';
 
-/** Fetching from a consumer at an address of its own. */
+/** Standalone page for fetching from a consumer. */
 export function FetchScreen({ consumer }: { readonly consumer: ConsumerKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

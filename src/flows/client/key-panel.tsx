@@ -24,21 +24,22 @@ import { KeyWriteDialog } from './key-write-dialog';
 export interface KeyPanelProps {
   readonly stream: StreamKey;
   readonly name: string;
-  /** Newest one by the watch; asked for again when it changes. `null`: not known. */
+  /** The latest revision seen by the watch; a change triggers a refetch. `null` if unknown. */
   readonly revision: Count | null;
   readonly canWrite: boolean;
 }
 
-/** ms; a key may change a thousand times a second. */
+/** In ms. A key may change a thousand times a second. */
 const refetchThrottleMs = 2000;
 
 type Open = 'write' | 'delete' | 'purge' | null;
 
-/** One key: its value, its earlier revisions, and what can be done with it. */
+/** Shows a key's value, history and actions. */
 export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const { t } = useTranslation();
   const [open, setOpen] = useState<Open>(null);
-  // The watch's revision stands in the question, so that a change asks anew: each time a consumer is made for it.
+  // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
+  // consumer.
   const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
   const answer = useAccountQuery('keyHistory', { stream, key: name, seen }, { enabled: canWrite });
   const entries = answer?.ok === true ? answer.value : null;
@@ -46,7 +47,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const keyExists = newest !== undefined && newest.operation === 'put';
   const close = () => {
     setOpen(null);
-    // Of a key that is not among those watched nothing else tells that it was written.
+    // For a key outside the watch pattern, nothing else signals the write.
     invalidateAccountQuery('keyHistory');
   };
   const unread = t(answer === null && canWrite ? 'buckets:keys.valueReading' : 'buckets:keys.valueUnknown');
@@ -117,7 +118,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   );
 }
 
-/** A skeleton only while something is on its way. */
+/** Shows a skeleton only while a request is in flight. */
 function ValuePlaceholder({ canWrite }: { readonly canWrite: boolean }) {
   const { t } = useTranslation();
   return canWrite ? (

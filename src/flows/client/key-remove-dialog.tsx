@@ -9,7 +9,7 @@ export interface KeyRemoveDialogProps {
   readonly stream: StreamKey;
   readonly name: string;
   readonly kind: 'delete' | 'purge';
-  /** That was looked at: another one is not removed. */
+  /** The revision that the user saw. Any other revision is not removed. */
   readonly revision: Count;
   readonly onClose: () => void;
 }

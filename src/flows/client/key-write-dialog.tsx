@@ -15,21 +15,21 @@ import { useTranslation } from '../../ui/translate';
 import { BodyFileField } from './body-file-field';
 import { describeQueryFailure } from './failure-text';
 
-/** Bytes that are shown in a field: a longer text would stop the page. */
+/** Maximum bytes shown in the text field. More would freeze the page. */
 const maxTextBytes = 256 * 1024;
 
 export interface KeyWriteDialogProps {
   readonly stream: StreamKey;
-  /** Empty: to be typed. */
+  /** Empty if the user is to type the key. */
   readonly name: string;
-  /** What the key holds; `null`: nothing. */
+  /** The current value; `null` if there is none. */
   readonly current: Uint8Array | null;
-  /** That the key has now; 0: it is not there. */
+  /** The key's current revision; 0 if it does not exist. */
   readonly revision: Count;
   readonly onClose: () => void;
 }
 
-/** Writes a value. What was typed stays when it is refused, as somebody faster may have written. */
+/** Writes a value. The input is kept if the write is rejected, since another client may have written first. */
 export function KeyWriteDialog({ stream, name, current, revision, onClose }: KeyWriteDialogProps) {
   const { t } = useTranslation();
   const form = useId();

@@ -27,7 +27,7 @@ import { describeQueryFailure } from './failure-text';
 import { KeyPanel } from './key-panel';
 import { KeyWriteDialog } from './key-write-dialog';
 
-/** `key`: the one whose value is shown. `watch`: pattern of those that are watched. */
+/** `key`: the selected key. `watch`: the pattern of watched keys. */
 const search = v.object({
   key: searchText(''),
   filter: searchText(''),
@@ -36,7 +36,7 @@ const search = v.object({
   deleted: searchChoice(['no', 'yes']),
 });
 
-/** A key-value bucket: its keys, kept up to date, and the value of one. */
+/** Shows a key-value bucket: its live list of keys and the selected key's value. */
 export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -168,7 +168,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
             <EmptyState title={t('buckets:keys.choose')} />
           </Panel>
         ) : (
-          // A new revision is a new look at the value.
+          // A new revision refetches the value.
           <KeyPanel
             key={at.key}
             stream={stream}
@@ -188,7 +188,7 @@ function watchStateKey(isLive: boolean, isOver: boolean, isComplete: boolean) {
   return isComplete ? 'watching' : 'loading';
 }
 
-/** Silence is no answer: only a bucket that was read to its end has no keys. */
+/** Reports "no keys" only after the bucket has been read completely. */
 function emptyStateKey(isKnown: boolean, known: number) {
   if (!isKnown) return 'unknown';
   return known === 0 ? 'none' : 'noneFiltered';

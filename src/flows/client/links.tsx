@@ -7,7 +7,7 @@ import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { BackupButton } from './backup-button';
 
-/** Places where something is done as a client of the account. */
+/** Links to the operations that act as a client of the account. */
 export function StreamLinks({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

@@ -18,7 +18,7 @@ export interface ObjectPanelProps {
   readonly canChange: boolean;
 }
 
-/** What is known of an object, and what can be done with it. */
+/** Shows an object's details and actions. */
 export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();

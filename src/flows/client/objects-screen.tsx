@@ -30,10 +30,10 @@ import { OrphanedChunksNotice } from './orphaned-chunks';
 import { Transfers } from './transfers';
 import { UploadDialog } from './upload-dialog';
 
-/** `object`: the one whose facts are shown. */
+/** `object`: the selected object. */
 const search = v.object({ object: searchText(''), filter: searchText(''), sort: searchText('name') });
 
-/** An object store: what is in it, and files written to it and read from it. */
+/** Shows an object store: its objects, uploads and downloads. */
 export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -146,7 +146,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   );
 }
 
-/** Silence is no answer: only a store that was read has no objects. */
+/** Reports "no objects" only after the store has been read. */
 function emptyStateKey(known: number | null) {
   if (known === null) return 'unknown';
   return known === 0 ? 'none' : 'noneFiltered';

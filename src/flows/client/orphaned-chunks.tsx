@@ -9,16 +9,16 @@ import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { ConfirmDialog } from './confirm-dialog';
 
-/** The whole store is looked through (ms). */
+/** In ms. Each run scans the whole store. */
 const scanIntervalMs = 60_000;
 
-/** What uploads that broke off have left in a store, and the way to remove it. */
+/** Shows the chunks left behind by interrupted uploads and offers to remove them. */
 export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const answer = useAccountQuery('ownerlessPieces', { stream }, { every: scanIntervalMs });
   const { state } = useJob('upload', stream).view;
-  // Its pieces have come, or gone.
+  // An upload adds or removes chunks.
   useEffect(() => invalidateAccountQuery('ownerlessPieces'), [state]);
   const [isRemoving, setRemoving] = useState(false);
   const [left, setLeft] = useState(0);

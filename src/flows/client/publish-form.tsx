@@ -19,7 +19,7 @@ export interface PublishFormProps {
   readonly onChange: (part: Partial<PublishDraft>) => void;
 }
 
-/** The fields of a publication. */
+/** The fields of the publish form. */
 export function PublishForm(props: PublishFormProps) {
   const { t } = useTranslation();
   const { draft, onChange } = props;
@@ -149,7 +149,7 @@ function Headers({ draft, faults, onChange }: PublishFormProps) {
         const fault = faults.headers[index] ?? null;
         const error = fault === null || name === '' ? undefined : t(`client:publish.headerFault.${fault}`);
         return (
-          // Rows have no identity but their place.
+          // Rows are identified only by their index.
           <div key={index} className="grid grid-cols-[minmax(0,1fr)_minmax(0,1.4fr)_auto] items-start gap-2">
             <TextField
               label={t('client:publish.headerName', { number: index + 1 })}
@@ -185,7 +185,7 @@ function Headers({ draft, faults, onChange }: PublishFormProps) {
   );
 }
 
-/** Everything that the server compares before it takes a message. */
+/** The conditions that the server checks before it stores a message. */
 function Checks({ draft, faults, model, onChange }: PublishFormProps) {
   const { t } = useTranslation();
   const { fields } = faults;

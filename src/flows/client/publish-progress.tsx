@@ -10,11 +10,11 @@ import { describeQueryFailure } from './failure-text';
 
 export interface PublishProgressProps {
   readonly control: JobControl<'publishMany'>;
-  /** Publishes so many more, from a number on; `null`: not now. */
+  /** Publishes `count` more messages, numbered from `from`; `null` if unavailable. */
   readonly onContinue: ((from: number, count: number) => void) | null;
 }
 
-/** Many publications: how many are sent, stored, not stored, and unknown. */
+/** Progress of a bulk publish: messages sent, stored, not stored and unknown. */
 export function PublishProgress({ control, onContinue: onGoOn }: PublishProgressProps) {
   const { t } = useTranslation();
   const { view } = control;
@@ -23,7 +23,7 @@ export function PublishProgress({ control, onContinue: onGoOn }: PublishProgress
   const state = view.state === 'ended' ? view.end.kind : view.state;
   const isRunning = view.state === 'running';
   const next = report?.next ?? 1;
-  // Of one that is done, as many again.
+  // After a completed run, offer the same count again.
   const rest = report === null ? 0 : report.count - report.sent || report.count;
   return (
     <Panel

@@ -36,20 +36,20 @@ import { describeQueryFailure } from './failure-text';
 import { PublishForm } from './publish-form';
 import { PublishProgress } from './publish-progress';
 
-/** What was typed stays while other screens are looked at; of each cluster by itself, as each may have a stream of that name. */
+/** Drafts survive navigation. They are keyed by cluster too, because clusters may share a stream name. */
 const drafts = new Map<string, PublishDraft>();
 
-/** Answers that stay on screen. */
+/** Maximum results kept on screen. */
 const maxResultsShown = 50;
 
-/** One publication and what came of it. */
+/** The result of one publish. */
 interface PublishResultEntry {
   readonly number: number;
   readonly at: number;
   readonly result: Result<PublishAck, AccountQueryFailure | OpError>;
 }
 
-/** Publishing to a stream: one message, or many. */
+/** Publishes one or many messages to a stream. */
 export function PublishScreen({ stream: key }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -101,7 +101,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const [sending, setSending] = useState(false);
   const faults = faultsOf(draft);
   const change = (part: Partial<PublishDraft>) => {
-    // A file arrives later: what was typed meanwhile stays.
+    // A file loads asynchronously; keep what was typed in the meantime.
     const next = { ...(drafts.get(draftKey) ?? draft), ...part };
     drafts.set(draftKey, next);
     setDraft(next);
@@ -156,7 +156,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   );
 }
 
-/** Why nothing can be published now, and as it stands; `undefined`: it can. */
+/** Returns why the draft cannot be published now, or `undefined` if it can. */
 function refusalOf(
   t: Translate,
   now: { readonly canSend: boolean; readonly isRunning: boolean; readonly faults: DraftFaults },
@@ -171,7 +171,7 @@ function PublishResults({ answers }: { readonly answers: readonly PublishResultE
   const { t } = useTranslation();
   if (answers.length === 0) return <EmptyState title={t('client:publish.nothingYet')} />;
   return (
-    // Its ages are not news.
+    // Announce new rows, not changing ages.
     <ul aria-live="polite" aria-relevant="additions" className="flex max-h-96 flex-col overflow-y-auto" tabIndex={0}>
       {answers.map(({ number, at, result }) => (
         <li
@@ -200,7 +200,7 @@ function describePublishResult(t: Translate, result: PublishResultEntry['result'
   return t(duplicate ? 'client:publish.duplicate' : 'client:publish.stored', values);
 }
 
-/** The first subject that can be published to as it stands. */
+/** Starts with the stream's first subject without wildcards. */
 function firstDraft(model: StreamModel | null): PublishDraft {
   const literalSubject = model?.config?.subjects.find((subject) => !/(^|\.)[*>](\.|$)/.test(subject));
   return { ...emptyDraft, subject: literalSubject ?? '' };

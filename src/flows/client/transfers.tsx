@@ -11,7 +11,7 @@ import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { describeQueryFailure } from './failure-text';
 
-/** Files on their way to a store and from it, and what came of the last ones. */
+/** Shows an object store's running uploads and downloads and the outcome of the last ones. */
 export function Transfers({ stream }: { readonly stream: StreamKey }) {
   const upload = useJob('upload', stream);
   const download = useJob('download', stream);
@@ -34,7 +34,7 @@ function Transfer({ kind, control }: TransferProps) {
   const report = view.state === 'running' || view.state === 'ended' || view.state === 'lost' ? view.report : null;
   const content = report?.content ?? null;
   const name = report?.name ?? '';
-  // What was read and found right goes to the browser's downloads, once.
+  // Saves a verified download to the browser's downloads, once.
   useSaveOnce(content, name);
   if (view.state === 'idle') return null;
   const isOver = view.state === 'ended' || view.state === 'lost';
@@ -88,7 +88,10 @@ function Transfer({ kind, control }: TransferProps) {
   );
 }
 
-/** How it stands. Of an upload that nothing is heard of any more nobody knows what is stored; the list tells. */
+/**
+ * Returns the message key for a transfer's state. If contact with an upload is lost, only the object list shows what
+ * was stored.
+ */
 function transferStateKey(kind: TransferReport['kind'], view: Exclude<JobView<TransferReport>, { state: 'idle' }>) {
   const isUpload = kind === 'upload';
   if (view.state === 'starting') return 'starting';

@@ -12,12 +12,12 @@ import { literal } from '../../widgets/literal';
 
 export interface UploadDialogProps {
   readonly stream: StreamKey;
-  /** Names that are taken. */
+  /** Names of existing objects. */
   readonly known: readonly string[];
   readonly onClose: () => void;
 }
 
-/** A file for an object store. It is read piece by piece while it is sent. */
+/** Uploads a file to an object store. The file is read chunk by chunk while it is sent. */
 export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const { t } = useTranslation();
   const form = useId();
@@ -68,7 +68,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
           }
           onFile={(chosen) => {
             setFile(chosen);
-            // A name that nobody typed is that of the file.
+            // Default to the file name unless the user typed a name.
             if (chosen !== null && (name === '' || name === file?.name)) setName(chosen.name);
           }}
         />

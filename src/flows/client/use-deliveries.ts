@@ -7,7 +7,7 @@ import type { OpError } from '../../domain/session/access/errors';
 import { useRunAccountQuery } from '../../state/use-account-query';
 import type { FetchParams } from './fetch-form';
 
-/** What was said of a delivery from here. */
+/** The acknowledgement state of a delivery in this console. */
 export type DeliveryState =
   | { readonly kind: 'open' }
   | { readonly kind: 'sending'; readonly verdict: AckResponse['kind'] }
@@ -18,7 +18,7 @@ export interface DeliveryItem {
   readonly id: number;
   readonly delivery: DeliveredMessage;
   readonly state: DeliveryState;
-  /** When its time to be acknowledged began, by this browser's clock (ms since 1970). */
+  /** When the ack wait began, in browser time (ms since 1970). */
   readonly since: number;
 }
 
@@ -28,22 +28,26 @@ export type FetchOutcome =
   | { readonly kind: 'failed'; readonly failure: AccountQueryFailure | OpError };
 
 export interface Deliveries {
-  /** The latest first. */
+  /** Newest first. */
   readonly rows: readonly DeliveryItem[];
   readonly isFetching: boolean;
   readonly outcome: FetchOutcome | null;
   readonly fetch: (order: FetchParams) => Promise<void>;
   readonly giveUp: () => void;
   readonly settle: (row: DeliveryItem, verdict: AckResponse) => Promise<void>;
-  /** Each by itself, the first delivered first. */
+  /** Acknowledges each row separately, oldest first. */
   readonly acknowledge: (rows: readonly DeliveryItem[]) => Promise<void>;
   readonly clear: () => void;
 }
 
-/** Deliveries that stay on screen. */
+/** Maximum deliveries kept on screen. */
 const maxDeliveriesShown = 500;
 
-/** What was fetched of a consumer while the screen is open, and what was said of each: with `allBefore` also of those before it. */
+/**
+ * Tracks the messages fetched from a consumer while the screen is open, and their acknowledgement state. With
+ * `allBefore`, an ack also covers earlier deliveries.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L3709
+ */
 export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allBefore'): Deliveries {
   const ask = useRunAccountQuery();
   const [rows, setRows] = useState<readonly DeliveryItem[]>([]);
@@ -51,7 +55,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
   const [isFetching, setFetching] = useState(false);
   const fetching = useRef<AbortController | null>(null);
   const last = useRef(0);
-  /** Of each priority group that was fetched from. */
+  /** The pin ID for each priority group fetched from. */
   const pins = useRef(new Map<string, string | null>());
   useEffect(() => () => fetching.current?.abort(), []);
 
@@ -98,7 +102,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
       mark(id, { kind: 'sending', verdict: verdict.kind });
       const answer = await ask('settle', { consumer, reply: delivery.reply, verdict });
       if (!answer.ok) mark(id, { kind: 'failed', failure: answer.error });
-      // With more time it is still to be settled.
+      // An in-progress ack only extends the wait; the message is still outstanding.
       else if (verdict.kind === 'inProgress') renew(id);
       else mark(id, { kind: 'settled', verdict: verdict.kind });
       if (!answer.ok || verdict.kind !== 'acknowledge' || acknowledges === 'one') return;
@@ -123,7 +127,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
   );
 }
 
-/** Acknowledged together with a later one. */
+/** Whether acknowledging `later` also acknowledges this row. */
 function isSettledBy({ state, delivery }: DeliveryItem, later: DeliveredMessage): boolean {
   return (state.kind === 'open' || state.kind === 'failed') && compare(delivery.delivery, later.delivery) <= 0;
 }

@@ -8,22 +8,22 @@ import { useTranslation } from '../../ui/translate';
 
 const EvacuationDialog = lazy(async () => ({ default: (await import('./evacuation-dialog')).EvacuationDialog }));
 
-/** What is open beside the screen, as the address says it. */
+/** The open dialog, as stored in the URL. */
 const search = v.object({ open: searchChoice(['', 'evacuation']) });
 
 export interface ServerEvacuationProps {
   readonly server: ServerModel;
-  /** `false`: not offered now, unless it runs. What was opened stays open. */
+  /** `false` hides the button unless an evacuation is running. An open dialog stays open. */
   readonly offered?: boolean;
 }
 
-/** Opens the evacuation of a server: its plan, or how far it is. It has an address, so that whoever comes back finds it. */
+/** Opens a server's evacuation plan or progress. The dialog has a URL so that the user can return to it. */
 export function ServerEvacuation({ server, offered = true }: ServerEvacuationProps) {
   const { t } = useTranslation();
   const [{ open }, set] = usePageSearch(search);
   const run = useEvacuationRun();
   const runs = run?.server === server.name && (run.state.kind === 'running' || run.state.kind === 'cancelling');
-  // Of a server without JetStream there is nothing to move, and a silent one is dealt with as a dead one.
+  // A server without JetStream has nothing to move, and one that is not responding is treated as dead.
   const isPossible = offered && server.presence.kind === 'answering' && server.jetstream !== false;
   return (
     <>

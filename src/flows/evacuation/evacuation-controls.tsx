@@ -18,7 +18,7 @@ export interface EvacuationControlsProps {
   readonly onAsk: (kind: EvacuationRequest['kind']) => void;
 }
 
-/** Begin, pause, go on, take back: whichever means something now. */
+/** Shows whichever of start, pause, resume and cancel applies now. */
 export function EvacuationControls({ place, cluster, known, run, onAsk }: EvacuationControlsProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
@@ -43,7 +43,7 @@ export function EvacuationControls({ place, cluster, known, run, onAsk }: Evacua
   );
 }
 
-/** Why it cannot begin now; the engine asks itself the same before it does. */
+/** Returns why the evacuation cannot start now. The engine repeats these checks before it starts. */
 function describeRefusal(
   t: Translate,
   { domain }: EvacuationControlsProps['place'],

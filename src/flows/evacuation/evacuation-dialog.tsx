@@ -22,7 +22,10 @@ export interface EvacuationDialogProps {
   readonly onClose: () => void;
 }
 
-/** The plan of an evacuation, then how far it is, then whether the server may be stopped. Closing it ends nothing. */
+/**
+ * Shows an evacuation's plan, its progress, and whether the server can be stopped. Closing the dialog does not stop the
+ * evacuation.
+ */
 export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();

@@ -22,7 +22,7 @@ interface KnownProps {
   readonly run: EvacuationRun | null;
 }
 
-/** May it be stopped? The one line that all of this is about. */
+/** The key result: whether the server can be stopped safely. */
 export function VerdictView({ server, known: { verdict }, run }: KnownProps & { readonly server: ServerName }) {
   const { t } = useTranslation();
   const name = { server: literal(server) };
@@ -43,7 +43,7 @@ export function VerdictView({ server, known: { verdict }, run }: KnownProps & { 
   );
 }
 
-/** How far it is, and why it does not go on. */
+/** Shows the progress and the reason for any halt. */
 export function Progress({ known: { rows }, run }: KnownProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
@@ -92,7 +92,7 @@ interface BeforeStartProps {
   readonly onPace: (pace: EvacuationPace) => void;
 }
 
-/** What will be done, and how. */
+/** Explains what will be done and offers the choice of pace. */
 export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, onPace }: BeforeStartProps) {
   const { t } = useTranslation();
   const fits = rows.length > 0 && rows.every(({ phase }) => phase.kind === 'waits');

@@ -18,7 +18,7 @@ export interface EvacuationTableProps {
   readonly rows: readonly EvacuationRow[];
 }
 
-/** Stream by stream: whether it fits elsewhere, where it would go, and how far it is. */
+/** Shows for each stream whether it fits elsewhere, its likely destination and its progress. */
 export function EvacuationTable({ server, rows }: EvacuationTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => columnsOf(t), [t]);
@@ -40,7 +40,7 @@ export function EvacuationTable({ server, rows }: EvacuationTableProps) {
   );
 }
 
-/** What happens now stands on top, what is over at the end. */
+/** Active rows come first, finished rows last. */
 const order: Readonly<Record<EvacuationRow['phase']['kind'], number>> = {
   failed: 0,
   moves: 1,

@@ -13,7 +13,7 @@ import { describeOutcome } from '../../widgets/command-text';
 import { formatDuration, formatShare } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 
-/** What a stream of an evacuation is at: the tone of its mark, and its words. */
+/** Returns the tone and text for a stream's evacuation phase. */
 export function describeEvacuationPhase(
   t: Translate,
   phase: EvacuationPhase,
@@ -50,7 +50,7 @@ function describeCatchUp(t: Translate, filling: Extract<EvacuationPhase, { kind:
     : t('evacuate:progressLeft', { ...words, left: formatDuration(filling.left) });
 }
 
-/** Why an evacuation stopped by itself, or does not begin. */
+/** Describes why an evacuation stopped by itself or cannot start. */
 export function describeEvacuationAlarm(
   t: Translate,
   alarm: EvacuationAnswer | EvacuationAlarm,
@@ -81,7 +81,7 @@ function streamText(key: StreamKey, nameOf: (account: string) => string): string
   return `${literal(nameOf(account))}/${literal(name)}`;
 }
 
-/** What is still there, part by part; `null`: nothing that is known. */
+/** Lists what remains on the server; `null` if nothing is known to remain. */
 export function describeRemaining(t: Translate, verdict: EvacuationVerdict): string | null {
   if (verdict.kind !== 'left') return null;
   const { replicas: copies, singleReplicas: onlyCopies, leads, consumers, leadsMeta, filling } = verdict;
@@ -92,7 +92,7 @@ export function describeRemaining(t: Translate, verdict: EvacuationVerdict): str
   return joinFacts([...parts, leadsMeta ? t('evacuate:leftover.leadsMeta') : '']);
 }
 
-/** How many rows are in which state. */
+/** Counts the rows in each state. */
 export function countByPhase(rows: readonly EvacuationRow[]) {
   const tally = { gone: 0, moving: 0, waiting: 0, staying: 0 };
   for (const { phase } of rows) tally[groups[phase.kind]] += 1;

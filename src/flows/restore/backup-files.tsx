@@ -6,19 +6,19 @@ import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 
-/** Files of a dropped folder: the backups of an account with some thousand streams. */
+/** Maximum files in a dropped folder. Enough for the backups of an account with a few thousand streams. */
 const maxFiles = 20_000;
-/** Names written out before the rest is counted. */
+/** Maximum names listed; the rest are counted. */
 const maxNamesShown = 4;
 
 interface BackupFilesProps {
-  /** Those of the last choice. */
+  /** The files last chosen. */
   readonly files: readonly ChosenFile[];
   readonly onFiles: (files: readonly ChosenFile[]) => void;
   readonly onFault: (fault: BackupFault) => void;
 }
 
-/** Where the files of a backup are chosen or dropped, or the folder that they are in. */
+/** Picker and drop zone for a backup's files or their folder. */
 export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
   const { t } = useTranslation();
   const [isOver, setOver] = useState(false);

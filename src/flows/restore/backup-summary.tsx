@@ -7,10 +7,10 @@ import { formatBytes, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 
-/** Subjects written out before the rest is counted. */
+/** Maximum subjects listed; the rest are counted. */
 const maxSubjectsShown = 8;
 
-/** What a backup says of itself. */
+/** Shows a backup's metadata. */
 export function BackupSummary({ facts }: { readonly facts: BackupFacts }) {
   const { t } = useTranslation();
   const { config, holding, firstTime, lastTime, format, size } = facts;

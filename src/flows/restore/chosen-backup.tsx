@@ -27,13 +27,13 @@ export interface RestoreDestination {
 
 interface ChosenBackupProps {
   readonly place: RestoreDestination;
-  /** Not while it is sent. */
+  /** `false` while the backup is being sent. */
   readonly isShown: boolean;
-  /** There is a connection of the account. */
+  /** Whether the account has its own connection. */
   readonly canSend: boolean;
-  /** The restore that broke off and is made again: only its own backup will do. */
+  /** The interrupted restore being retried. Only its own backup is accepted. */
   readonly before: RestoreCommand | null;
-  /** Another backup is restored instead. */
+  /** Called when the user decides to restore a different backup. */
   readonly onOther: () => void;
   readonly onStart: (args: RestoreArgs) => void;
 }
@@ -46,15 +46,15 @@ type BackupReadState =
 
 interface BackupSelection {
   readonly files: readonly ChosenFile[];
-  /** The backups that there are to choose from, and the one that was chosen; none: there is one alone. */
+  /** The backups to choose from, and the chosen one. Empty if there is only one. */
   readonly several: readonly BackupFolder[];
   readonly folder: string;
   readonly read: BackupReadState;
-  /** Another choice begins anew. */
+  /** Identifies the selection; a new one resets the form. */
   readonly number: number;
 }
 
-/** A file is chosen or dropped, read here, and shown. Nothing of it is sent. */
+/** Reads and shows a chosen or dropped backup locally. Nothing is sent. */
 export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart }: ChosenBackupProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();

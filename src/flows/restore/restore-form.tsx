@@ -31,12 +31,12 @@ interface RestoreFormProps {
   readonly isShown: boolean;
   readonly canSend: boolean;
   readonly facts: BackupFacts;
-  /** What it came back as the last time. */
+  /** The settings of the previous attempt. */
   readonly before: RestoreCommand | null;
   readonly onStart: (plan: Plan) => void;
 }
 
-/** What a backup holds, as what it comes back, and what will happen. */
+/** Shows a backup's contents, the settings of the restored stream and the plan. */
 export function RestoreForm({ place, isShown, canSend, facts, before, onStart }: RestoreFormProps) {
   const { t } = useTranslation();
   const [draft, setDraft] = useState(() => restoreDraftOf(facts, before));
@@ -53,7 +53,7 @@ export function RestoreForm({ place, isShown, canSend, facts, before, onStart }:
           <Panel title={t('restore:as')}>
             <Fields facts={facts} draft={draft} onChange={(part) => setDraft({ ...draft, ...part })} />
           </Panel>
-          {/* Its plan is made anew every two seconds. */}
+          {/* Only while shown, because the plan is refreshed every two seconds. */}
           {isShown && <RestorePlan place={place} canSend={canSend} facts={facts} draft={draft} onStart={onStart} />}
         </>
       )}
@@ -140,7 +140,7 @@ interface RestorePlanProps extends Omit<RestoreFormProps, 'isShown' | 'before'> 
   readonly draft: RestoreDraft;
 }
 
-/** The plan, and the button that starts it. */
+/** The plan and the button that starts the restore. */
 function RestorePlan({ place, canSend, facts, draft, onStart }: RestorePlanProps) {
   const { t } = useTranslation();
   const command = restoreCommand(facts, draft, place);

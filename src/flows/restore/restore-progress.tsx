@@ -22,7 +22,7 @@ interface RestoreProgressProps {
   readonly job: JobControl<'restore'>;
 }
 
-/** How far a restore is, and what came of it. */
+/** Shows a restore's progress and outcome. */
 export function RestoreProgress({ job }: RestoreProgressProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -107,7 +107,7 @@ interface RestoreComparisonProps {
   readonly found: StreamTotals | null;
 }
 
-/** Backup and stream, number by number. */
+/** Compares the counts of the backup and the restored stream. */
 function RestoreComparison({ expected, found }: RestoreComparisonProps) {
   const { t } = useTranslation();
   if (found === null) return <p className="text-text-2">{t('restore:unread')}</p>;

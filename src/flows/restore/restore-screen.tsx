@@ -16,10 +16,10 @@ import { RestoreProgress } from './restore-progress';
 import { UnfinishedRestores } from './unfinished-restores';
 
 const text = v.fallback(v.pipe(v.string(), v.maxLength(1_000)), '');
-/** `again`: the entry of a restore that broke off, whose backup is wanted once more. */
+/** `again`: the audit entry of an interrupted restore to retry. */
 const search = v.object({ account: text, domain: text, again: text });
 
-/** A stream out of a backup: `/c/$cluster/restore?account=…`. */
+/** Restores a stream from a backup: `/c/$cluster/restore?account=…`. */
 export function RestoreScreen() {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -43,7 +43,7 @@ export function RestoreScreen() {
         ) : (
           <>
             <ConnectionNotice account={place.account} name={name} own={own} />
-            {/* What was chosen stays while it is sent, so that another try needs no other choice. */}
+            {/* The selection stays mounted while sending, so that a retry can reuse it. */}
             <div hidden={!isIdle} className="flex flex-col gap-4">
               {before !== null && <UnfinishedRestores stream={restoredStream(before)} isAgain />}
               <ChosenBackup

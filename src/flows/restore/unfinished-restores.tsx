@@ -15,17 +15,17 @@ import { literal, shorten } from '../../widgets/literal';
 import { ConfirmDialog } from '../client/confirm-dialog';
 import { CommandButton } from '../command-button';
 
-/** Each is asked about as long as it is on screen. */
+/** Maximum entries shown. Each is polled while it is on screen. */
 const maxEntriesShown = 5;
 const refreshIntervalMs = 10_000;
 
 interface UnfinishedRestoresProps {
   readonly stream?: StreamKey;
-  /** It is about to be made again. */
+  /** Whether the restore is about to be retried. */
   readonly isAgain?: boolean;
 }
 
-/** Restores from this browser that broke off, with what the servers hold of them now; of one stream or of all. */
+/** Lists this browser's interrupted restores, for one stream or all, with what they left on the servers. */
 export function UnfinishedRestores({ stream, isAgain = false }: UnfinishedRestoresProps) {
   const { rows } = useAudit();
   const [dismissed, dismiss] = useDismissed();
@@ -41,7 +41,7 @@ export function UnfinishedRestores({ stream, isAgain = false }: UnfinishedRestor
 
 interface UnfinishedProps {
   readonly entry: RestoreEntry;
-  /** Its stream is what is looked at. */
+  /** Whether the current page belongs to the entry's stream. */
   readonly isHere: boolean;
   readonly isAgain: boolean;
   readonly onDismiss: (id: string) => void;
@@ -54,12 +54,12 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
   const answer = useAccountQuery('restoreRemains', { command }, { every: refreshIntervalMs });
   const stream = restoredStream(command);
   const place = streamPlace(stream);
-  // Where nobody could be asked there is nothing to say: the login only reads, or the account is not reached.
+  // Show nothing if the query failed: the user is read-only or the account is unreachable.
   if (answer?.ok !== true) return null;
   const remains = answer.value;
   if (remains.kind === 'running' || remains.kind === 'settled') return null;
   const isPart = remains.kind === 'part';
-  // Only what is there speaks for this cluster.
+  // The entry may belong to another cluster. Only a partial stream ties it to this one.
   if (entry.clusterUncertain === true && !isPart) return null;
   const values = {
     stream: shorten(literal(place.name), 40),
@@ -103,7 +103,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
   );
 }
 
-/** What the servers keep under a name without a stream no page can show, and so no other button removes. */
+/** Frees a name that the servers hold without a stream. No page can show such a name, so no other button removes it. */
 function FreeName({ entry: { command }, title }: { readonly entry: RestoreEntry; readonly title: string }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();

@@ -16,7 +16,7 @@ interface AccountQueryErrorNoticeProps {
   readonly onRetry?: () => void;
 }
 
-/** Why an account tells nothing, and the next step. */
+/** Shows why an account query failed and what to do next. */
 export function AccountQueryErrorNotice({ problem, account, onRetry }: AccountQueryErrorNoticeProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -43,10 +43,13 @@ export function AccountQueryErrorNotice({ problem, account, onRetry }: AccountQu
   );
 }
 
-/** `JSStreamNotFoundErr` */
+/**
+ * `JSStreamNotFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L597
+ */
 const streamNotFound = 10059;
 
-/** One sentence; the server's own text is not in it. */
+/** Returns one sentence, without the server's own message. */
 function describeQueryError(t: Translate, problem: AccountQueryFailure | OpError): string {
   if ('code' in problem && !('kind' in problem)) return t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });

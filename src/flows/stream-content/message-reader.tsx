@@ -27,16 +27,16 @@ import type { MessageListRow } from './message-rows';
 interface MessageReaderProps {
   readonly stream: StreamKey;
   readonly seq: Count;
-  /** The list beside it, whose messages the keys go through. */
+  /** The adjacent list, which the keyboard shortcuts step through. */
   readonly rows: readonly MessageListRow[];
   readonly onSelect: (seq: Count | null) => void;
-  /** A deletion was sent, whatever came of it. */
+  /** Called after a delete was sent, whatever the outcome. */
   readonly onChanged: () => void;
-  /** The last message of the list is read: more may follow. */
+  /** Called when the list's last message is opened, so that more can be loaded. */
   readonly onEnd?: (() => void) | undefined;
 }
 
-/** One message whole: where and when it was stored, its headers and its body. */
+/** Shows one full message: its subject, timestamp, headers and body. */
 export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
   const { t } = useTranslation();
   const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
@@ -171,7 +171,7 @@ function MessageDetails({ message, stream }: { readonly message: StoredMessage; 
   );
 }
 
-/** What was done about the packing of a body. */
+/** Describes the result of decompressing a body. */
 function DecompressionNote({
   opened,
   packed,
@@ -207,7 +207,7 @@ function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
       </h3>
       <dl className="type-mono grid max-h-60 grid-cols-[fit-content(50%)_1fr] gap-x-4 gap-y-1 overflow-y-auto">
         {headers.fields.map(([name, value], index) => (
-          // A name may stand there several times, and their order is a part of the message.
+          // Header names may repeat, and their order is part of the message.
           <div key={`${String(index)} ${name}`} className="contents">
             <dt className="break-all text-text-3">
               <bdi>{literal(name)}</bdi>
@@ -222,7 +222,7 @@ function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
   );
 }
 
-/** Messages before and after it in the list. */
+/** Returns the previous and next message in the list. */
 function neighbours(rows: readonly MessageListRow[], seq: Count) {
   const sequences = rows.flatMap((row) => (row.kind === 'message' ? [row.message.seq] : []));
   const at = sequences.indexOf(seq);
@@ -233,7 +233,10 @@ function neighbours(rows: readonly MessageListRow[], seq: Count) {
   };
 }
 
-/** j and k go through the messages, Escape closes, wherever the focus is but in the list and in a field. */
+/**
+ * `j` and `k` step through the messages unless the list has focus; Escape closes the reader. All are ignored while
+ * typing in a field.
+ */
 function useStepKeys(previous: Count | null, next: Count | null, onSelect: (seq: Count | null) => void): void {
   const latest = useRef({ previous, next, onSelect });
   useEffect(() => {

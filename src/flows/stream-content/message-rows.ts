@@ -1,18 +1,15 @@
 import type { MessageListItem, Order } from '../../domain/account/queries/messages';
 import { add, compare, subtract, type Count } from '../../domain/base/count';
 
-/** What a list of messages is made of. */
+/** A row of the message list. */
 export type MessageListRow =
   | { readonly kind: 'message'; readonly key: string; readonly message: MessageListItem }
-  /** Sequences that hold no message (any more). */
+  /** Sequences that hold no message. */
   | { readonly kind: 'deleted'; readonly key: string; readonly from: Count; readonly to: Count }
-  /** Sequences that were stepped over to keep up. */
+  /** Sequences that were skipped to keep up. */
   | { readonly kind: 'skipped'; readonly key: string; readonly from: Count; readonly to: Count };
 
-/**
- * The rows of messages that were read one after the other. Only where all subjects are asked for is a sequence that is
- * missing between two of them one that is deleted.
- */
+/** Builds rows from consecutively read messages. A gap counts as deleted only if no subject filter is set. */
 export function toMessageRows(
   messages: readonly MessageListItem[],
   order: Order,

@@ -21,7 +21,7 @@ interface MessageTableProps {
   readonly state: StreamFacts;
 }
 
-/** Messages one below the other, and what is missing between them. */
+/** Lists messages and the gaps between them. */
 export function MessageTable({ rows, selected, href, onEnd, search, state }: MessageTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => messageColumns(t), [t]);
@@ -79,7 +79,7 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       width: '7rem',
       align: 'end',
       priority: 2,
-      // The age of a server's time by this browser's clock: as good as the two agree.
+      // Compares server time with the browser's clock, so clock skew affects the age.
       cell: (row) => row.kind === 'message' && <Age at={row.message.time} />,
     },
     {

@@ -29,7 +29,7 @@ import { RangePanel } from './range-panel';
 import { maxListedMessages, useMessagePages, type ListQuery, type MessageList } from './use-message-pages';
 import { useTail } from './use-tail';
 
-/** The messages of a stream: a list from any place on, and the one that is read. */
+/** Browses a stream's messages: a list from any position, and the selected message. */
 export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -38,7 +38,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
   const incarnation = useIncarnation(stream);
   const start = useStart(stream, search);
   const isValidFilter = search.subject === '' || isSubject(search.subject);
-  // After a change, whatever came of it, and when somebody wants it, what is listed is read again.
+  // Incremented to reload the list: on request, and after any change whatever its outcome.
   const [reloadCount, setReloadCount] = useState(0);
   const onChanged = useCallback(() => setReloadCount((before) => before + 1), []);
   const common = { stream, search, set, onChanged } as const;
@@ -90,7 +90,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
   );
 }
 
-/** Where the list begins: a sequence of the address, or the one that was stored at a time of it. */
+/** Returns where the list starts: the sequence in the URL, or the sequence stored at the time in the URL. */
 function useStart(stream: StreamKey, { seq, time }: MessagesSearch) {
   const ms = time === '' ? NaN : Date.parse(time);
   const enabled = !Number.isNaN(ms);
@@ -168,7 +168,7 @@ function describeListEnd(t: Translate, { ended, next }: MessagePage, order: Mess
   }
 }
 
-/** New messages on top, held back while somebody reads further down. */
+/** Shows new messages at the top, and holds them back while the user has scrolled down. */
 function Live(common: PartProps) {
   const { t } = useTranslation();
   const tail = useTail(common.stream, common.search.subject, true);
@@ -217,7 +217,7 @@ interface MessagesBodyProps extends PartProps {
   readonly problem: React.ReactNode;
 }
 
-/** The list, and beside it the message that is read; on a phone one or the other. */
+/** Shows the list next to the selected message; on a phone, only one of them. */
 function Body({ stream, search, set, onChanged, rows, last, onEnd, onScroll, status, problem }: MessagesBodyProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

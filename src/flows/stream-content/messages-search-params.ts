@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import { count, type Count } from '../../domain/base/count';
 import { searchChoice, searchText } from '../../state/use-page-search';
 
-/** A subject may have thousands of characters. */
+/** A subject can be thousands of characters long. */
 const subjectText = v.fallback(v.pipe(v.string(), v.maxLength(2048)), '');
 
-/** `seq` or `time`: where the list begins. `message`: the one that is read. */
+/** `seq` or `time`: where the list starts. `message`: the selected message. */
 export const messagesSearch = v.object({
   order: searchChoice(['newest', 'oldest']),
   subject: subjectText,
@@ -17,7 +17,7 @@ export const messagesSearch = v.object({
 
 export type MessagesSearch = v.InferOutput<typeof messagesSearch>;
 
-/** A sequence as an address holds it; `null`: none. */
+/** Parses a sequence from the URL; `null` if invalid. */
 export function sequenceOf(text: string): Count | null {
   return /^\d{1,20}$/.test(text) ? count(BigInt(text)) : null;
 }

@@ -12,7 +12,7 @@ interface MessagesToolbarProps {
   readonly set: (change: Partial<MessagesSearch>) => void;
 }
 
-/** Which messages, from where on, and in which order. `onAgain`: they are read anew. */
+/** Filter, start position and order of the message list. `onAgain` reloads the list. */
 export function MessagesToolbar({ search, set, onAgain }: MessagesToolbarProps & { readonly onAgain: () => void }) {
   const { t } = useTranslation();
   const isLive = search.live === 'on';
@@ -46,7 +46,7 @@ export function MessagesToolbar({ search, set, onAgain }: MessagesToolbarProps &
   );
 }
 
-/** What is typed into a field that begins with a value of the address: another one there comes in its place. */
+/** State for a text field that starts with a value from the URL and resets when that value changes. */
 function useTypedFrom(address: string) {
   const [typed, setTyped] = useState({ address, text: address });
   if (typed.address !== address) setTyped({ address, text: address });

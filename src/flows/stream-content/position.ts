@@ -1,15 +1,18 @@
 import type { Count } from '../../domain/base/count';
 import { sequenceOf } from './messages-search-params';
 
-/** Where somebody wants to go. */
+/** A position in a stream to jump to. */
 export type Position =
   | { readonly kind: 'sequence'; readonly seq: Count }
-  /** ms since 1970 */
+  /** In ms since 1970. */
   | { readonly kind: 'time'; readonly time: number };
 
 const units: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** `4711`, `15m` (ago) or a date and time of this browser's zone; `null`: none of them. `now` in ms since 1970. */
+/**
+ * Parses `4711`, `15m` (ago) or a date and time in the browser's time zone. Returns `null` for anything else. `now` is
+ * in ms since 1970.
+ */
 export function positionOf(text: string, now: number): Position | null {
   const trimmed = text.trim();
   const seq = sequenceOf(trimmed.replaceAll(',', ''));

@@ -12,17 +12,17 @@ import { RangeStrip } from '../../widgets/range-strip';
 interface RangePanelProps {
   readonly stream: StreamKey;
   readonly state: StreamFacts;
-  /** The first message of the list; `null`: it has none. */
+  /** The first message in the list; `null` if it is empty. */
   readonly at: Count | null;
   readonly onJump: (seq: Count) => void;
 }
 
-/** Steps from the first sequence to the last that the slider knows. */
+/** Number of slider steps between the first and last sequence. */
 const steps = 1000;
-/** Where deleted messages are, asked for again that often (ms): the list of them may be long. */
+/** How often the deleted ranges are refetched, in ms. The list can be long. */
 const refreshIntervalMs = 30_000;
 
-/** The sequences of the stream from the first to the last, what is deleted of them, and a way to go to any. */
+/** Shows the stream's sequence range and its deleted parts, with a slider to jump to any sequence. */
 export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
   const { t } = useTranslation();
   const answer = useAccountQuery('deleted', { stream }, { every: refreshIntervalMs, enabled: state.deleted > 0 });
@@ -65,7 +65,7 @@ function shareOf(span: Count, step: number): Count {
   return typeof span === 'bigint' ? (span * BigInt(step)) / BigInt(steps) : Math.floor((span * step) / steps);
 }
 
-/** The ranges as a list to go through. */
+/** Lists the deleted ranges as buttons to jump to. */
 function Ranges({ known, onJump }: { readonly known: DeletedMap; readonly onJump: (seq: Count) => void }) {
   const { t } = useTranslation();
   const [isOpen, open] = useState(false);

@@ -5,7 +5,7 @@ import { useTranslation } from '../../ui/translate';
 
 const SealDialog = lazy(async () => ({ default: (await import('./seal-dialog')).SealDialog }));
 
-/** Opens the plan to seal a stream. What was opened stays open, so that its outcome can be read. */
+/** Opens the plan to seal a stream. An open dialog stays open so that its outcome can be read. */
 export function SealButton({ stream, offered }: { readonly stream: StreamKey; readonly offered: boolean }) {
   const { t } = useTranslation();
   const [isOpen, open] = useState(false);

@@ -14,10 +14,10 @@ interface SealDialogProps {
   readonly onClose: () => void;
 }
 
-/** As often as the plan is made anew (ms). */
+/** In ms. Matches how often the plan is refreshed. */
 const refreshIntervalMs = 2_000;
 
-/** Sealing is an update of the whole configuration, as the leader tells it now: read on, until it is sent. */
+/** Sealing updates the whole configuration, so the leader's current one is refetched until the command is sent. */
 export function SealDialog({ stream, onClose }: SealDialogProps) {
   const { t } = useTranslation();
   const { answer, told: lastResult } = useAccountQueryWithLast(

@@ -1,5 +1,5 @@
 import { lazy } from 'react';
 
-/** Screens of what is in a stream: loaded when one is opened. */
+/** Screens that show a stream's contents, loaded on demand. */
 export const StreamMessages = lazy(async () => ({ default: (await import('./messages-page')).MessagesPage }));
 export const StreamSubjects = lazy(async () => ({ default: (await import('./subjects-page')).SubjectsPage }));

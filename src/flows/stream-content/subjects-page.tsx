@@ -27,17 +27,17 @@ import { AccountQueryErrorNotice } from './account-query-error';
 import { SubjectsStatus } from './subjects-status';
 import { useSubjects, type SubjectsQuery } from './use-subjects';
 
-/** `under`: tokens that were gone into. `find`: a text in whole subjects. */
+/** `under`: the subject prefix that is open. `find`: text to search for in full subjects. */
 const search = v.object({
   under: v.fallback(v.pipe(v.string(), v.maxLength(2048)), ''),
   find: searchText(''),
   sort: searchChoice(['name', 'messages']),
 });
 
-/** ms between two searches while somebody types. */
+/** Time between searches while typing, in ms. */
 const typingPause = 250;
 
-/** Subjects of a stream by their tokens, with how many messages each has. */
+/** Browses a stream's subjects token by token, with message counts. */
 export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -90,7 +90,7 @@ interface BranchProps {
   readonly query: SubjectsQuery;
   readonly place: StreamAddress;
   readonly cluster: string;
-  /** More subjects were read, as many as these. */
+  /** Called with the new total after more subjects were loaded. */
   readonly onRead: (subjects: number) => void;
 }
 
@@ -138,7 +138,7 @@ function Branch({ query, place, cluster, onRead }: BranchProps) {
   );
 }
 
-/** What it means that there is no row: of a part of the subjects, only that it is in none of these. */
+/** Explains an empty list. If only some subjects are loaded, it means only that none of those match. */
 function noneOf(
   { search }: SubjectsQuery,
   { read, total }: Readonly<Record<'read' | 'total', number>>,
@@ -147,7 +147,7 @@ function noneOf(
   return search === '' ? 'none' : 'notFound';
 }
 
-/** The tokens that were gone into, each a way back. */
+/** Breadcrumbs for the tokens of the open prefix. */
 function Crumbs({ under, place, cluster }: { readonly under: string } & Omit<BranchProps, 'query' | 'onRead'>) {
   const { t } = useTranslation();
   const tokens = under === '' ? [] : under.split('.');

@@ -12,15 +12,15 @@ import { maxSubjectRows, type SubjectsQuery } from './use-subjects';
 interface StatusProps {
   readonly query: SubjectsQuery;
   readonly last: SubjectsResult;
-  /** Rows on the screen. */
+  /** Number of rows shown. */
   readonly rows: number;
   readonly loading: boolean;
   readonly account: AccountId;
-  /** More subjects were read, as many as these. */
+  /** Called with the new total after more subjects were loaded. */
   readonly onRead: (subjects: number) => void;
 }
 
-/** What the list is of: how many subjects, and of which part of them. */
+/** Shows how many subjects there are and how many of them the list covers. */
 export function SubjectsStatus({ query, last, rows, loading, account, onRead }: StatusProps) {
   const { t } = useTranslation();
   const { failure, isReading, readMore } = useReadMore(query, last.read, onRead);
@@ -53,7 +53,7 @@ export function SubjectsStatus({ query, last, rows, loading, account, onRead }: 
   );
 }
 
-/** Has the engine read on, which takes seconds, while the list stays as it is. */
+/** Asks the engine to load more subjects. This takes seconds; the list stays unchanged meanwhile. */
 function useReadMore(query: SubjectsQuery, read: number, onRead: (subjects: number) => void) {
   const ask = useRunAccountQuery();
   const [isReading, setReading] = useState(false);

@@ -6,7 +6,7 @@ import { useRunAccountQuery } from '../../state/use-account-query';
 import { toMessageRows, type MessageListRow } from './message-rows';
 import { usePaged, type PageLoadError } from './use-paged';
 
-/** Messages of one page, and of one list: beyond it another one begins. */
+/** Messages per page and per list. Beyond the maximum, a new list starts. */
 const pageSize = 100;
 export const maxListedMessages = 10_000;
 
@@ -20,15 +20,15 @@ export interface ListQuery {
 export interface MessageList {
   readonly rows: readonly MessageListRow[];
   readonly messages: number;
-  /** The newest page; `null`: none yet. */
+  /** The last page loaded; `null` if none yet. */
   readonly last: MessagePage | null;
   readonly failure: PageLoadError | null;
   readonly loading: boolean;
-  /** Reads on, or again what failed. */
+  /** Loads the next page or retries the failed one. */
   readonly more: () => void;
 }
 
-/** Messages page by page. A list is of one query: another one is another component, by its `key`. */
+/** Loads messages page by page for one query. To change the query, remount the component with a new `key`. */
 export function useMessagePages({ stream, order, filter, from }: ListQuery): MessageList {
   const ask = useRunAccountQuery();
   const read = useCallback(

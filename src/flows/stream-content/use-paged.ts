@@ -6,26 +6,26 @@ import { isRetryableFailure, transientRetryDelay } from '../../state/use-account
 
 export type PageLoadError = AccountQueryFailure | OpError;
 
-/** Pages that were read one after the other. */
+/** The pages loaded so far. */
 export interface Paged<Page> {
   readonly pages: readonly Page[];
   readonly failure: PageLoadError | null;
   readonly loading: boolean;
-  /** Reads on from there; nothing while something is being read. */
+  /** Loads the page at the cursor. Does nothing while a page is loading. */
   readonly readFrom: (cursor: Cursor) => void;
 }
 
-/** Where a page begins; `null`: at the beginning. */
+/** Where a page starts; `null` for the beginning. */
 type Cursor = number | bigint | null;
 
 interface PagedState<Page> {
   readonly pages: readonly Page[];
   readonly failure: PageLoadError | null;
-  /** What is being read; `null`: nothing. */
+  /** The page being loaded; `null` if none. */
   readonly wanted: { readonly cursor: Cursor } | null;
 }
 
-/** Reads page after page as they are wanted. `read` is another function for another list, which is another component. */
+/** Loads pages on demand. Each list needs its own `read` function and its own component instance. */
 export function usePaged<Page>(
   read: (cursor: Cursor, signal: AbortSignal) => Promise<Result<Page, PageLoadError>>,
   first: Cursor,
@@ -48,7 +48,7 @@ export function usePaged<Page>(
     });
     return () => abort.abort();
   }, [read, wanted]);
-  // What is not reached yet, right after a log-in, or not now: tried again until it is.
+  // Retries transient failures, such as an account that is not reachable yet right after sign-in.
   const isTransientFailure = failure !== null && pages.length === 0 && isRetryableFailure(failure);
   useEffect(() => {
     if (!isTransientFailure || wanted !== null) return;

@@ -8,7 +8,7 @@ export const maxSubjectRows = 10_000;
 
 export interface SubjectsListing {
   readonly rows: readonly SubjectRow[];
-  /** The newest page; `null`: none yet. */
+  /** The last page loaded; `null` if none yet. */
   readonly last: SubjectsResult | null;
   readonly failure: PageLoadError | null;
   readonly loading: boolean;
@@ -17,7 +17,10 @@ export interface SubjectsListing {
 
 export type SubjectsQuery = Omit<SubjectsRequest, 'offset' | 'limit'>;
 
-/** Rows page by page: the list itself stays in the engine. One query for one component, by its `key`. */
+/**
+ * Loads rows page by page; the full list stays in the engine. To change the query, remount the component with a new
+ * `key`.
+ */
 export function useSubjects({
   stream,
   filter,

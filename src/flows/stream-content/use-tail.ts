@@ -7,17 +7,17 @@ import type { OpError } from '../../domain/session/access/errors';
 import { useRunAccountQuery, type AccountQueryResult, type RunAccountQuery } from '../../state/use-account-query';
 import { toMessageRows, type MessageListRow } from './message-rows';
 
-/** Between two looks (ms); after a look that brought all it could, the next comes sooner. */
+/** Time between fetches, in ms. After a full batch, the shorter interval applies. */
 const fetchIntervalMs = 1000;
 const catchUpIntervalMs = 350;
-/** Messages of one look, and of the list. */
+/** Messages per fetch, and the maximum kept in the list. */
 const batch = 100;
 const maxRowsKept = 500;
-/** Sequences behind from which on the rest is stepped over. */
+/** When the tail is this many sequences behind, it skips ahead. */
 const maxLag = 1000;
 
 export interface Tail {
-  /** The newest first. */
+  /** Newest first. */
   readonly rows: readonly MessageListRow[];
   readonly last: MessagePage | null;
   readonly failure: AccountQueryFailure | OpError | null;
@@ -25,7 +25,7 @@ export interface Tail {
 
 const emptyTail: Tail = { rows: [], last: null, failure: null };
 
-/** New messages as they are stored, looked for once a second while the page can be seen. */
+/** Follows new messages, fetching once a second while the page is visible. */
 export function useTail(stream: StreamKey, filter: string, on: boolean): Tail {
   const ask = useRunAccountQuery();
   const [tail, setTail] = useState<Tail>(emptyTail);
@@ -76,7 +76,7 @@ async function follow(
 const isWanted = (signal: AbortSignal) => !signal.aborted;
 
 interface TailStep {
-  /** The newest first. */
+  /** Newest first. */
   readonly rows: readonly MessageListRow[];
   readonly next: Count;
   readonly isBehind: boolean;
@@ -91,24 +91,27 @@ function stepOf(page: MessagePage, order: Order, filter: string): TailStep {
   return { rows, next: page.next, isBehind: page.ended !== 'end' };
 }
 
-/** Its sequences begin below those that were seen: deleted and made again, it will not come to them for long. */
+/**
+ * Whether the stream's sequences are below those already seen. If so, it was deleted and recreated, and may not reach
+ * them for a long time.
+ */
 function wasRecreated({ state }: MessagePage, next: Count): boolean {
   return compare(add(state.lastSeq, 1), next) < 0;
 }
 
-/** Where the newest messages end. */
+/** Returns the sequence after the newest message. */
 function after({ messages: [newest], state }: MessagePage): Count {
   return add(newest?.seq ?? state.lastSeq, 1);
 }
 
-/** What is given up to keep up; `null`: nothing. */
+/** Returns the range to skip in order to keep up; `null` if none. */
 function skippedBy({ ended, next, state }: MessagePage): Extract<MessageListRow, { kind: 'skipped' }> | null {
   if (ended === 'end' || approximate(subtract(state.lastSeq, next)) < maxLag) return null;
   const to = max(subtract(state.lastSeq, batch), next);
   return { kind: 'skipped', key: `s${String(next)}`, from: next, to };
 }
 
-/** That long, and until the page can be seen. */
+/** Waits for the given time, then until the page is visible. */
 async function waitUntilVisible(signal: AbortSignal, wait: number): Promise<void> {
   await new Promise((resolve) => {
     setTimeout(resolve, wait);

@@ -9,7 +9,7 @@ import { literal } from '../../widgets/literal';
 import type { FormTexts } from './form/form-texts';
 import { describeBytes, describeDuration } from './form/read-back';
 
-/** A value of a configuration in words, for lists of what differs. */
+/** Formats a configuration value for lists of differences. */
 export function describeConfigValue(
   t: Translate,
   words: FormTexts,
@@ -61,7 +61,7 @@ export function describeConfigValue(
   }
 }
 
-/** Entries written out before the rest is counted. */
+/** Maximum entries listed. Longer lists are shown as a count. */
 const maxEntriesShown = 12;
 
 const withCommas = (items: readonly string[]) => formatList(items, 'comma');

@@ -7,7 +7,7 @@ import { describeConfigValue } from './config-value-text';
 import { FieldTable } from './field-table';
 import type { FormTexts } from './form/form-texts';
 
-/** One field that is another one than before, or than its default. */
+/** A field that differs from its previous value or its default. */
 interface Difference {
   readonly field: string;
   readonly before: unknown;
@@ -18,12 +18,12 @@ interface Difference {
 interface DifferencesProps {
   readonly fields: ConfigFields;
   readonly words: FormTexts;
-  /** Against what is there, or against the defaults. */
+  /** Whether to compare with the current configuration or the defaults. */
   readonly against: 'present' | 'defaults';
   readonly differences: readonly Difference[];
 }
 
-/** Field by field: what was, what will be, and what cannot be done or taken back. */
+/** Lists each changed field with its old and new value, and flags changes that are impossible or irreversible. */
 export function Differences({ fields, words, against, differences }: DifferencesProps) {
   const { t } = useTranslation();
   const isEdit = against === 'present';

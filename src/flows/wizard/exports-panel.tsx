@@ -10,20 +10,20 @@ import { useTranslation } from '../../ui/translate';
 const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
 export type ExportForm = (typeof forms)[number];
 
-/** A configuration for another tool. */
+/** A configuration exported for another tool. */
 export interface ExportText {
   readonly text: string;
-  /** What is to be known of it; empty: it says all. */
+  /** A caveat about the export; empty if it is complete. */
   readonly note: string;
 }
 
 interface ExportsPanelProps {
   readonly exports: Readonly<Record<ExportForm, ExportText>>;
-  /** What is about to be sent: it tells the domain, which no configuration does. */
+  /** The command to be sent. It supplies the domain, which is not part of any configuration. */
   readonly command: Command;
 }
 
-/** The same configuration in the forms of other tools, to copy. */
+/** Shows the configuration in the formats of other tools, ready to copy. */
 export function ExportsPanel({ exports, command }: ExportsPanelProps) {
   const { t } = useTranslation();
   const [form, setForm] = useState<ExportForm>('cli');

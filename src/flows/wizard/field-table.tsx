@@ -3,20 +3,20 @@ import type { ReactNode } from 'react';
 interface FieldRow {
   readonly field: string;
   readonly label: ReactNode;
-  /** One for each column after the field. */
+  /** One per column after the field name. */
   readonly cells: readonly ReactNode[];
-  /** What becomes of the change, for tests. */
+  /** The kind of change, exposed for tests. */
   readonly mark?: string;
 }
 
 interface FieldTableProps {
   readonly id: string;
-  /** Of all columns, the field's first. */
+  /** All column headers, starting with the field column. */
   readonly heads: readonly string[];
   readonly rows: readonly FieldRow[];
 }
 
-/** Values of some fields beside each other. */
+/** Shows the values of some fields side by side. */
 export function FieldTable({ id, heads, rows }: FieldTableProps) {
   return (
     <div className="overflow-x-auto">

@@ -4,13 +4,13 @@ import { formatList, formatNumber, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
 
-/** What prints the configuration of one as JSON. */
+/** The CLI command that prints an asset's configuration as JSON. */
 export const infoCommand: Readonly<Record<Asset, string>> = {
   stream: 'nats stream info --json',
   consumer: 'nats consumer info --json',
 };
 
-/** Why nothing can be started from what was pasted or opened, and what to do instead. */
+/** Describes why a pasted or opened configuration is unusable and what to do instead. */
 export function describeImportFault(t: Translate, fault: ImportFault, what: Asset): string {
   const command = infoCommand[what];
   if (fault.kind === 'other') return t(`wizard:start.other.${fault.what}`, { command });
@@ -33,7 +33,7 @@ function describeMisreadFields(t: Translate, misread: readonly InvalidField[]): 
   ]);
 }
 
-/** Places written out before the rest is counted. */
+/** Maximum paths listed; the rest are counted. */
 const maxPathsShown = 12;
 
 export function pathsText(places: readonly Pick<InvalidField, 'path'>[]): string {

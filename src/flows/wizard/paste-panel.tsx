@@ -24,14 +24,14 @@ interface PastePanelProps<What extends Asset> {
   readonly onUse: (start: ImportedConfig<ConfigFor<What>>) => void;
 }
 
-/** JSON that is pasted, dropped or opened; read here, and sent nowhere. */
+/** Accepts pasted, dropped or opened JSON. It is parsed locally and not sent anywhere. */
 export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePanelProps<What>) {
   const { t } = useTranslation();
   const [text, setText] = useState('');
   const [fault, setFault] = useState<ImportFault | null>(null);
   const [isOver, setOver] = useState(false);
   const [isKept, setKept] = useState(false);
-  // A paste of 10 MB must not stop the page: it is not even shown.
+  // A 10 MB paste must not freeze the page, so it is not even shown.
   const take = (next: string) => {
     if (next.length > maxConfigTextLength) {
       setFault({ kind: 'tooLong' });
@@ -109,13 +109,13 @@ export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePan
   );
 }
 
-/** The text of the one file that was dropped or chosen, whatever it is called. */
+/** Reads the text of the single dropped or chosen file, regardless of its name. */
 async function textOf([file, ...others]: FileList | readonly File[]): Promise<Result<string, ImportFault>> {
   if (file === undefined) return err({ kind: 'empty' });
   if (others.length > 0) return err({ kind: 'other', what: 'several' });
   if (file.size > maxConfigTextLength) return err({ kind: 'tooLong' });
   const bytes = await file.arrayBuffer().catch(() => null);
-  // Browsers hand over a folder as a file that cannot be read.
+  // Browsers pass a folder as an unreadable file.
   if (bytes === null) return err({ kind: 'noFile' });
   const text = unicodeText(new Uint8Array(bytes));
   if (text === null) return err({ kind: 'notUnicode' });
@@ -129,7 +129,7 @@ interface ImportSummaryProps {
   readonly onKeep: (isKept: boolean) => void;
 }
 
-/** What was understood of it, and what becomes of the rest. */
+/** Shows what was recognised and what happens to unknown fields. */
 function ImportSummary({ start: { unknown, set: count }, name, isKept, onKeep }: ImportSummaryProps) {
   const { t } = useTranslation();
   return (

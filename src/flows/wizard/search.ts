@@ -2,10 +2,13 @@ import * as v from 'valibot';
 import { searchChoice } from '../../state/use-page-search';
 import { bucketSteps, createSteps, editSteps } from './steps';
 
-/** Names may be 255 bytes long, and accounts longer. */
+/**
+ * Names can be 255 bytes long, and account names longer.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L363
+ */
 const name = v.fallback(v.pipe(v.string(), v.maxLength(1_000)), '');
 
-/** Of the wizard for a new stream: where it is made, how far one is, and the stream that it is a copy of. */
+/** Search parameters of the new-stream wizard: account and domain, current step, and the stream being duplicated. */
 export const createSearch = v.object({
   account: name,
   domain: name,

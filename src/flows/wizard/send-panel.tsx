@@ -13,17 +13,18 @@ import type { WizardProgress } from './wizard-form';
 
 interface SendPanelProps {
   readonly command: Command;
-  /** Why nothing can be sent as it stands; `null`: it can. */
+  /** Why the command cannot be sent now; `null` if it can. */
   readonly refusal: string | null;
   readonly onProgress: (to: WizardProgress) => void;
-  /** Where to go when something came of it. */
+  /** Link shown once the command may have taken effect. */
   readonly after: ReactNode;
 }
 
-/** Plan, confirm, outcome: only here is anything sent. */
+/** Plan, confirmation and outcome. This is the only part of a wizard that sends a command. */
 export function SendPanel({ refusal, onProgress, ...rest }: SendPanelProps) {
   const [isSent, setSent] = useState(false);
-  // What was sent stays to be read, though it soon stands in its own way: its name is taken, its room is used.
+  // Keep the outcome visible after sending, even though the new asset now fails validation against itself: its name is
+  // taken and its storage is used.
   if (refusal !== null && !isSent) return <Notice tone="warn" title={refusal} />;
   return (
     <Send
@@ -90,7 +91,7 @@ function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'ref
   );
 }
 
-/** It was not sent, or the server refused it. What nobody knows the end of is another matter. */
+/** Whether the command was not sent or the server rejected it. An unknown outcome does not count. */
 function wasNotApplied(answer: Result<Outcome, OpError>): boolean {
   return answer.ok && (answer.value.kind === 'aborted' || answer.value.kind === 'failed');
 }

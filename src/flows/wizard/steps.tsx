@@ -16,7 +16,7 @@ interface StepsProps {
 
 const bar = 'wizard-steps';
 
-/** Where one is; every step is an address. */
+/** Shows the current step. Each step has its own URL. */
 export function StepBar({ steps, current, hrefOf }: StepsProps) {
   const { t } = useTranslation();
   return (
@@ -42,13 +42,13 @@ export function StepBar({ steps, current, hrefOf }: StepsProps) {
   );
 }
 
-/** A step begins at its top, also for keyboards and screen readers. */
+/** Scrolls to the top of a step and moves the focus there for keyboard and screen reader users. */
 export function focusStep(): void {
   document.querySelector<HTMLElement>(`#${bar} [aria-current="step"]`)?.focus({ preventScroll: true });
   document.getElementById('content')?.scrollTo({ top: 0 });
 }
 
-/** To the step before and after. */
+/** Links to the previous and next step. */
 export function StepLinks({ steps, current, hrefOf }: StepsProps) {
   const { t } = useTranslation();
   const at = steps.indexOf(current);

@@ -4,17 +4,17 @@ import { supportsRelease } from '../../domain/config/schema/release';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 
-/** A beginning, as it is offered. */
+/** A template as offered to the user. */
 export interface TemplateCard {
   readonly id: string;
   readonly since: SinceRelease;
   readonly name: string;
-  /** When to use it, in one line. */
+  /** One line on when to use it. */
   readonly help: string;
   readonly onChoose: () => void;
 }
 
-/** Proven beginnings; what the servers are too old for says so. */
+/** Lists proven templates and marks those that need newer servers. */
 export function TemplateCards({
   cards,
   version,

@@ -6,11 +6,14 @@ import { pathsText } from './import-fault-text';
 
 interface UnknownFieldsNoticeProps {
   readonly unknown: readonly UnknownField[];
-  /** `null`: servers told them, and an update that left them out would reset them. */
+  /** `null` if the servers reported these fields: an update that omitted them would reset them. */
   readonly leaveOut: (() => void) | null;
 }
 
-/** Fields that are sent though this console does not know them, and the way out where a server refuses them. */
+/**
+ * Lists fields that are sent although the console does not know them, and offers to omit them in case a server rejects
+ * them.
+ */
 export function UnknownFieldsNotice({ unknown, leaveOut }: UnknownFieldsNoticeProps) {
   const { t } = useTranslation();
   if (unknown.length === 0) return null;

@@ -3,8 +3,8 @@ import { deepEqual } from '../../domain/base/equality';
 import { forgetDraft, saveDraft, type KeptDraft } from '../../state/saved-drafts';
 
 /**
- * Keeps what is typed for a reload, with the time when it was typed; `typed` is `null`: nothing is. It is kept under the
- * first key, and forgotten under all. `restored`: what it began with.
+ * Stores the draft and the time of its last edit across reloads; a `null` `typed` removes it. Writes to the first key
+ * and removes from all. `restored` is the draft that the form started with.
  */
 export function useDraftPersistence(
   keys: readonly [string, ...string[]],

@@ -10,7 +10,7 @@ import { useDraftPersistence } from './use-draft-persistence';
 import type { InitialConfig, WizardForm } from './wizard-form';
 
 export interface NewForm<F extends ConfigFields> extends WizardForm<F> {
-  /** Puts something else in the place of all that is typed, which `undo` brings back once. */
+  /** Replaces all input. `undo` restores it once. */
   readonly replace: (beginning: InitialConfig<F>) => void;
 }
 
@@ -19,7 +19,7 @@ interface Typed {
   readonly unknown: readonly UnknownField[];
 }
 
-/** What is typed of something new, kept for a reload. */
+/** Form state for creating an asset, kept across reloads. */
 export function useNewForm<F extends ConfigFields>(
   fields: F,
   beginning: InitialConfig<F>,
@@ -30,7 +30,7 @@ export function useNewForm<F extends ConfigFields>(
   const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
   const [unknown, setUnknown] = useState(kept === null ? beginning.unknown : unknownOf(kept.beside));
   const [replaced, setReplaced] = useState<Typed | null>(null);
-  // Told apart from what it is made of: the library's types would follow drafts without end.
+  // Widened on purpose: the form library's types would recurse endlessly into drafts.
   const defaultValues: FieldValues = kept === null ? first : restoreDrafts(fields, kept.drafts, first);
   const form = useForm({ defaultValues });
   const values: unknown = useWatch({ control: form.control });

@@ -6,14 +6,14 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 
 interface WithDraftKeysProps {
-  /** The kind of draft, and what it is of within the cluster: names of the released format. */
+  /** The kind of draft and its target within the cluster. Both are part of the released storage format. */
   readonly what: string;
   readonly place: string;
   readonly title: string;
   readonly children: (keys: DraftKeys) => ReactNode;
 }
 
-/** What is typed is kept for this very cluster: before it is known which one it is there is nothing to type into. */
+/** Drafts are stored per cluster, so the form waits until the cluster is identified. */
 export function WithDraftKeys({ what, place, title, children }: WithDraftKeysProps) {
   const { t } = useTranslation();
   const keys = useDraftKeys(what, place);

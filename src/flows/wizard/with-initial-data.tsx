@@ -17,7 +17,7 @@ interface WithInitialDataProps<Name extends AccountQueryName> extends Omit<AskPr
   readonly children: (found: AccountQueries[Name]['value']) => ReactNode;
 }
 
-/** What a form begins with is read once: what is typed is never replaced by what comes later. */
+/** Fetches a form's initial data once, so that later responses never overwrite the user's input. */
 export function WithInitialData<Name extends AccountQueryName>({
   title,
   children,
@@ -39,7 +39,7 @@ interface AskProps<Name extends AccountQueryName> {
   readonly onFound: (found: AccountQueries[Name]['value']) => void;
 }
 
-/** How often it is asked again while there is no answer (ms). */
+/** Retry interval until there is a response, in ms. */
 const retryIntervalMs = 3_000;
 
 function Ask<Name extends AccountQueryName>({ ask, args, account, onFound }: AskProps<Name>) {

@@ -3,36 +3,36 @@ import type { DraftFault } from '../../domain/config/form/draft';
 import type { ConfigFields, ConfigOf } from '../../domain/config/schema/field';
 import type { UnknownField } from '../../domain/config/schema/read';
 
-/** A configuration, and what is sent beside it though this console does not know it. */
+/** A configuration, plus fields that the console does not know but sends along. */
 export interface InitialConfig<F extends ConfigFields> {
   readonly config: ConfigOf<F>;
   readonly unknown: readonly UnknownField[];
 }
 
-/** How far what is typed has come: `done` is there, and as asked for. */
+/** How far the input has got. `done`: it was applied and verified. */
 export type WizardProgress = 'typing' | 'sent' | 'done';
 
-/** What is typed into a wizard, whether it makes something or changes it. */
+/** The state of a wizard's form, for both creating and editing. */
 export interface WizardForm<F extends ConfigFields> {
   readonly form: UseFormReturn;
-  /** What is typed, as far as it can be read. */
+  /** The input, as far as it can be parsed. */
   readonly config: ConfigOf<F>;
   readonly faults: readonly DraftFault[];
   readonly unknown: readonly UnknownField[];
-  /** Sends none of them; `null`: what is there has them. */
+  /** Omits all unknown fields; `null` if the existing asset has them. */
   readonly leaveOut: (() => void) | null;
-  /** What it began with: a template, what was pasted, what is there. */
+  /** The starting point: a template, a pasted configuration or the existing one. */
   readonly base: ConfigOf<F>;
-  /** When what is shown was typed, if that was before the page was loaded; `null`: it begins here. */
+  /** When a draft restored from before the page load was typed; `null` if none was restored. */
   readonly restoredAt: number | null;
-  /** There is something to lose. */
+  /** Whether there is input that could be lost. */
   readonly isTouched: boolean;
-  /** `null`: nothing was replaced. */
+  /** `null` if nothing was replaced. */
   readonly undo: (() => void) | null;
-  /** Back to the beginning; what is kept of it is forgotten. */
+  /** Resets the form and discards the stored draft. */
   readonly restart: () => void;
-  /** What was done is forgotten, until something else is typed. */
+  /** `done` discards the stored draft until the user types again. */
   readonly progress: (to: WizardProgress) => void;
-  /** What is typed is there: it stands in its own way now, and that is no problem. */
+  /** The input has been applied. It now conflicts with itself, which is not reported as a problem. */
   readonly isDone: boolean;
 }

@@ -28,15 +28,15 @@ interface WizardPageProps {
   readonly essentials: readonly string[];
   readonly gaps: readonly string[];
   readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'restoredAt' | 'undo' | 'restart'>;
-  /** What is to be known of what is typed. */
+  /** A notice about the input. */
   readonly notice?: ReactNode;
   readonly start: ReactNode;
   readonly review: ReactNode;
-  /** Beside the form: where it could go, what it will take. */
+  /** Shown next to the form: possible placement and storage estimates. */
   readonly aside: ReactNode;
 }
 
-/** The frame of every wizard: steps, the form, what is wrong with it, and beside it what follows from it. */
+/** Layout of every wizard: the steps, the form, its problems and a side panel with its consequences. */
 export function WizardPage(props: WizardPageProps) {
   const { title, lead, steps, step, hrefOf, onStep, wizard, notice, frame, essentials, gaps, start, review, aside } =
     props;
@@ -99,7 +99,7 @@ export function WizardPage(props: WizardPageProps) {
   );
 }
 
-/** That something typed before is here again, or was replaced. */
+/** Notice that a draft was restored or the input was replaced. */
 function DraftNotice({ restoredAt, undo, restart }: Pick<WizardForm<ConfigFields>, 'restoredAt' | 'undo' | 'restart'>) {
   const { t } = useTranslation();
   if (undo !== null)

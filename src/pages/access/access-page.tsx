@@ -17,10 +17,10 @@ import { AccountPanel } from './account-panel';
 import { RouteStatus } from './route-status';
 import { UserPanel } from './user-panel';
 
-/** `account`: the one whose details are shown, by its id. */
+/** `account`: the ID of the selected account. */
 const search = v.object({ account: searchText('') });
 
-/** What the login may do, and how each account is reached. */
+/** Shows the user's permissions and how each account is reached. */
 export function AccessPage() {
   const { t } = useTranslation();
   const key = useClusterKey();

@@ -24,7 +24,7 @@ export interface AccountPanelProps {
   readonly pattern: string;
 }
 
-/** One account: how it is reached, how that was found out, and what gives access to it. */
+/** Shows how an account is reached, the probes that determined this, and how to grant access. */
 export function AccountPanel({ reach, pattern }: AccountPanelProps) {
   const { t } = useTranslation();
   const { AccountActions } = useFlows();
@@ -87,7 +87,7 @@ function OwnConnectionDetails({ own }: { readonly own: AccountConnectionInfo }) 
   );
 }
 
-/** Nobody had to log in: what that means, and what ends it. */
+/** Warns that the account accepts anonymous connections, and explains how to stop that. */
 function AnonymousAccessWarning({ own }: { readonly own: AccountConnectionInfo }) {
   const { t } = useTranslation();
   const values = { account: literal(own.name), user: literal(own.user) };
@@ -115,7 +115,7 @@ function AnonymousAccessWarning({ own }: { readonly own: AccountConnectionInfo }
   );
 }
 
-/** The configuration that gives access, to copy. */
+/** The configuration that grants access, ready to copy. */
 function GrantAccess({ reach: { id, name }, pattern }: AccountPanelProps) {
   const { t } = useTranslation();
   const system = useStatus()?.identity?.account ?? '$SYS';

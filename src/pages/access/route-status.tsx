@@ -2,7 +2,7 @@ import { routeOf, type AccountReachability } from '../../domain/session/access/a
 import { useTranslation } from '../../ui/translate';
 import { Status } from '../../widgets/status';
 
-/** How an account is reached, in a mark and some words. */
+/** Shows how an account is reached as a status mark and label. */
 export function RouteStatus({ reach }: { readonly reach: AccountReachability }) {
   const { t } = useTranslation();
   const { kind } = routeOf(reach);

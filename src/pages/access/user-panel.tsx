@@ -8,7 +8,7 @@ import { unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 
-/** Who we are to the cluster and what we may do, as it tells. */
+/** Shows the signed-in user and its permissions, as reported by the cluster. */
 export function UserPanel() {
   const { t } = useTranslation();
   const identity = useStatus()?.identity ?? null;
@@ -33,7 +33,7 @@ export function UserPanel() {
   );
 }
 
-/** A user or an account by its name, and the key that it is known by in operator mode. */
+/** Shows a user or account by name, plus its public key in operator mode. */
 function NameWithKey({ id, name }: { readonly id: string | null; readonly name: string | undefined }) {
   if (id === null || name === undefined) return <Name text={id ?? unknownText} />;
   return (
@@ -43,7 +43,7 @@ function NameWithKey({ id, name }: { readonly id: string | null; readonly name: 
   );
 }
 
-/** What a login may publish, as the server lists it. */
+/** Renders a user's publish permissions as the server lists them. */
 export function renderPublishPermissions(t: Translate, publish: SubjectPermissions | undefined) {
   const { allow = null, deny = [] } = publish ?? {};
   return (

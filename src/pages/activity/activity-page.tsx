@@ -13,10 +13,10 @@ import { useTranslation } from '../../ui/translate';
 import { ActivityList } from '../../widgets/activity-list';
 import { ChangesPanel } from './changes-panel';
 
-/** Entries of the time line that the engine keeps. */
+/** Number of timeline entries that the engine keeps. */
 const maxEvents = 500;
 
-/** What was changed from this browser, and what happened in the cluster. */
+/** Shows the changes made from this browser and the cluster's events. */
 export function ActivityPage() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -24,7 +24,7 @@ export function ActivityPage() {
   const certain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain !== true), [rows]);
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   const events = useActivity();
-  // It is read once the cluster is recognised, and late where the browser's database does not answer.
+  // The audit log is read once the cluster is recognised, or later if the browser's database does not respond.
   const isUnread = useStatus()?.auditLog?.isUnread === true;
   const isRead = useIsRecognised() && !isUnread;
   const save = () =>

@@ -14,14 +14,14 @@ import { Status } from '../../widgets/status';
 
 interface ChangesPanelProps {
   readonly title: string;
-  /** What has to be known of all of them. */
+  /** A note that applies to all entries. */
   readonly note?: string;
   readonly entries: readonly AuditEntry[];
-  /** Entries of earlier visits are among them; without, none does not mean that nothing was changed. */
+  /** Whether entries from earlier visits are loaded. If not, an empty list does not mean that nothing was changed. */
   readonly isRead: boolean;
 }
 
-/** Changes that were asked for from this browser, the newest first, with what came of them. */
+/** Lists the changes requested from this browser with their outcomes, newest first. */
 export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
@@ -121,7 +121,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
   ];
 }
 
-/** Drawn where the installation has an audit stream: what that one has of each change. */
+/** Shown if the installation has an audit stream: how much of each change was published to it. */
 function publishedColumn(t: Translate): Column<AuditEntry> {
   return {
     id: 'published',

@@ -1,14 +1,16 @@
-/** What is wrong with the addresses, as a key of the `connect` catalogue below `url`. */
+/** A URL error, as a key under `url` in the `connect` catalogue. */
 type UrlFault = 'empty' | 'notUrl' | 'scheme' | 'credentials' | 'fragment' | 'mixed';
 
 export interface UrlCheck {
   readonly urls: readonly string[];
   readonly fault: { readonly kind: UrlFault; readonly url: string } | null;
-  /** An address without encryption, to another machine than this. */
+  /** Whether any URL is unencrypted and not loopback. */
   readonly plain: boolean;
 }
 
-/** One address a line or separated by commas. `secure`: the page came over https, and browsers then refuse `ws:`. */
+/**
+ * Checks URLs separated by line breaks or commas. `secure`: the page was served over HTTPS, so browsers block `ws:`.
+ */
 export function checkUrls(text: string, secure: boolean): UrlCheck {
   const urls = text
     .split(/[\s,]+/u)
@@ -17,7 +19,7 @@ export function checkUrls(text: string, secure: boolean): UrlCheck {
   if (urls.length === 0) return { urls, fault: { kind: 'empty', url: '' }, plain: false };
   for (const url of urls) {
     const kind = faultOf(url, secure);
-    // An address with a login in it is not repeated on the screen.
+    // Never echo a URL that contains credentials.
     if (kind !== null) return { urls, fault: { kind, url: kind === 'credentials' ? '' : url }, plain: false };
   }
   return { urls, fault: null, plain: urls.some((url) => url.startsWith('ws:') && !isLoopback(new URL(url).hostname)) };
@@ -29,7 +31,7 @@ function faultOf(text: string, secure: boolean): UrlFault | null {
   if (url.username !== '' || url.password !== '') return 'credentials';
   if (url.protocol !== 'ws:' && url.protocol !== 'wss:') return 'scheme';
   if (url.hash !== '' || text.includes('#')) return 'fragment';
-  // Browsers take a loopback address for secure.
+  // Browsers treat loopback addresses as secure.
   return secure && url.protocol === 'ws:' && !isLoopback(url.hostname) ? 'mixed' : null;
 }
 

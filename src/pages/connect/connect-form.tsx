@@ -25,7 +25,7 @@ export interface ConnectFormProps {
   readonly readOnly: boolean;
 }
 
-/** What was typed stays until the login works, then goes with the form. */
+/** The input is kept until sign-in succeeds, then discarded with the form. */
 export function ConnectForm({ servers, accountPrefix, audit, readOnly }: ConnectFormProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
@@ -38,10 +38,10 @@ export function ConnectForm({ servers, accountPrefix, audit, readOnly }: Connect
   const check = checkUrls(urlText, secure);
   const credentials = credentialsOf(login);
   const busy = attempt.kind === 'connecting';
-  // An address is not blamed for being empty before anything was typed.
+  // Do not report an empty URL before the user has typed anything.
   const fault = check.fault !== null && (touched || check.fault.kind !== 'empty') ? check.fault : null;
 
-  // A login that ended by itself says why, until there is another try.
+  // If the session ended by itself, show why until the next attempt.
   const lost = attempt.kind === 'idle' && status?.link === 'closed' ? status.problem : null;
   const problem = attempt.kind === 'failed' ? attempt.problem : lost;
 

@@ -5,21 +5,21 @@ import { ConnectForm } from './connect-form';
 import type { KnownServer } from './known-urls';
 
 export interface ConnectPageProps {
-  /** The product's sign and name. */
+  /** The product's logo and name. */
   readonly mark: ReactNode;
   readonly servers: readonly KnownServer[];
-  /** Pattern of the prefix of account imports, from the installation's settings. */
+  /** The prefix pattern of account imports, from the installation's settings. */
   readonly accountPrefix: string;
   readonly audit?: AuditTarget | null;
-  /** Nothing is to be changed from here, because the page came over plain http. */
+  /** Changes are disabled because the page was served over plain HTTP. */
   readonly readOnly?: boolean;
-  /** Stands above the form, for a cluster that came with the page. */
+  /** Shown above the form for a demo cluster that was started with the page. */
   readonly offer: ReactNode;
   /** Controls at the right end of the row with the product mark, such as the language switch. */
   readonly settings?: ReactNode;
 }
 
-/** Where, as whom; and when it fails, why and what to do about it. */
+/** Asks for the servers and credentials. On failure, explains the cause and the fix. */
 export function ConnectPage({
   mark,
   servers,

@@ -10,12 +10,12 @@ export interface KnownServer {
 }
 
 export interface KnownUrlsProps {
-  /** Of this installation's `config.json`. */
+  /** From this installation's `config.json`. */
   readonly servers: readonly KnownServer[];
   readonly onUse: (urls: readonly string[]) => void;
 }
 
-/** Addresses that need not be typed. */
+/** Offers configured and remembered URLs. */
 export function KnownUrls({ servers, onUse }: KnownUrlsProps) {
   const { t } = useTranslation();
   const [own, setOwn] = useState(rememberedUrls);

@@ -2,20 +2,24 @@ import { shellArgument } from '../../domain/base/shell';
 import type { ConnectProblemCode } from '../../domain/session/access/errors';
 import { nscSystemAccountLookup } from '../../domain/session/access/snippet';
 
-/** What the page knows of itself. */
+/** What is known about this page and the connection attempt. */
 export interface PageFacts {
-  /** Origin of this page, as the browser sends it to the server. */
+  /** The page's origin, as the browser sends it to the server. */
   readonly origin: string;
-  /** Page over https: the listener needs a certificate. */
+  /** The page was served over HTTPS, so the listener needs a certificate. */
   readonly secure: boolean;
   readonly inboxPrefix: string | null;
-  /** First address that was tried. */
+  /** The first URL tried. */
   readonly url: string;
-  /** The login is one of operator mode, where accounts and users are signed, and no configuration file may hold any. */
+  /**
+   * The credentials are for operator mode, where accounts and users are signed and cannot be defined in a configuration
+   * file.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jwt.go#L95
+   */
   readonly signed: boolean;
 }
 
-/** The configuration that removes the cause; `null` where none would. */
+/** Returns a configuration snippet that fixes the problem; `null` if none would. */
 export function problemConfig(code: ConnectProblemCode, page: PageFacts): string | null {
   switch (code) {
     case 'unreachable':
@@ -65,7 +69,7 @@ system_account: SYS`;
 const newCreds = 'nsc generate creds --account "$SYS" --name admin';
 const signedUser = `${nscSystemAccountLookup}\nnsc add user --account "$SYS" --name admin\n${newCreds}`;
 
-/** Reading and events. Nothing here changes anything. */
+/** Permissions for reading and events only. */
 function permissions(inbox: string): string {
   return `permissions {
   publish: {

@@ -5,7 +5,7 @@ import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { problemConfig, type PageFacts } from './problem-config';
 
-/** A failed connection in words: what, why, what to do, and the configuration that does it. */
+/** Explains a failed connection: what happened, why, what to do, and the configuration that fixes it. */
 export function ProblemNotice({ problem, page }: { readonly problem: ConnectProblem; readonly page: PageFacts }) {
   const { t } = useTranslation();
   const { code, detail } = problem;

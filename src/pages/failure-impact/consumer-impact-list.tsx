@@ -21,7 +21,7 @@ import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 
-/** Streams whose consumers are asked for: of thousands it would be a load. */
+/** Maximum streams whose consumers are requested. Thousands would load the cluster. */
 const maxStreamsQueried = 20;
 
 interface ConsumerImpactListProps {
@@ -30,7 +30,10 @@ interface ConsumerImpactListProps {
   readonly consequence: FailureImpact;
 }
 
-/** What becomes of the consumers of streams that have copies on the lost servers; these are asked for while it is shown. */
+/**
+ * Shows the impact on the consumers of streams with replicas on the failed servers. They are requested only while this
+ * is shown.
+ */
 export function ConsumerImpactList({ servers, streams, consequence }: ConsumerImpactListProps) {
   const { t } = useTranslation();
   const { lost } = consequence;
@@ -141,7 +144,7 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
   );
 }
 
-/** The worst first; those that go on are left out. */
+/** Worst first. Unaffected consumers are omitted. */
 function fatesOf(fates: ConsumerImpacts | null) {
   const of = (fate: ConsumerImpactKind, rows: readonly ConsumerModel[]) => rows.map((consumer) => ({ consumer, fate }));
   if (fates === null) return [];

@@ -25,14 +25,14 @@ import { impactTabIds, ImpactTabs } from './impact-tabs';
 import { useStoppingSets } from './use-stopping-sets';
 
 const search = v.object({
-  // Longer than other texts: it may name every server.
+  // Allows longer text than other parameters because it may name every server.
   servers: v.fallback(v.pipe(v.string(), v.maxLength(8_000)), ''),
   show: searchChoice(impactTabIds),
 });
 
 const maxSets = 20;
 
-/** Pick servers, and see what would stop without them. */
+/** Shows what would stop if the selected servers failed. */
 export function FailureImpactPage() {
   const { t } = useTranslation();
   const key = useClusterKey();
@@ -128,7 +128,7 @@ function Outcome({
   );
 }
 
-/** Names are written out as long as a title can hold them. */
+/** Maximum names that fit in the title. */
 const maxNamesShown = 6;
 
 function Without({ servers }: { readonly servers: readonly ServerName[] }) {

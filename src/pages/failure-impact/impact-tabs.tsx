@@ -15,13 +15,13 @@ type ImpactTabId = (typeof impactTabIds)[number];
 
 interface ImpactTabsProps {
   readonly fates: RowImpacts<StreamModel>;
-  /** The consumers in question. */
+  /** Renders the affected consumers. */
   readonly consumers: () => ReactNode;
   readonly current: ImpactTabId;
   readonly onList: (list: ImpactTabId) => void;
 }
 
-/** The streams and consumers behind the counts. */
+/** Lists the streams and consumers behind the counts. */
 export function ImpactTabs({ fates, consumers, current, onList }: ImpactTabsProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

@@ -2,12 +2,12 @@ import { useEffect, useMemo, useState } from 'react';
 import { criticalSetSteps, type CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 
-/** Milliseconds of work at a time: the page stays free between two of them. */
+/** Work per time slice, in ms. The page stays responsive between slices. */
 const timeSliceMs = 8;
 
 /**
- * The smallest sets that stop something, counted a few milliseconds at a time. `null` until the first count is done;
- * the last count stays while the next one runs.
+ * Computes the smallest server sets whose failure stops something, a few milliseconds at a time. Returns `null` until
+ * the first result, and keeps the previous result while recomputing.
  */
 export function useStoppingSets(
   servers: readonly ServerModel[],

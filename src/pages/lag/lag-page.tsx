@@ -30,12 +30,12 @@ const search = v.object({
   view: searchChoice(['', 'table']),
 });
 
-/** So many rows are not worth a picture for each part of a poll. */
+/** Above this many rows, the table is throttled instead of rendering for each part of a poll. */
 const throttleAboveRows = 100;
-/** ms */
+/** In ms. */
 const throttleMs = 1_000;
 
-/** Copies of the whole cluster that are behind, the worst first, and how that went. */
+/** Lists all lagging replicas in the cluster, worst first, with their history. */
 export function LagPage() {
   const { t } = useTranslation();
   const latestBoard = useLagBoard();
@@ -118,7 +118,7 @@ function LaggingReplicas({ rows, empty }: { readonly rows: readonly LagRow[]; re
   const key = useClusterKey();
   const [{ filter, sort }, set] = usePageSearch(search);
   return (
-    // So high that the history is in sight, too.
+    // Limit the height so that the history stays visible.
     <div className="flex max-h-96 flex-col">
       <BoardTable
         rows={rows}
@@ -132,7 +132,7 @@ function LaggingReplicas({ rows, empty }: { readonly rows: readonly LagRow[]; re
   );
 }
 
-/** The copies that are furthest behind, over time. */
+/** Charts the replicas with the highest lag over time. */
 function History({ board }: { readonly board: LagBoard }) {
   const { t } = useTranslation();
   const history = useLagHistory();

@@ -17,7 +17,7 @@ interface MetaFactsProps {
   readonly servers: readonly ServerModel[];
 }
 
-/** What the leader says of the group besides its members. */
+/** Shows what the meta leader reports about the group, apart from its peers. */
 export function MetaFacts({ meta, servers }: MetaFactsProps) {
   const { t } = useTranslation();
   return <KeyValues items={facts(t, meta, reportsMetaStats(meta, servers))} />;
@@ -36,7 +36,10 @@ function facts(t: Translate, meta: MetaGroup, isReported: boolean) {
   ];
 }
 
-/** Requests that wait and the snapshot are told from here on. */
+/**
+ * The first version that reports pending requests and snapshot statistics.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/monitor.go#L3096
+ */
 const metaStatsSince = { major: 2, minor: 14, patch: 0, pre: '' };
 
 function reportsMetaStats({ leadership }: MetaGroup, servers: readonly ServerModel[]): boolean {
@@ -67,7 +70,7 @@ function Leader({ meta: { leadership, mark } }: { readonly meta: MetaGroup }) {
   );
 }
 
-/** Since when the present leader leads, as far as this page has seen it. */
+/** Shows how long the current leader has been in place, as far as this page has observed. */
 export function LeaderSince({ spans }: { readonly spans: LeaderHistory['spans'] }) {
   const { t } = useTranslation();
   const now = useNow();

@@ -25,16 +25,16 @@ import { LeaderSince, MetaFacts } from './meta-facts';
 import { PeersTable } from './peers-table';
 
 const search = v.object({
-  // Longer than other texts: it may name every server.
+  // Allows longer text than other parameters because it may name every server.
   servers: v.fallback(v.pipe(v.string(), v.maxLength(8_000)), ''),
 });
 
 const noMetas = [] as const;
 const noSpans = [] as const;
-/** Leaderships in the list. */
+/** Maximum leader terms listed. */
 const maxTermsShown = 50;
 
-/** The Raft group of all JetStream servers; one of each domain that the login sees. */
+/** Shows the meta group, the Raft group of all JetStream servers, for each domain that the user can see. */
 export function MetaPage() {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -120,7 +120,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
   );
 }
 
-/** Streams are asked for only while something is chosen. */
+/** A separate component, so that streams are requested only while servers are selected. */
 function Chosen({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
   return (

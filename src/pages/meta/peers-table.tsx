@@ -18,7 +18,7 @@ export interface PeersTableProps {
   readonly tagOf: (server: string) => string;
 }
 
-/** The drawing as a table. */
+/** The meta group diagram as a table. */
 export function PeersTable({ meta, servers, tagOf }: PeersTableProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

@@ -7,7 +7,7 @@ import { ActivityList } from '../../widgets/activity-list';
 
 const maxEvents = 12;
 
-/** What happened last, newest first. */
+/** Recent events, newest first. */
 export function ActivityPanel() {
   const { t } = useTranslation();
   const cluster = useClusterKey();

@@ -15,7 +15,7 @@ const edge: Readonly<Record<HealthMark, string>> = {
   unknown: 'border-unknown border-dashed',
 };
 
-/** The first line of the overview: one true sentence, and what follows from it. */
+/** The overview's first line: a one-sentence status and its consequences. */
 export function Headline({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const now = localMs(useNow());

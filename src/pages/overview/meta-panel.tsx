@@ -21,7 +21,7 @@ interface MetaPanelProps {
 const noMetas = [] as const;
 const noSpans = [] as const;
 
-/** The meta group drawn, and who led it lately. */
+/** Shows the meta group diagram and its recent leaders. */
 export function MetaPanel({ meta, servers }: MetaPanelProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
@@ -55,7 +55,7 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
   );
 }
 
-/** `n3 → n1, 4.4 s without a leader`: the last change of leader that this page saw. */
+/** Describes the last leader change that this page saw: `n3 → n1, 4.4 s without a leader`. */
 function latestChange(t: Translate, spans: readonly LeaderSpan[]): string {
   const terms = spans.filter((span) => span.kind === 'reign');
   const [from, to] = [terms.at(-2), terms.at(-1)];

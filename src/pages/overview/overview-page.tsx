@@ -17,7 +17,7 @@ import { Headline } from './headline';
 import { MetaPanel } from './meta-panel';
 import { ProblemsPanel } from './problems-panel';
 
-/** Is anything wrong, and what can fail next without loss? */
+/** Shows whether anything is wrong and what can fail next without loss. */
 export function OverviewPage() {
   const { t } = useTranslation();
   const cluster = useCluster();

@@ -18,14 +18,14 @@ const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'bus
 
 const emptyBodyKeys = { none: 'noneBody', soon: 'soonBody', partly: 'partlyBody', unknown: 'unknownBody' } as const;
 
-/** A problem is listed once it has lasted two rounds; what is wrong meanwhile must not read as well. */
+/** A problem is listed only after two polls. Until then, the empty state must not suggest that all is well. */
 function noProblems({ link, summary }: ClusterRow): keyof typeof emptyBodyKeys {
   if (link !== 'live') return 'unknown';
   if (summary.silent.length > 0 || summary.mark === 'crit') return 'soon';
   return summary.mark === 'unknown' || summary.readingConsumers !== null ? 'partly' : 'none';
 }
 
-/** Findings, the worst first, each with what it is known from and the one safe next step. */
+/** Lists the findings, worst first, each with its evidence and one safe next step. */
 export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const { findings } = cluster;
@@ -106,7 +106,7 @@ const healths: Readonly<Partial<Record<FindingCode, string>>> = {
   streamStalled: 'stalled',
 };
 
-/** Where to look: the stream, the streams in that state, the server or the meta group. */
+/** Returns a finding's link: its stream, the streams in that state, its server or the meta group. */
 function findingHref(cluster: string, { code, subject, values }: Finding): string {
   const health = subject.kind === 'stream' ? undefined : healths[code];
   if (health !== undefined && values['streams'] !== undefined) return paths.streams(cluster, { health });

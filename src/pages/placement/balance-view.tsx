@@ -14,10 +14,10 @@ import { NoRows } from './no-rows';
 import { ToolbarSelect } from './toolbar-select';
 import type { ViewProps } from './view-props';
 
-/** Names are written out as long as a sentence can hold them. */
+/** Maximum names that fit in the sentence. */
 const maxNamesShown = 6;
 
-/** Who holds and leads how much, against a fair share. */
+/** Compares each server's replicas and leaders with a fair share. */
 export function BalanceView({ placement: { rows, columns }, values, set }: ViewProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

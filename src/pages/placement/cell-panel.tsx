@@ -22,7 +22,7 @@ interface CellPanelProps {
   readonly onExpand: (stream: StreamKey) => void;
 }
 
-/** The cell under the pointer, else the chosen one, in words. */
+/** Describes the hovered cell, or else the selected one. */
 export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
   const { placement, pointing, selected, expanded, onExpand } = props;
   const { t } = useTranslation();

@@ -10,7 +10,7 @@ import {
 } from '../../domain/base/ids';
 import type { MatrixCellRef } from '../../widgets/placement/cell-ref';
 
-/** A cell as an address holds it: `n1/APP/ORDERS`, then a consumer and the domain where there are any. */
+/** Encodes a cell for the URL: `n1/APP/ORDERS`, followed by the consumer and domain, if any. */
 export function encodeCellRef(spot: MatrixCellRef | null): string {
   if (spot === null) return '';
   const { domain, account, name } = streamPlace(spot.stream);
@@ -28,7 +28,7 @@ export function parseCellRef(text: string): MatrixCellRef | null {
   };
 }
 
-/** A stream as an address holds it: `APP/ORDERS`, then the domain where there is one. */
+/** Encodes a stream for the URL: `APP/ORDERS`, followed by the domain, if any. */
 export function streamText(key: StreamKey | null): string {
   if (key === null) return '';
   const { domain, account, name } = streamPlace(key);
@@ -40,7 +40,7 @@ export function streamOf(text: string): StreamKey | null {
   return account === '' || name === '' ? null : streamKey(domainName(domain), accountId(account), streamName(name));
 }
 
-/** Names may hold a slash. Empty parts at the end are left out. */
+/** Escapes slashes in names and omits empty trailing parts. */
 function joined(parts: readonly string[]): string {
   const text = parts.map((part) => part.replace(/[%/]/g, encodeURIComponent)).join('/');
   return text.replace(/\/+$/, '');

@@ -25,7 +25,7 @@ import { PlacementToolbar } from './placement-toolbar';
 import { useDebouncedParam } from './use-debounced-param';
 import type { ViewProps } from './view-props';
 
-/** The drawing, and beside it the chosen cell in words and who leads how much. */
+/** The matrix, next to the selected cell's details and the leader distribution. */
 export function MatrixView({ placement, values, set, chosen, choose }: ViewProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

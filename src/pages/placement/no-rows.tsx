@@ -4,7 +4,7 @@ import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import type { SetSearch } from './placement-search';
 
-/** In place of the rows: there are none, or none that fits. */
+/** Empty state for when there are no rows or none match the filter. */
 export function NoRows({ filtered, set }: { readonly filtered: boolean; readonly set: SetSearch }) {
   const { t } = useTranslation();
   const cluster = useCluster();

@@ -24,7 +24,7 @@ import { usePlacement } from './use-placement';
 import type { ViewProps } from './view-props';
 import { ZonesView } from './zones-view';
 
-/** Where the copies of all streams are: drawn, as a table, by server and by zone. */
+/** Shows where all stream replicas are: as a matrix, as a table, by server and by zone. */
 export function PlacementPage() {
   const { t } = useTranslation();
   const [values, set] = usePageSearch(search);
@@ -60,7 +60,7 @@ export function PlacementPage() {
   );
 }
 
-/** Streams are asked for by the page anyway. */
+/** The page requests the streams anyway. */
 function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
   return (
@@ -75,7 +75,7 @@ function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; rea
   );
 }
 
-/** Drawn again when what it shows changed: the page itself hears every part of a poll. */
+/** Memoised because the page itself re-renders for each part of a poll. */
 const View = memo(function View(props: ViewProps) {
   switch (props.values.view) {
     case 'matrix':
@@ -115,7 +115,7 @@ function Actions({ values, set }: ActionsProps) {
   );
 }
 
-/** How many streams are how, the worst first. */
+/** Counts the streams in each state, worst first. */
 function Lead({ rows }: { readonly rows: readonly PlacementRow[] }) {
   const { t } = useTranslation();
   const counts = useMemo(() => {

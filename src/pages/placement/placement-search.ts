@@ -8,11 +8,14 @@ import { sortOf } from '../../ui/data-table/column';
 import { zooms, type Zoom } from '../../widgets/placement/matrix-lines';
 
 export const views = ['matrix', 'table', 'balance', 'zones'] as const;
-/** `none` stands for the grouping without a value: an empty value is left out of an address. */
+/** `none` stands for the empty grouping, because empty values are omitted from the URL. */
 export const groupChoices = ['account', 'none', 'cluster', 'tag', 'leader', 'size', 'health', 'replicas'] as const;
 const long = v.fallback(v.pipe(v.string(), v.maxLength(8_000)), '');
 
-/** `servers`: chosen ones, as what-if reads them. `at`: the chosen cell. `consumers`: the stream that shows its own. */
+/**
+ * `servers`: the selected servers, in the failure impact page's format. `at`: the selected cell. `consumers`: the
+ * stream whose consumers are expanded.
+ */
 export const search = v.object({
   view: searchChoice(views),
   filter: searchText(''),
@@ -36,7 +39,7 @@ export function groupingOf(choice: PlacementSearch['group']): Grouping {
   return choice === 'none' ? '' : choice;
 }
 
-/** `-size` is the largest first. Anything else that is no sorting is by name. */
+/** `-size` sorts largest first. Unknown values sort by name. */
 export function sortingOf(text: string): { readonly sort: Sorting; readonly descending: boolean } {
   const asked = sortOf(text);
   const sort = sortings.find((known) => known === asked?.column);
@@ -45,7 +48,7 @@ export function sortingOf(text: string): { readonly sort: Sorting; readonly desc
     : { sort, descending: asked?.direction === 'descending' };
 }
 
-/** The largest rows unless it is a zoom. */
+/** Falls back to the largest rows for an unknown value. */
 export function zoomOf(text: string): Zoom {
   return zooms.find((zoom) => zoom === text) ?? zooms[0];
 }

@@ -20,7 +20,7 @@ interface PlacementToolbarProps {
   readonly onCsv: () => void;
 }
 
-/** How the matrix is arranged and coloured. On a phone it is one line that scrolls. */
+/** Controls the matrix's arrangement and colours. On a phone it is a single scrolling row. */
 export function PlacementToolbar({ values, set, zoom, onZoom, onPng, onCsv }: PlacementToolbarProps) {
   const { t } = useTranslation();
   return (
@@ -40,7 +40,7 @@ export function PlacementToolbar({ values, set, zoom, onZoom, onPng, onCsv }: Pl
   );
 }
 
-/** What does not change while somebody zooms. */
+/** The controls that do not depend on the zoom. */
 const Choices = memo(function Choices({ values, set }: Pick<PlacementToolbarProps, 'values' | 'set'>) {
   const { t } = useTranslation();
   const { sort, descending } = sortingOf(values.sort);
@@ -90,7 +90,7 @@ const Choices = memo(function Choices({ values, set }: Pick<PlacementToolbarProp
   );
 });
 
-/** What one wants to see of these is at the other end. `health` and `behind` count from well to badly. */
+/** These sort descending by default. `health` and `behind` run from good to bad. */
 const largestFirst: readonly Sorting[] = ['size', 'messages', 'health', 'behind'];
 
 function Zooms({ zoom, onZoom }: { readonly zoom: Zoom; readonly onZoom: (zoom: Zoom) => void }) {

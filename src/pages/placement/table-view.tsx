@@ -7,7 +7,7 @@ import { PlacementTable } from '../../widgets/placement/placement-table';
 import { NoRows } from './no-rows';
 import type { ViewProps } from './view-props';
 
-/** The matrix as a table, for those who would rather read: one line a stream, its copies in words. */
+/** The matrix as a table: one row per stream, with its replicas as text. */
 export function TableView({ placement: { rows }, values, set }: ViewProps) {
   const cluster = useClusterKey();
   const shown = useMemo(

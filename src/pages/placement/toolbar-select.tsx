@@ -1,6 +1,6 @@
 import { Select, type SelectProps } from '../../ui/field';
 
-/** A select with its label beside it, as toolbars have it. */
+/** A select with an inline label, for toolbars. */
 export function ToolbarSelect<Value extends string>(props: Omit<SelectProps<Value>, 'labelHidden'>) {
   return (
     <div className="flex shrink-0 items-center gap-1.5">

@@ -1,16 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
 
-/** ms. Browsers refuse an address that changes with every repeat of a held key, and each change costs a few ms. */
+/** In ms. Browsers throttle a URL that changes on every repeat of a held key, and each change costs a few ms. */
 const debounceMs = 250;
 
 interface DebouncedState<Value> {
   readonly value: Value;
-  /** The address as last seen, and as last written from here. */
+  /** The URL value last seen, and the one last written by this hook. */
   readonly seen: string;
   readonly written: string;
 }
 
-/** A value of the address that keys change: on the screen at once, in the address when they have come to rest. */
+/** State for a URL parameter changed by keyboard. The screen updates immediately, the URL once the keys stop. */
 export function useDebouncedParam<Value>(
   text: string,
   valueOf: (text: string) => Value,
@@ -20,7 +20,7 @@ export function useDebouncedParam<Value>(
   const [kept, keep] = useState<DebouncedState<Value>>(() => ({ value: valueOf(text), seen: text, written: text }));
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
-  // An address that comes from elsewhere wins; what was written from here may be older than the screen.
+  // An external URL change wins. A value written by this hook may be older than the screen.
   if (text !== kept.seen)
     keep(text === kept.written ? { ...kept, seen: text } : { value: valueOf(text), seen: text, written: text });
   const change = (value: Value) => {

@@ -15,7 +15,7 @@ import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/place
 import { useCluster, useServers, useStreams } from '../../state/use-rows';
 import { useThrottled } from '../../ui/use-throttled';
 
-/** All streams as rows of the matrix, its columns, and what is looked up for many cells. */
+/** The matrix's rows (all streams), its columns, and lookups shared by many cells. */
 export interface Placement {
   readonly loaded: boolean;
   readonly servers: readonly ServerModel[];
@@ -25,12 +25,15 @@ export interface Placement {
   readonly rateOf: RateOf;
 }
 
-/** Streams. So many are polled account by account: twenty parts of one poll are not worth twenty pictures. */
+/**
+ * Above this many streams, polling goes account by account, and the twenty parts of one poll should not cause twenty
+ * renders.
+ */
 const largeClusterStreams = 2_000;
-/** ms */
+/** In ms. */
 const throttleMs = 1_000;
 
-/** Worked out after the page has answered to a key or shown a poll: of 10,000 streams it takes some 10 ms. */
+/** Deferred until the page has handled a key press or shown a poll: 10,000 streams take about 10 ms. */
 export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement {
   const { rows: servers } = useServers();
   const { rows: streams, loaded } = useStreams();
@@ -51,7 +54,7 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
   );
 }
 
-/** Remembers where each stream was. */
+/** Remembers each stream's previous position. */
 class PlacementRateReader {
   #streams: readonly StreamModel[] | null = null;
   #readings: RateSamples = new Map();
@@ -67,10 +70,10 @@ const noStreams: readonly StreamModel[] = [];
 const noReadings: RateSamples = new Map();
 const never = localMs(0);
 
-/** While nobody asks for rates, the function stays the same one: what depends on it is not drawn anew. */
+/** The returned function is stable while rates are not needed, so its dependants do not re-render. */
 function useRates(streams: readonly StreamModel[], now: LocalMs, asked: boolean): RateOf {
   const [reader] = useState(() => new PlacementRateReader());
-  // Of small clusters always, so that the first number does not take two polls; of large ones only when they are asked for.
+  // Always sample small clusters, so that the first value does not take two polls. Sample large ones only on demand.
   const read = asked || streams.length <= largeClusterStreams ? streams : noStreams;
   const readings = useMemo(() => reader.read(read), [reader, read]);
   const [seen, at] = asked ? [readings, now] : [noReadings, never];

@@ -2,7 +2,7 @@ import type { ServerName } from '../../domain/base/ids';
 import type { PlacementSearch, SetSearch } from './placement-search';
 import type { Placement } from './use-placement';
 
-/** What every view of the screen is given. */
+/** Props shared by all placement views. */
 export interface ViewProps {
   readonly placement: Placement;
   readonly values: PlacementSearch;

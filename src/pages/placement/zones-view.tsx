@@ -11,7 +11,7 @@ import { NoRows } from './no-rows';
 import { ToolbarSelect } from './toolbar-select';
 import type { ViewProps } from './view-props';
 
-/** Which streams one zone takes with it. */
+/** Shows which streams would be lost with one zone. */
 export function ZonesView({ placement: { rows, servers }, values, set }: ViewProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

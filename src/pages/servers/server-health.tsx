@@ -9,7 +9,7 @@ import { unknownText } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Status } from '../../widgets/status';
 
-/** Whether a server finds itself healthy, and when it said so. */
+/** Shows a server's self-reported health and when it was reported. */
 export function ServerHealthStatus({ health }: Pick<ServerModel, 'health'>) {
   const { t } = useTranslation();
   if (health === null) return unknownText;
@@ -23,7 +23,7 @@ export function ServerHealthStatus({ health }: Pick<ServerModel, 'health'>) {
   );
 }
 
-/** Why it finds itself unhealthy, in its own words. */
+/** Lists the server's own reasons for reporting itself unhealthy. */
 export function HealthReasons({ server: { name, domain, health } }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
   if (health === null || health.ok) return null;
@@ -44,7 +44,7 @@ export function HealthReasons({ server: { name, domain, health } }: { readonly s
   );
 }
 
-/** More than a name may have: it is a sentence with several of them. */
+/** Longer than the limit for a name, because the message contains several names. */
 const maxReasonLength = 400;
 
 function Reason({ error, domain }: { readonly error: HealthError } & Pick<ServerModel, 'domain'>) {

@@ -27,7 +27,7 @@ import { StreamTable } from '../../widgets/stream-table';
 import { HealthReasons, ServerHealthStatus } from './server-health';
 import { Usage } from './usage';
 
-/** One server: how it is, what it leads and what it holds. */
+/** Shows one server: its state, the streams it leads and the replicas it holds. */
 export function ServerPage({ server: name }: { readonly server: ServerName }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -123,7 +123,7 @@ function Server({ server }: { readonly server: ServerModel }) {
   );
 }
 
-/** The moment that the values of a panel are from. */
+/** Shows the age of a panel's values. */
 function PanelAge({ at }: { readonly at: number | null }) {
   return at === null ? null : (
     <span className="type-small text-text-3">
@@ -177,7 +177,7 @@ function loadFacts(t: Translate, server: ServerModel) {
   ];
 }
 
-/** The streams with a copy here, those led first. */
+/** Lists the streams with a replica on this server, those it leads first. */
 function Holdings({ server, answers: isResponding }: { readonly server: ServerName; readonly answers: boolean }) {
   const { t } = useTranslation();
   const streams = useStreams();

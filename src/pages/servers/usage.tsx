@@ -5,13 +5,13 @@ import { useTranslation } from '../../ui/translate';
 import { usageWords } from '../../widgets/server-table';
 
 interface UsageProps {
-  /** Bytes, all three. */
+  /** All three are in bytes. */
   readonly used: Count;
   readonly reserved: Limit;
   readonly limit: Limit;
 }
 
-/** What a server stores, has promised and may store, in words and drawn. */
+/** Shows a server's used, reserved and maximum storage as text and a bar. */
 export function Usage({ used, reserved, limit }: UsageProps) {
   const { t } = useTranslation();
   const usageText = usageWords(t, used, reserved, limit);

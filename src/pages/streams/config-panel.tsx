@@ -9,7 +9,7 @@ import { formatCount, unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { describeStreamLimits } from './limit-text';
 
-/** How the stream is configured, in words. */
+/** Shows the stream's configuration in readable form. */
 export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const { config } = stream;
@@ -27,7 +27,7 @@ export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-/** More are counted: a stream may have thousands. */
+/** The rest are counted: a stream may have thousands. */
 const subjectsShown = 12;
 
 function Subjects({ subjects }: { readonly subjects: readonly string[] }) {
@@ -92,7 +92,7 @@ function stateItems(t: Translate, stream: StreamModel): readonly KeyValue[] {
     ...(stream.cluster === null
       ? []
       : [{ label: t('streams:cluster'), value: <Name text={stream.cluster} className="type-mono" /> }]),
-    // Only leaf nodes with a domain of their own have one that tells streams of one name apart.
+    // A domain is set only for leaf nodes that have their own. It distinguishes streams with the same name.
     ...(stream.domain === ''
       ? []
       : [{ label: t('streams:domain'), value: <Name text={stream.domain} className="type-mono" /> }]),

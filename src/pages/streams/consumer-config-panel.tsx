@@ -24,7 +24,7 @@ interface ConfigProps {
   readonly failure: AccountQueryFailure | OpError | null;
 }
 
-/** How it is configured: in words what decides its behaviour, and the rest as the servers name it. */
+/** Shows a consumer's configuration: the key settings in readable form, the rest under their server names. */
 export function ConsumerConfigPanel({ consumer, detail, failure }: ConfigProps) {
   const { t } = useTranslation();
   return (
@@ -74,10 +74,13 @@ function FullConfig({ detail }: { readonly detail: ConsumerInfoResult }) {
   );
 }
 
-/** Characters of one value: metadata may have 128 KiB. */
+/**
+ * Maximum characters shown of one value. Metadata can be 128 KiB.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L359
+ */
 const maxValueLength = 400;
 
-/** Fields that are told in words. */
+/** Fields that have their own readable row. */
 const describedFields = new Set([
   ...['durable_name', 'name', 'description', 'filter_subject', 'filter_subjects', 'deliver_policy', 'opt_start_seq'],
   ...['opt_start_time', 'replay_policy', 'ack_policy', 'ack_wait', 'max_deliver', 'backoff', 'max_ack_pending'],
@@ -129,7 +132,7 @@ function describeDeliverPolicy(t: Translate, { deliverPolicy, optStartSeq, optSt
   });
 }
 
-/** More are counted. */
+/** The rest are counted. */
 const maxFiltersShown = 12;
 
 function Filters({ subjects }: { readonly subjects: readonly string[] }) {
@@ -146,7 +149,7 @@ function Filters({ subjects }: { readonly subjects: readonly string[] }) {
   );
 }
 
-/** What the system account is told of it. */
+/** The part of the configuration that the system account can see. */
 function partialItems(t: Translate, { config }: ConsumerModel): readonly KeyValue[] {
   if (config === null) return [];
   const { filterSubjects, deliverSubject, description } = config;

@@ -15,7 +15,7 @@ interface GroupsProps {
   readonly groups: readonly PriorityGroup[];
 }
 
-/** Who is asked first: each group, and the client that it is pinned to. */
+/** Lists the priority groups and the client that each is pinned to. */
 export function ConsumerGroupsPanel({ consumer, groups }: GroupsProps) {
   const { t } = useTranslation();
   const { UnpinAction } = useFlows();

@@ -26,17 +26,17 @@ import { ConsumerGroupsPanel } from './consumer-groups-panel';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
 import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state';
 
-/** Its own words come as often as those of the servers about it (ms). */
+/** In ms. The consumer's info is refreshed as often as the servers are polled for it. */
 const refreshIntervalMs = 2000;
 
-/** One consumer: how far it is, its copies, its configuration, and what can be done to it. */
+/** Shows one consumer: its progress, replicas, configuration and actions. */
 export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey }) {
   const { stream: streamKey } = consumerPlace(key);
   const stream = useStream(streamKey);
   const consumers = useConsumers(streamKey);
   const present = consumers.rows.find((row) => row.key === key);
   const [last, setLast] = useState<ConsumerModel | null>(null);
-  // The one that the page was opened for; another one of its name may come in its place.
+  // The creation time of the consumer that the page was opened for. Another with the same name may replace it.
   const [opened, setOpened] = useState<ServerMs | null>(null);
   if (present !== undefined && present !== last) setLast(present);
   if (present !== undefined && opened === null && present.created !== null) setOpened(present.created);
@@ -60,10 +60,13 @@ interface ConsumerNotFoundProps {
   readonly isStreamGone: boolean;
 }
 
-/** Errors of servers that have a consumer, or its stream, and do not run it: 2.11 and newer say why. */
+/**
+ * Error codes for a consumer or stream that a server has but does not run. 2.11 and later give the reason.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L252
+ */
 const offlineErrorCodes: readonly (number | null)[] = [10194, 10195];
 
-/** It was never seen by this page. */
+/** Shown for a consumer that this page has never seen. */
 function ConsumerNotFound({ consumer, isLoading, isStreamGone }: ConsumerNotFoundProps) {
   const { t } = useTranslation();
   const link = <StreamLink consumer={consumer} />;
@@ -90,9 +93,9 @@ function notFoundKey(isStreamGone: boolean, reason: string | null) {
 
 interface ConsumerProps {
   readonly consumer: ConsumerModel;
-  /** It is there no more. */
+  /** The consumer no longer exists. */
   readonly isGone: boolean;
-  /** It was made under the name of the one that the page was opened for. */
+  /** The consumer was recreated under the same name since the page was opened. */
   readonly isAnother: boolean;
   readonly onGoOn: () => void;
 }
@@ -134,7 +137,7 @@ function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
           <Body consumer={consumer} isPaused={isPaused} answer={answer} />
         </>
       )}
-      {/* What was fetched stays to be read when the consumer goes. */}
+      {/* Fetched messages stay readable after the consumer is deleted. */}
       {ConsumerFetch !== undefined && consumer.config?.deliverSubject == null && (
         <ConsumerFetch consumer={consumer.key} />
       )}
@@ -184,7 +187,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
   );
 }
 
-/** What it is in one sentence, and where. */
+/** A one-sentence summary of the consumer and its location. */
 function Lead({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();
   const { config } = consumer;

@@ -12,7 +12,7 @@ import { QuorumText } from '../../widgets/quorum';
 import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
 import { ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
-/** Every copy of the consumer: it holds positions, so that there is no third lamp. */
+/** Lists the consumer's replicas. They hold only positions, so there is no stream data status. */
 export function ConsumerReplicasPanel({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

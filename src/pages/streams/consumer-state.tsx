@@ -9,13 +9,13 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatAge, formatCount, formatDuration, unknownText } from '../../widgets/format';
 
-/** Until when, and for how long still: counted down from what its leader told last. */
+/** Shows when the pause ends and the time left, counted down from the leader's last report. */
 export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null }) {
   const { t } = useTranslation();
   const now = useNow();
   const until = facts?.pauseUntil ?? null;
   const reportedLeft = facts?.pauseLeft ?? null;
-  // The time left is by the server's clock, and so needs no agreement of ours with it.
+  // The reported time left uses the server's clock, so it does not depend on clock skew.
   const left = reportedLeft === null || until === null ? null : Math.min(reportedLeft, Math.max(until - now, 0));
   return (
     <div data-testid="consumer-paused" data-until={until}>
@@ -31,7 +31,7 @@ export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null
   );
 }
 
-/** The columns of the command line's report. */
+/** The columns of `nats consumer report`. */
 export function ConsumerStats({
   consumer,
   facts,
@@ -59,7 +59,7 @@ export function ConsumerStats({
   );
 }
 
-/** Where it is, in sequences of the stream and in deliveries of its own. */
+/** Shows the consumer's positions as stream sequences and delivery counts. */
 export function ConsumerPositions({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();
   const now = useNow();

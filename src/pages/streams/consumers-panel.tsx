@@ -19,7 +19,7 @@ import { formatCount, unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { ReplicaSummary } from '../../widgets/replica-summary';
 
-/** Consumers of one stream with the columns of the command line's report. */
+/** Lists a stream's consumers with the columns of `nats consumer report`. */
 export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -124,7 +124,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
   ];
 }
 
-/** No column where the document offers no change. */
+/** Read-only documents have no actions column. */
 function actionColumn(t: Translate, Actions: Flows['ConsumerActions']): readonly Column<ConsumerModel>[] {
   if (Actions === undefined) return [];
   return [

@@ -17,7 +17,7 @@ const search = v.object({
   view: searchChoice(['', 'table']),
 });
 
-/** How far the copies of a stream were behind over time. Asked for, drawn and its code loaded only when it is opened. */
+/** Charts the lag of a stream's replicas over time. Its data and code load only when it is opened. */
 export function LagHistoryPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

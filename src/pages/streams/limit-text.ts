@@ -3,7 +3,7 @@ import { formatList } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatDuration } from '../../widgets/format';
 
-/** Every limit that a stream has, in one line. */
+/** Describes all of a stream's limits in one line. */
 export function describeStreamLimits(t: Translate, config: ReportedStreamConfig): string {
   const parts = [
     formatIfLimited(config.maxMessages, (count) => t('streams:limitMessages', { count })),

@@ -25,7 +25,7 @@ const marks: Readonly<Record<UpstreamState, HealthMark>> = {
   unknown: 'unknown',
 };
 
-/** Mirrors and sources: where the messages of a stream come from and go to, and how far behind each is. */
+/** Shows a stream's mirrors and sources in both directions, with the lag of each. */
 export function MirrorsAndSourcesPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

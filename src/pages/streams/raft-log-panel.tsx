@@ -15,11 +15,13 @@ import { LaneTable } from '../../widgets/raft-log/lane-table';
 import { summariseRaftLog } from '../../widgets/raft-log/lane-text';
 import { Lanes } from '../../widgets/raft-log/lanes';
 
-/** Lanes unless told. */
+/** Default: lanes. */
 const views = ['', 'table'] as const;
 const search = v.object({ log: searchChoice(views) });
 
-/** Where each copy is in the Raft log of the stream's group, and in the stream. The engine asks while this is shown. */
+/**
+ * Shows each replica's position in the Raft log and in the stream. The engine polls for this only while it is shown.
+ */
 export function RaftLogPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const log = useRaftLog(stream.key);
@@ -46,7 +48,7 @@ export function RaftLogPanel({ stream }: { readonly stream: StreamModel }) {
           {view === '' ? (
             <Lanes log={log} />
           ) : (
-            // Scrolls by keyboard, too.
+            // Focusable so that it scrolls by keyboard.
             <div
               role="region"
               aria-label={t('lag:raftLog')}
@@ -72,7 +74,7 @@ function GroupName({ log: { group, term } }: { readonly log: RaftLog }) {
   );
 }
 
-/** The drawing in a sentence, and where it comes from when that is not the log itself. */
+/** Summarises the diagram in a sentence, and names the data source if it is not the log itself. */
 function Summary({ log }: { readonly log: RaftLog }) {
   const { t } = useTranslation();
   const { mark, text } = summariseRaftLog(t, log);

@@ -9,7 +9,7 @@ import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { presenceTextClass } from '../../widgets/presence';
 
-/** Since when the present leader leads, by its own clock; `null` where it does not say or nobody leads. */
+/** When the current leader took over, by its own clock; `null` if not reported or there is no leader. */
 export function leaderSince({ group: { leadership } }: StreamModel): ServerMs | null {
   return leadership.kind === 'led' ? leadership.since : null;
 }
@@ -18,7 +18,7 @@ export function replicaHref(cluster: string, { server }: ReplicaModel): string {
   return server === null ? paths.meta(cluster) : paths.server(cluster, server);
 }
 
-/** Server and role of a copy. */
+/** A replica's server and role. */
 export function ReplicaName({
   copy: replica,
   since,
@@ -40,7 +40,7 @@ export function ReplicaName({
   );
 }
 
-/** How old the copy's own word is. */
+/** The age of the replica's own last report. */
 export function ReplicaAge({ copy: replica }: { readonly copy: ReplicaModel }) {
   return (
     <span className={presenceTextClass(replica.presence)}>

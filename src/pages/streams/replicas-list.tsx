@@ -6,7 +6,7 @@ import { replicaAttributes } from '../../widgets/data-attributes';
 import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../widgets/replica-status';
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
-/** The copies on a phone: a lamp to a line, so that none of them is cut. */
+/** The replicas on a phone: one status per line, so that none is cut off. */
 export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

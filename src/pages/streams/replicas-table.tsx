@@ -12,7 +12,7 @@ import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../w
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 import { ReplicasList } from './replicas-list';
 
-/** Every copy with its three lamps: each of them can be right while the others are wrong. */
+/** Lists each replica with its three statuses. Any one can be healthy while the others are not. */
 export function ReplicasTable({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const frame = useRef<HTMLDivElement>(null);

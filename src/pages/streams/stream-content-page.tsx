@@ -14,7 +14,7 @@ interface StreamContentPageProps {
   readonly part: 'StreamMessages' | 'StreamSubjects';
 }
 
-/** What is in a stream, where the document and the login offer a look at it. */
+/** Shows a stream's messages or subjects, if the document and the user allow it. */
 export function StreamContentPage({ stream, part }: StreamContentPageProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

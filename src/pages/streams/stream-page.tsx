@@ -29,7 +29,7 @@ import { RaftLogPanel } from './raft-log-panel';
 import { ReplicasTable } from './replicas-table';
 import { streamSummaryKey } from './stream-summary-key';
 
-/** One stream: its state, where its copies are and how far each one is, its configuration and consumers. */
+/** Shows one stream: its state, its replicas and their lag, its configuration and its consumers. */
 export function StreamPage({ stream: key }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -102,7 +102,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-/** What this document offers to do with it. */
+/** The stream actions that this document offers. */
 function Actions({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -142,7 +142,7 @@ function Title({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-/** What can be said of the stream in one sentence. */
+/** A one-sentence summary of the stream. */
 function Lead({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const leader = literal(leaderOf(stream));
@@ -163,7 +163,7 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-/** What a disk has lost is gone for good: it is not to be overlooked. */
+/** Messages lost on disk are gone for good, so the count is highlighted. */
 function Lost({ messages }: { readonly messages: number | null }) {
   return <span className={messages ? 'text-crit-ink' : undefined}>{formatCount(messages)}</span>;
 }

@@ -2,7 +2,7 @@ import { isChanging } from '../../domain/actions/preconditions/group';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf, type Condition } from '../../domain/cluster/model/health';
 
-/** Which sentence says most of a stream: its condition, or what is special about it. */
+/** Picks the sentence that best describes a stream: its condition or a special case. */
 export function streamSummaryKey(stream: StreamModel): Condition | 'offline' | 'named' | 'single' | 'stuckChange' {
   const { source, group, offline } = stream;
   const condition = conditionOf(stream);

@@ -26,7 +26,7 @@ const search = v.object({
   health: searchChoice(['', ...conditions]),
 });
 
-/** Every stream of every account. */
+/** Lists the streams of all accounts. */
 export function StreamsPage() {
   const { t } = useTranslation();
   const key = useClusterKey();

@@ -24,7 +24,7 @@ interface LinkListProps {
   readonly set: (change: Partial<TopologySearch>) => void;
 }
 
-/** The drawing as a table: every link, or those of the chosen servers. */
+/** The graph as a table: all links, or those of the selected servers. */
 export function LinkList({ topology, selected, link, values, set }: LinkListProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

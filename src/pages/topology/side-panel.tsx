@@ -25,10 +25,10 @@ interface SidePanelProps {
   readonly onLink: (link: TopologyLink | null) => void;
 }
 
-/** Rows of the list of odd links; the rest is in the table. */
+/** Maximum link issues listed. The rest are in the table. */
 const maxIssuesShown = 10;
 
-/** What was chosen in the drawing; without a choice, what is not as it should be. */
+/** Shows the graph's selection and the link issues. */
 export function SidePanel({ topology, selected, link, onSelect, onLink }: SidePanelProps) {
   const { t } = useTranslation();
   const { name } = useLinkTexts();
@@ -85,7 +85,7 @@ function Chosen({ selected, onSelect }: Pick<SidePanelProps, 'selected' | 'onSel
 
 type LinkIssuesProps = Pick<SidePanelProps, 'topology' | 'onSelect' | 'onLink'>;
 
-/** A row leads to its link, or chooses its server. */
+/** Clicking a row opens its link or selects its server. */
 function LinkIssues({ topology, onSelect, onLink }: LinkIssuesProps) {
   const { t } = useTranslation();
   const { links } = topology;

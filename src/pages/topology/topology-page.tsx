@@ -24,7 +24,7 @@ import { TopologyStats } from './topology-stats';
 const long = v.fallback(v.pipe(v.string(), v.maxLength(8_000)), '');
 const views = ['graph', 'matrix'] as const;
 
-/** `servers`: chosen ones, as what-if reads them. `link`: the one whose details are shown. */
+/** `servers`: the selected servers, in the failure impact page's format. `link`: the link whose details are shown. */
 export const search = v.object({
   servers: long,
   link: long,
@@ -37,7 +37,7 @@ export const search = v.object({
 
 export type TopologySearch = v.InferOutput<typeof search>;
 
-/** How servers are joined: drawn, and as a table. */
+/** Shows how the servers are connected, as a graph and a table. */
 export function TopologyPage() {
   const { t } = useTranslation();
   const topology = useTopology();
@@ -102,7 +102,7 @@ function Topology({ topology, told: hasReports }: { readonly topology: TopologyM
   );
 }
 
-/** Streams are asked for only while something is chosen. */
+/** A separate component, so that streams are requested only while servers are selected. */
 function Loss({ chosen, onClear }: { readonly chosen: readonly ServerName[]; readonly onClear: () => void }) {
   const key = useClusterKey();
   return (

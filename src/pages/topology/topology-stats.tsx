@@ -11,7 +11,7 @@ import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { formatRtt } from '../../widgets/topology/link-text';
 
-/** Is everything joined that should be? One sentence, and the numbers of it. */
+/** Summarises whether all expected links are up, in one sentence and as counts. */
 export function TopologyStats({ topology }: { readonly topology: TopologyModel }) {
   const { t } = useTranslation();
   const { servers, links } = topology;

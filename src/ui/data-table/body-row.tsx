@@ -7,7 +7,7 @@ interface BodyRowProps<Row> {
   readonly row: Row;
   readonly rowId: string;
   readonly index: number;
-  /** px */
+  /** In px. */
   readonly top: number;
   readonly layout: Layout<Row>;
   readonly href: string | undefined;
@@ -75,7 +75,7 @@ function BodyRowInner<Row>({
             <div
               role="gridcell"
               key={column.id}
-              // Half a name is read as such; half a number is another number.
+              // A truncated name is still recognisable, but a truncated number reads as a different number.
               className={clsx('flex min-w-0 items-center gap-1', column.align === 'end' ? 'shrink-0' : 'shrink')}
             >
               <span className="text-text-3">{column.header}</span>
@@ -88,8 +88,8 @@ function BodyRowInner<Row>({
   );
 }
 
-/** Renders again only when its row object, place or layout changed. */
-// `memo` forgets the type parameter of a component; the cast gives it back.
+/** Re-renders only when its row object, position or layout changes. */
+// `memo` drops a component's type parameter; the cast restores it.
 // oxlint-disable-next-line typescript/consistent-type-assertions
 export const BodyRow = memo(BodyRowInner) as typeof BodyRowInner;
 
@@ -105,7 +105,7 @@ function Cell<Row>({ column, children }: { readonly column: Column<Row>; readonl
   );
 }
 
-/** The whole row is the link, but text may be selected, and controls and dialogs inside keep their own clicks. */
+/** The whole row acts as a link, but text stays selectable and nested controls and dialogs keep their own clicks. */
 function follow(event: MouseEvent<HTMLElement>) {
   if (event.target instanceof Element && event.target.closest('a, button, input, select, label, dialog') !== null)
     return;

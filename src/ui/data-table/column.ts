@@ -1,22 +1,22 @@
 import type { ReactNode } from 'react';
 
-/** One column of a table. Keep the list of columns outside the component or memoised: rows re-render with it. */
+/** A table column. Define the column list outside the component or memoise it: a new list re-renders all rows. */
 export interface Column<Row> {
   readonly id: string;
   readonly header: string;
-  /** Drawn from the row alone; anything that ticks (an age) is a component with its own clock. */
+  /** Must depend only on the row. Anything that ticks, such as an age, is a component with its own clock. */
   readonly cell: (row: Row) => ReactNode;
   readonly align?: 'start' | 'end';
   /** Width as a grid track: `minmax(10rem, 2fr)`, `6rem`. */
   readonly width: string;
   /**
-   * 1: always shown. 2: on a phone on the second line of the row, with its header before it. 3: only where the table
-   * is at least 900 px wide. 4: 1340 px.
+   * 1: always shown. 2: moves to the row's second line on a phone, prefixed by its header. 3: shown from a table width
+   * of 900 px. 4: from 1340 px.
    */
   readonly priority?: 1 | 2 | 3 | 4;
-  /** Ascending order; the column can be sorted by only if given. */
+  /** Ascending comparator. Only columns that have one are sortable. */
   readonly compare?: (a: Row, b: Row) => number;
-  /** Direction of the first click; numbers usually want the largest first. */
+  /** Sort direction of the first click. Numbers usually start with the largest. */
   readonly first?: Direction;
 }
 
@@ -27,13 +27,13 @@ export interface Sort {
   readonly direction: Direction;
 }
 
-/** Quiet or loud background of a row. `silent` is hatched: last known values. */
+/** A row's background. `silent` is hatched to mark last known values. */
 export type RowTone = 'normal' | 'silent' | 'crit' | 'selected';
 
-/** Attributes by their whole names, for example `data-state`. */
+/** Attributes by their full names, for example `data-state`. */
 export type RowData = Readonly<Record<`data-${string}`, string | number | null>>;
 
-/** Sorted copy; rows that compare equal keep the order they came in. Unknown columns change nothing. */
+/** Returns a stably sorted copy. An unknown column leaves the order unchanged. */
 export function sortRows<Row>(
   rows: readonly Row[],
   columns: readonly Column<Row>[],
@@ -45,7 +45,7 @@ export function sortRows<Row>(
   return rows.toSorted((a, b) => sign * compare(a, b));
 }
 
-/** Rows whose text holds every word of the filter, in any order and case. */
+/** Returns the rows whose text contains every word of the filter, in any order and case. */
 export function filterRows<Row>(rows: readonly Row[], text: (row: Row) => string, filter: string): readonly Row[] {
   const words = filter.toLowerCase().split(/\s+/u).filter(Boolean);
   if (words.length === 0) return rows;
@@ -55,14 +55,14 @@ export function filterRows<Row>(rows: readonly Row[], text: (row: Row) => string
   });
 }
 
-/** What a click on a column's header asks for: its first direction, then the other. */
+/** Returns the sort after a click on a column header: its first direction, then the opposite. */
 export function nextSort<Row>(column: Column<Row>, sort: Sort | null): Sort {
   const first = column.first ?? 'ascending';
   if (sort?.column !== column.id) return { column: column.id, direction: first };
   return { column: column.id, direction: sort.direction === 'ascending' ? 'descending' : 'ascending' };
 }
 
-/** For the address: `name` or `-messages`. */
+/** Encodes a sort for the URL: `name` or `-messages`. */
 export function sortText(sort: Sort): string {
   return sort.direction === 'ascending' ? sort.column : `-${sort.column}`;
 }

@@ -9,31 +9,34 @@ import { arrange } from './layout';
 import { useTableKeys } from './use-table-keys';
 
 export interface DataTableProps<Row> {
-  /** Name of the table for those who do not see it. */
+  /** The table's accessible name. */
   readonly label: string;
-  /** Keep row objects identical while nothing in them changed: only changed rows render again. */
+  /** Keep unchanged row objects identical: only changed rows re-render. */
   readonly rows: readonly Row[];
   readonly columns: readonly Column<Row>[];
   readonly rowKey: (row: Row) => string;
-  /** Place of a row, as `paths` builds it. Enter and a click anywhere on the row go there. */
+  /** The row's URL, built with `paths`. Enter or a click anywhere on the row opens it. */
   readonly rowHref?: (row: Row) => string | undefined;
   readonly rowTone?: (row: Row) => RowTone;
-  /** `data-` attributes of a row: its marks in a form that a program can read. */
+  /** A row's `data-` attributes, which expose its state to tests and tools. */
   readonly rowData?: (row: Row) => RowData;
   readonly sort?: Sort | null;
   readonly onSort?: (sort: Sort) => void;
   readonly filter?: string;
   readonly filterText?: (row: Row) => string;
-  /** Takes the height of its parent and scrolls inside; else it is as high as its rows, up to 70 % of the window. */
+  /** Fills the parent's height and scrolls inside. Otherwise the table fits its rows, up to 70% of the window. */
   readonly fill?: boolean;
-  /** Called when the last row comes into sight, also after more rows came: for a list that is read piece by piece. */
+  /** Called when the last row becomes visible, and again after rows are added. For lists that load page by page. */
   readonly onEnd?: (() => void) | undefined;
-  /** Shown in place of rows when there are none (after filtering). */
+  /** Shown when there are no rows after filtering. */
   readonly empty?: ReactNode;
   readonly className?: string;
 }
 
-/** A table of any length: virtual rows, sorting, keys (j, k, arrows, Home, End, Enter), two-line rows on a phone. */
+/**
+ * A table of any length, with virtual rows, sorting, keyboard navigation (j, k, arrows, Home, End, Enter) and two-line
+ * rows on a phone.
+ */
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const {
     label,
@@ -60,7 +63,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const found = activeKey === null ? -1 : shown.findIndex((row) => rowKey(row) === activeKey);
   const active = Math.max(found, 0);
 
-  // The library mutates what it returns, so a compiler must leave this component alone; rows are memoised by hand.
+  // The library mutates its return value, so the React Compiler must skip this component. Rows are memoised by hand.
   // oxlint-disable-next-line react/incompatible-library
   const virtual = useVirtualizer({
     count: shown.length,
@@ -70,11 +73,11 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     scrollPaddingStart: layout.headHeight,
     initialRect: { width: 1200, height: 800 },
   });
-  // Another width may mean rows of another height, which the library asks for once only.
+  // A new width may change the row height, which the library reads only once.
   useLayoutEffect(() => {
     virtual.measure();
   }, [virtual, layout.rowHeight]);
-  // What is looked for begins at the top.
+  // Scroll to the top when the filter or sort changes.
   useLayoutEffect(() => {
     if (scroller.current) scroller.current.scrollTop = 0;
   }, [filter, sort?.column, sort?.direction]);

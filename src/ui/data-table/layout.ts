@@ -1,14 +1,14 @@
 import type { Column } from './column';
 
-/** Which columns stand where, at one width. */
+/** The column layout at one width. */
 export interface Layout<Row> {
   readonly line1: readonly Column<Row>[];
   /** Columns of the second line, on narrow screens only. */
   readonly line2: readonly Column<Row>[];
   readonly template: string;
-  /** px */
+  /** In px. */
   readonly rowHeight: number;
-  /** px */
+  /** In px. */
   readonly headHeight: number;
 }
 
@@ -16,7 +16,7 @@ const narrow = 600;
 const wide = 900;
 const wider = 1340;
 
-/** Below 600 px the rows take two lines; the columns of the third rank need 900 px, of the fourth 1340. */
+/** Rows take two lines below 600 px. Priority 3 columns need 900 px, priority 4 columns 1340 px. */
 export function arrange<Row>(columns: readonly Column<Row>[], width: number): Layout<Row> {
   const rank = (column: Column<Row>) => column.priority ?? 1;
   if (width > 0 && width < narrow) {

@@ -4,7 +4,7 @@ interface Scrolling {
   readonly scrollToIndex: (index: number) => void;
 }
 
-/** Row that a key leads to; `null`: not a key of tables. */
+/** Returns the row that a key moves to; `null` if it is not a navigation key. */
 export function rowAfterKey(key: string, at: number, rows: number): number | null {
   const last = rows - 1;
   switch (key) {
@@ -27,7 +27,7 @@ export function rowAfterKey(key: string, at: number, rows: number): number | nul
   }
 }
 
-/** Moves the focus from row to row, also to rows that are not drawn yet; Enter opens. */
+/** Moves the focus between rows, including those not rendered yet. Enter opens a row. */
 export function useTableKeys<Row>(
   grid: RefObject<HTMLElement | null>,
   virtual: Scrolling,
@@ -54,7 +54,7 @@ export function useTableKeys<Row>(
   };
 }
 
-/** A far row is drawn only after the list has scrolled: a frame or two later. */
+/** A distant row renders only after the list has scrolled, a frame or two later. */
 function focusWhenDrawn(grid: RefObject<HTMLElement | null>, index: number, frames: number) {
   const row = grid.current?.querySelector<HTMLElement>(`[data-index="${String(index)}"]`);
   if (row) row.focus({ preventScroll: true });

@@ -11,13 +11,16 @@ import { TreeView } from './tree-view';
 
 interface BodyViewProps {
   readonly body: Uint8Array;
-  /** What a header says that it is; empty: nothing. */
+  /** The content type from a header; empty if there is none. */
   readonly contentType: string;
 }
 
 const forms: readonly BodyFormat[] = ['text', 'json', 'msgpack', 'cbor', 'hex'];
 
-/** Bytes as what they most likely are, and as everything else on demand. They come from anybody: never markup. */
+/**
+ * Shows a body in its most likely format, and in others on demand. The bytes are untrusted and never rendered as
+ * markup.
+ */
 export function BodyView({ body, contentType }: BodyViewProps) {
   const { t } = useTranslation();
   const [chosen, choose] = useState<BodyFormat | null>(null);
@@ -48,11 +51,11 @@ function Shown({ body, read }: { readonly body: Uint8Array; readonly read: Decod
 
 interface DecodedBodyView {
   readonly form: BodyFormat;
-  /** Of a form with a structure; `null`: the bytes do not have it, or it is too large. */
+  /** The lines of a structured format; `null` if the bytes are not in that format or are too large. */
   readonly lines: readonly BodyLine[] | null;
 }
 
-/** The first of the forms that the bytes have; the last of them when they have none. `null`: not read yet. */
+/** Decodes the body with the first format that fits, falling back to the last. Returns `null` while decoding. */
 function useDecodedBody(body: Uint8Array, wanted: readonly BodyFormat[]): DecodedBodyView | null {
   const key = wanted.join(' ');
   const [read, setRead] = useState<{
@@ -68,7 +71,7 @@ function useDecodedBody(body: Uint8Array, wanted: readonly BodyFormat[]): Decode
     return () => {
       current = false;
     };
-    // The forms are the same as long as their names are.
+    // `key` identifies the list of formats.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
   }, [body, key]);
   return read?.body === body && read.key === key ? read.value : null;

@@ -5,7 +5,7 @@ import { isCompleteMessagePack } from '../../domain/account/bodies/message-pack'
 import { textOf } from '../../domain/account/bodies/utf8';
 import { valueLines } from '../../domain/account/bodies/value-lines';
 
-/** The lines of bytes of a form with a structure; `null`: they do not have it, or are more than is taken apart. */
+/** Decodes a structured format into lines; `null` if the bytes are not in that format or exceed the size limit. */
 export async function decodeBodyLines(
   form: 'json' | 'msgpack' | 'cbor',
   body: Uint8Array,
@@ -19,7 +19,7 @@ export async function decodeBodyLines(
   try {
     return valueLines(read(body));
   } catch {
-    // Whatever the library does not read is not of that form; its words quote the bytes.
+    // Any decoding error means a different format. The message is dropped because it quotes the bytes.
     return null;
   }
 }
@@ -34,17 +34,17 @@ async function messagePack(): Promise<BodyDecoder> {
     maxExtLength: maxBinaryDecodeBytes,
   };
   const sizes = { maxArrayLength: maxBinaryDecodeBytes, maxMapLength: maxBinaryDecodeBytes };
-  // 64-bit integers keep their digits.
+  // Keep 64-bit integers exact.
   return (body) => decode(body, { useBigInt64: true, ...limits, ...sizes });
 }
 
 async function cbor(): Promise<BodyDecoder> {
   const { decode } = await import('cborg');
-  // Names need not be texts.
+  // Map keys need not be strings.
   return (body): unknown => decode(body, { useMaps: true, tags: anyTag });
 }
 
-/** Of what is tagged, whatever the tag, the value is shown. */
+/** Shows the inner value of any tagged item. */
 const anyTag = new Proxy<Record<number, (inner: () => unknown) => unknown>>({}, { get: () => untag });
 
 function untag(inner: () => unknown): unknown {

@@ -2,7 +2,7 @@ import { hexRow, hexRows } from '../../domain/account/bodies/hex';
 import { useTranslation } from '../../ui/translate';
 import { VirtualLines } from '../../ui/virtual-lines';
 
-/** Bytes with their offsets, sixteen in a row. */
+/** A hex dump with offsets, sixteen bytes per row. */
 export function HexView({ bytes }: { readonly bytes: Uint8Array }) {
   const { t } = useTranslation();
   return (

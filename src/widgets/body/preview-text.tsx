@@ -2,7 +2,7 @@ import type { Preview } from '../../domain/account/bodies/preview';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 
-/** The beginning of a body in one line. */
+/** The start of a body, on one line. */
 export function PreviewText({ preview }: { readonly preview: Preview }) {
   const { t } = useTranslation();
   if (preview.kind === 'empty') return <span className="text-text-3">{t('messages:body.empty')}</span>;

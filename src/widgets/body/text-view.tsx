@@ -7,12 +7,12 @@ import { useWidth } from '../../ui/use-width';
 import { VirtualLines } from '../../ui/virtual-lines';
 import { literal } from '../literal';
 
-/** px of a character of `type-mono`. */
+/** The character width of `type-mono`, in px. */
 const characterWidth = 7.2;
-/** px of the frame on both sides, and the scroll bar. */
+/** The frame on both sides plus the scroll bar, in px. */
 const frame = 34;
 
-/** Valid UTF-8 as it is written, hidden characters visible. Anything else is no text. */
+/** Shows valid UTF-8 as written, with hidden characters made visible. Anything else is not treated as text. */
 export function TextView({ bytes }: { readonly bytes: Uint8Array }) {
   const { t } = useTranslation();
   const box = useRef<HTMLDivElement>(null);

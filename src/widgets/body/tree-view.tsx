@@ -7,10 +7,10 @@ import { VirtualLines } from '../../ui/virtual-lines';
 import { literal } from '../literal';
 
 const noFolds: ReadonlySet<number> = new Set();
-/** Characters of one value in its line. */
+/** Maximum characters shown of one value. */
 const maxValueLength = 2000;
 
-/** A structured value, line by line; what is inside of something can be folded away. */
+/** Shows a structured value line by line, with foldable containers. */
 export function TreeView({ lines }: { readonly lines: readonly BodyLine[] }) {
   const { t } = useTranslation();
   const [folds, setFolds] = useState<{ readonly of: readonly BodyLine[]; readonly set: ReadonlySet<number> } | null>(
@@ -49,7 +49,7 @@ export function TreeView({ lines }: { readonly lines: readonly BodyLine[] }) {
   );
 }
 
-/** All but the outermost. */
+/** All containers except the outermost. */
 function containers(lines: readonly BodyLine[]): ReadonlySet<number> {
   return new Set(
     lines.flatMap(({ content, depth }, index) =>
@@ -114,7 +114,7 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
   );
 }
 
-/** A very long value belongs into the view of the text. */
+/** Truncates very long values; the text view shows them in full. */
 function shown(text: string): string {
   return literal(text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text);
 }

@@ -12,7 +12,7 @@ export const credentialKinds = [
   'anonymous',
 ] as const satisfies readonly CredentialKind[];
 
-/** Everything that was typed, of all kinds: changing the kind to look at it loses nothing. */
+/** The input for all kinds of credentials, so that switching the kind loses nothing. */
 export interface CredentialFields {
   readonly kind: CredentialKind;
   readonly user: string;
@@ -34,8 +34,8 @@ export const emptyCredentialFields: CredentialFields = {
 };
 
 /**
- * Addresses as other clients take them, with a login in them: where they can be read it does not stay, but goes into the fields
- * that hide it. One name alone is a token.
+ * Moves credentials embedded in URLs, as other clients accept them, out of the visible text and into the masked fields.
+ * A name without a password is a token.
  */
 export function extractUrlCredentials(addresses: string): {
   readonly addresses: string;
@@ -61,7 +61,7 @@ function decoded(part: string): string {
   }
 }
 
-/** `null` while something of the chosen kind is missing. A password is taken as it is, also with spaces around it. */
+/** Returns `null` while a required field is empty. Passwords are not trimmed. */
 export function credentialsOf(fields: CredentialFields): Credentials | null {
   const { kind, user, password } = fields;
   switch (kind) {

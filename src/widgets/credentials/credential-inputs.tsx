@@ -8,7 +8,7 @@ export interface CredentialInputsProps {
   readonly onChange: (change: Partial<CredentialFields>) => void;
 }
 
-/** Inputs of the chosen kind of login. Autofill keeps working where a password manager can help. */
+/** Inputs for the selected kind of credentials. Autofill stays enabled where a password manager can help. */
 export function CredentialInputs({ fields, onChange }: CredentialInputsProps) {
   const { t } = useTranslation();
   switch (fields.kind) {

@@ -13,11 +13,14 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, unknownText } from '../format';
 import { literal, shorten } from '../literal';
 
-/** Pasted, dropped or chosen; read here and never uploaded. Of what it holds only the user and the account are shown. */
+/**
+ * Accepts a pasted, dropped or chosen credentials file. It is read locally and never uploaded; only its user and
+ * account are shown.
+ */
 export function CredsField({ value, onValue }: { readonly value: string; readonly onValue: (text: string) => void }) {
   const { t } = useTranslation();
   const file = useRef<HTMLInputElement>(null);
-  /** Of what was not taken at all. */
+  /** The error for input that was rejected outright. */
   const [refused, setRefused] = useState<CredentialsFault | null>(null);
   const refuse = (kind: 'tooLong' | 'unreadable') => {
     setRefused({ kind });
@@ -95,7 +98,7 @@ export function CredsField({ value, onValue }: { readonly value: string; readonl
   );
 }
 
-/** `null`: its JWT does not tell. */
+/** Returns `null` if the JWT does not identify the user. */
 function describeOwner(t: Translate, login: ParsedCredentials): string | null {
   switch (login.kind) {
     case 'password':

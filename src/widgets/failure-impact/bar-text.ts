@@ -2,7 +2,7 @@ import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import type { Translate } from '../../ui/translate';
 
-/** The worst that follows. */
+/** Returns the tone of the worst consequence. */
 export function barTone({ metas, streams, notKnown }: FailureImpact, streamsKnown: boolean): HealthMark {
   if (metas.some(({ fate }) => fate === 'stops') || streams.stops.length > 0) return 'crit';
   if (!streamsKnown || notKnown.length + streams.notKnown.length > 0 || metas.some(({ fate }) => fate === 'notKnown'))

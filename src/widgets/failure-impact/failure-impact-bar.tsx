@@ -12,16 +12,16 @@ import { useFailureImpact } from './use-failure-impact';
 export interface FailureImpactBarProps {
   readonly servers: readonly ServerModel[];
   readonly metas: readonly MetaGroup[];
-  /** `loaded`: they have been read. Without it nothing is said of streams. */
+  /** Nothing is shown about streams until `loaded` is set. */
   readonly streams: { readonly rows: readonly StreamModel[]; readonly loaded: boolean };
-  /** As `selectionOf` reads them from the address. */
+  /** As parsed from the URL by `selectionOf`. */
   readonly chosen: readonly ServerName[];
-  /** Where the whole consequence is: `paths.whatIf`. */
+  /** Link to the full failure impact, from `paths.whatIf`. */
   readonly href: string;
   readonly onClear: () => void;
 }
 
-/** What the loss of the servers chosen in a drawing would stop, in one line; the rest is a click away. */
+/** Summarises in one line what would stop if the servers selected in a diagram failed, and links to the details. */
 export function FailureImpactBar({ servers, metas, streams, chosen, href, onClear }: FailureImpactBarProps) {
   const { t } = useTranslation();
   const { consequence, asked } = useFailureImpact(servers, metas, streams.rows, chosen);

@@ -14,17 +14,17 @@ interface ImpactLine {
   readonly label: string;
   readonly mark: MarkValue;
   readonly words: string;
-  /** What stays as it is, or is known besides. */
+  /** What is unaffected, or other details. */
   readonly rest: ReactNode;
 }
 
 interface FailureImpactLinesProps {
   readonly consequence: FailureImpact;
-  /** The streams have been read. */
+  /** Whether the streams are loaded. */
   readonly streamsKnown: boolean;
 }
 
-/** What a loss means, in counted sentences: one for each thing that can suffer. */
+/** Describes the impact of a failure, with one sentence and count for each thing that it can affect. */
 export function FailureImpactLines({ consequence, streamsKnown }: FailureImpactLinesProps) {
   const { t } = useTranslation();
   const lines = [
@@ -120,7 +120,7 @@ function consumerLine(t: Translate, { streams: { stops } }: FailureImpact): Impa
   };
 }
 
-/** Each stream counts its own; some cannot. */
+/** Sums the streams' own consumer counts, some of which may be incomplete. */
 function consumersOf(streams: readonly StreamModel[]) {
   const count = streams.reduce((sum, { consumers }) => sum + (consumers?.count ?? 0), 0);
   return { count, complete: streams.every(({ consumers }) => consumers?.complete === true) };

@@ -2,7 +2,7 @@ import { FlaskConical } from 'lucide-react';
 import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
-/** Leads to what the loss of some servers would mean; `href` as `paths.whatIf` makes it. */
+/** Links to the failure impact of some servers. `href` comes from `paths.whatIf`. */
 export function FailureImpactLink({ href }: { readonly href: string }) {
   const { t } = useTranslation();
   return (

@@ -4,13 +4,13 @@ import { describeFaultTolerance } from './fault-tolerance-text';
 
 interface FaultToleranceLineProps {
   readonly summary: Summary;
-  /** The link is live: without it nothing is known. */
+  /** Whether the connection is live. Without it nothing is known. */
   readonly known: boolean;
-  /** Where to ask further. */
+  /** Link to the failure impact page. */
   readonly href?: string;
 }
 
-/** The line of the whole cluster: how many servers it can lose, and whether any zone. */
+/** Shows the cluster's fault tolerance: how many servers can fail, and whether any one zone can. */
 export function FaultToleranceLine({ summary, known, href }: FaultToleranceLineProps) {
   const { t } = useTranslation();
   const words = known ? describeFaultTolerance(t, summary) : [];

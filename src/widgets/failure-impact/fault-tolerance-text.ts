@@ -6,7 +6,7 @@ import { literal } from '../literal';
 
 type FaultToleranceInput = Pick<Summary, 'resilience' | 'servers' | 'uncertain' | 'nextLoss' | 'metaNextLoss'>;
 
-/** Names written out before the rest is only hinted at. */
+/** Maximum names listed; the rest become an ellipsis. */
 const maxNamesShown = 4;
 
 /** The cluster's fault tolerance as separate statements: servers, the meta group, each kind of zone, and what is unknown. */
@@ -14,7 +14,7 @@ export function describeFaultTolerance(t: Translate, summary: FaultToleranceInpu
   const { answering, survives, metas, zones, metasNotKnown } = summary.resilience;
   if (answering === 0) return [];
   if (survives >= answering) return [t('what-if:survive.nothing')];
-  // One group only, and only where it says more than the whole cluster does.
+  // Mention the meta group only if there is just one and it tolerates more than the cluster as a whole.
   const meta = metas.length === 1 && metas[0] !== undefined && metas[0].survives > survives ? [metas[0]] : [];
   return [
     describeServerTolerance(t, summary),

@@ -15,7 +15,7 @@ interface ServerPickerProps {
   readonly onChoose: (servers: readonly ServerName[]) => void;
 }
 
-/** Servers to lose, each by its checkbox; a zone or cluster is a short way to check all of its servers. */
+/** Checkboxes for the servers that fail. A zone or cluster button checks all of its servers. */
 export function ServerPicker({ servers, chosen, onChoose }: ServerPickerProps) {
   const { t } = useTranslation();
   const tagOf = zoneOf(servers);

@@ -7,13 +7,13 @@ import { literal, shorten } from '../literal';
 
 interface StoppingSetListProps {
   readonly found: CriticalSets;
-  /** What the page asks now. */
+  /** The page's current selection. */
   readonly chosen: string;
   readonly textOf: (servers: readonly ServerName[]) => string;
   readonly hrefOf: (servers: readonly ServerName[]) => string;
 }
 
-/** `n1 + n4` and what stops with them, each a link to its consequence. */
+/** Lists server sets such as `n1 + n4` with what their failure stops. Each links to its failure impact. */
 export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf }: StoppingSetListProps) {
   const { t } = useTranslation();
   if (sets.length === 0) return <EmptyState title={t('what-if:sets.none')} />;
@@ -53,7 +53,7 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
   );
 }
 
-/** Stream names written out. */
+/** Maximum stream names listed. */
 const maxStreamsShown = 8;
 const short = (name: string) => shorten(literal(name), 40);
 

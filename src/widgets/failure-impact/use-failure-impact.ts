@@ -3,7 +3,7 @@ import type { ServerName } from '../../domain/base/ids';
 import { failureImpactOf, type FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 
-/** Counted after the page has answered to a press or shown a poll: of 10,000 streams it takes some 10 ms. */
+/** Deferred until the page has handled a click or shown a poll: 10,000 streams take about 10 ms. */
 export function useFailureImpact(
   servers: readonly ServerModel[],
   metas: readonly MetaGroup[],

@@ -14,7 +14,7 @@ interface ZonePicksProps extends PicksProps {
   readonly servers: readonly ServerModel[];
 }
 
-/** Whole clusters and zones above a drawing, each a short way to choose all of its servers in it. */
+/** Cluster and zone buttons above a diagram, each selecting all of its servers. */
 export function ZonePicks({ servers, chosen, onChoose }: ZonePicksProps) {
   const { t } = useTranslation();
   const kinds = zoneKinds(servers);
@@ -35,7 +35,7 @@ interface ZoneButtonsProps extends PicksProps {
   readonly zones: readonly Zone[];
 }
 
-/** A button for each zone: adds all of its servers to the chosen ones, or takes them back where all of them are chosen. */
+/** One button per zone. It selects all of the zone's servers, or deselects them if all are selected. */
 export function ZoneButtons({ zones, chosen, onChoose }: ZoneButtonsProps) {
   return (
     <div className="flex flex-wrap gap-1.5">

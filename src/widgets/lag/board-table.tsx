@@ -24,7 +24,7 @@ export interface BoardTableProps {
   readonly empty: ReactNode;
 }
 
-/** Copies that are behind, the worst first unless another order is asked for. */
+/** Lists lagging replicas, worst first by default. */
 export function BoardTable({ rows, hrefOf, sort, onSort, filter, empty }: BoardTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => boardColumns(t), [t]);
@@ -47,7 +47,7 @@ export function BoardTable({ rows, hrefOf, sort, onSort, filter, empty }: BoardT
   );
 }
 
-/** Not known counts as more than nothing, and less than any number. */
+/** An unknown lag sorts above no lag and below any known lag. */
 function sizeOf({ store }: LagRow): number {
   if (store.kind === 'behind' || store.kind === 'atMost') return approximate(store.messages);
   return store.kind === 'unknown' ? 0 : -1;

@@ -6,7 +6,7 @@ import type { DataAttributes } from '../data-attributes';
 import { formatBytes } from '../format';
 import { literal, shorten } from '../literal';
 
-/** The board in a sentence: how many are behind, who the most, and of how many nothing is known. */
+/** Summarises the board in one sentence: how many replicas lag, which lags most, and how many are unknown. */
 export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {
   const { rows, behind, unknown, replicaCount: copies } = board;
   if (copies === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
@@ -29,7 +29,7 @@ function namesOf({ name, server }: Pick<LagRow, 'name' | 'server'>) {
   return { stream: shorten(literal(name), 40), server: shorten(literal(server), 40) };
 }
 
-/** What the history holds, since when, and what it does not: nothing is dropped in silence. */
+/** Describes what the history covers, since when, and what was dropped, so that no loss goes unreported. */
 export function historyNote(t: Translate, { use, startedAt }: Pick<LagBoard, 'use' | 'startedAt'>): string {
   return joinSentences([
     startedAt === null ? '' : t('lag:history.since', { time: formatClock(startedAt) }),
@@ -39,8 +39,8 @@ export function historyNote(t: Translate, { use, startedAt }: Pick<LagBoard, 'us
 }
 
 /**
- * What a row of the board says, for programs, as `widgets/marks.ts` tells: `data-testid="lag-row"`. A number that is not
- * known is missing, never 0.
+ * The attributes of a `data-testid="lag-row"` row, for tests and tools; see {@link DataAttributes}. An unknown number
+ * is omitted, never 0.
  */
 export function lagRowAttributes(row: LagRow): DataAttributes {
   const { stream, server, mark, role, presence, store, log, peak, since, asOf, accountName, name } = row;

@@ -1,14 +1,14 @@
 import type { Sample } from '../../domain/cluster/lag/sample';
 
-/** A row of the chart's data: what each series is from a moment on. */
+/** A row of chart data: each series' value from a given time on. */
 export interface ChartRow {
   readonly at: number;
   readonly values: readonly (number | null)[];
 }
 
 /**
- * Samples as points of lines that go in steps. A line ends where its last known step ends, and not where that began: so
- * the end of a step after which something is not known is a point of its own.
+ * Converts samples to the points of step lines. A line must extend to the end of its last known step, so a step
+ * followed by an unknown value gets an extra end point.
  */
 export function chartRows(samples: readonly Sample[], until: number): readonly ChartRow[] {
   return samples.flatMap(({ from, to, values }, index) => {
@@ -26,14 +26,16 @@ export function chartRows(samples: readonly Sample[], until: number): readonly C
   });
 }
 
-/** A round number at or above the highest value: 10, 20, 50, 100 and so on. */
+/** Returns a round number at or above the highest value: 10, 20, 50, 100 and so on. */
 export function axisMax(maxValue: number): number {
   const wanted = Math.max(maxValue, 10);
   const unit = 10 ** Math.floor(Math.log10(wanted));
   return ([1, 2, 5, 10].find((step) => step * unit >= wanted) ?? 10) * unit;
 }
 
-/** Places of labels that must not cover each other: each as near as possible to where it belongs, `apart` px at least. */
+/**
+ * Positions labels without overlap: each as close as possible to its target and at least `apart` px from the others.
+ */
 export function spread(wanted: readonly number[], apart: number, lowest: number): readonly number[] {
   const order = wanted.map((_, index) => index).sort((a, b) => (wanted[a] ?? 0) - (wanted[b] ?? 0));
   const places = [...wanted];
@@ -42,7 +44,7 @@ export function spread(wanted: readonly number[], apart: number, lowest: number)
     places[index] = Math.max(places[index] ?? 0, least);
     least = (places[index] ?? 0) + apart;
   }
-  // What was pushed out below pushes the others back up.
+  // Labels pushed past the bottom push the others back up.
   let maxValue = lowest;
   for (const index of order.toReversed()) {
     places[index] = Math.min(places[index] ?? 0, maxValue);

@@ -9,7 +9,7 @@ export interface GapStripsProps {
   readonly label: string;
 }
 
-/** When a line is not drawn because nothing was known: a hatched strip for each copy of which that was so. */
+/** Shows a hatched strip for each replica that has periods of unknown lag, where its line is not drawn. */
 export function GapStrips({ strips, window, label }: GapStripsProps) {
   if (strips.length === 0) return null;
   const share = (at: number) => `${String(((at - window.from) / (window.to - window.from)) * 100)}%`;

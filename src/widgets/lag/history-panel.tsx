@@ -18,7 +18,7 @@ import { HistoryTable } from './history-table';
 import { SeriesLegend } from './series-legend';
 import { seriesStyles } from './series-style';
 
-/** The chart library is fetched when a chart is shown, and not before. */
+/** The chart library loads only when a chart is shown. */
 const LagChart = lazy(async () => ({ default: (await import('./lag-chart')).LagChart }));
 
 export interface HistoryPanelProps {
@@ -26,24 +26,24 @@ export interface HistoryPanelProps {
   readonly meta?: ReactNode;
   readonly series: readonly LagSeries[];
   readonly labelOf: (series: LagSeries) => string;
-  /** All servers of the cluster: by their order each has its colour. */
+  /** All servers of the cluster. Their order determines their colours. */
   readonly servers: readonly ServerName[];
-  /** Since when the console looks; `null` before the first picture (ms since 1970). */
+  /** When the console started observing, in ms since 1970; `null` before the first model. */
   readonly since: number | null;
-  /** Moment of the picture; nothing is drawn after it (ms since 1970). */
+  /** The model's time, in ms since 1970. Nothing is drawn after it. */
   readonly now: number;
   readonly span: HistoryRange;
   readonly onSpan: (span: HistoryRange) => void;
   readonly view: '' | 'table';
   readonly onView: (view: '' | 'table') => void;
-  /** Stands beneath the drawing: since when, and what is not kept. */
+  /** Shown below the chart: the start of the history and what is not kept. */
   readonly note: ReactNode;
 }
 
-/** Between two drawings (ms): parts of one poll are not worth a chart each. */
+/** Minimum time between redraws, in ms, so that the parts of one poll do not each redraw the chart. */
 const throttleMs = 1_000;
 
-/** Messages behind over time, drawn or as a table. Gaps are where nothing was known. */
+/** Shows message lag over time as a chart or table. Gaps mark periods without data. */
 export function HistoryPanel(props: HistoryPanelProps) {
   const { t } = useTranslation();
   const { title, meta, series, now, span, onSpan, view, onView, note } = props;

@@ -2,11 +2,11 @@ import type { SampleWindow } from '../../domain/cluster/lag/sample';
 
 const minute = 60_000;
 
-/** How far back a history is drawn. */
+/** The time ranges that a history can show. */
 export const spans = ['hour', 'minutes', 'day'] as const;
 export type HistoryRange = (typeof spans)[number];
 
-/** Length, steps of the drawing and of the table, and distance of the marks of time (ms). */
+/** Each range's length (ms), number of chart steps and table rows, and tick interval (ms). */
 const lengths: Readonly<
   Record<HistoryRange, { readonly ms: number; readonly steps: number; readonly rows: number; readonly tick: number }>
 > = {
@@ -15,7 +15,7 @@ const lengths: Readonly<
   day: { ms: 24 * 60 * minute, steps: 240, rows: 24, tick: 240 * minute },
 };
 
-/** The window that ends now. Its steps stay where they are while time goes on, so that only the last one changes. */
+/** Returns the window that ends now. Step boundaries stay fixed as time passes, so only the last step changes. */
 export function windowOf(span: HistoryRange, now: number, steps: 'drawn' | 'listed'): SampleWindow {
   const { ms, steps: drawn, rows } = lengths[span];
   const count = steps === 'drawn' ? drawn : rows;
@@ -24,7 +24,7 @@ export function windowOf(span: HistoryRange, now: number, steps: 'drawn' | 'list
   return { from: to - ms, to, steps: count };
 }
 
-/** Moments to mark on the axis, on round local times. */
+/** Returns the axis ticks, at round local times. */
 export function ticksOf(span: HistoryRange, { from, to }: SampleWindow): readonly number[] {
   const { tick } = lengths[span];
   const offset = new Date(from).getTimezoneOffset() * minute;

@@ -6,14 +6,14 @@ import { formatCount } from '../format';
 export interface HistoryTableProps {
   readonly caption: string;
   readonly labels: readonly string[];
-  /** What each series says of each step. */
+  /** Each series' value for each step. */
   readonly steps: readonly (readonly SampleStep[])[];
   readonly window: SampleWindow;
-  /** What lies after is not yet. */
+  /** The current time. Later steps are omitted. */
   readonly until: number;
 }
 
-/** The drawing as a table: the most that each copy was behind in each step, and where that was not known. */
+/** The chart as a table: each replica's peak lag per step, and where it was unknown. */
 export function HistoryTable({ caption, labels, steps, window, until }: HistoryTableProps) {
   const { t } = useTranslation();
   const width = (window.to - window.from) / window.steps;

@@ -16,7 +16,7 @@ export interface LagChartProps {
   readonly width: number;
 }
 
-/** Lines in steps over time, with a gap wherever nothing is known. The one file that loads the chart library. */
+/** Step lines over time, with gaps where data is missing. This is the only file that imports the chart library. */
 export function LagChart({ rows, lines, window, ticks, top, width }: LagChartProps) {
   const { t } = useTranslation();
   const tick = { fill: 'var(--text-3)', fontSize: 11, fontFamily: 'var(--font-mono)' };
@@ -74,7 +74,7 @@ export function LagChart({ rows, lines, window, ticks, top, width }: LagChartPro
   );
 }
 
-/** What the lines say at the moment under the pointer, or under the cursor that the arrow keys move. */
+/** Shows the values at the pointer or at the cursor that the arrow keys move. */
 function ChartTooltip({ rows, lines, at }: Pick<LagChartProps, 'rows' | 'lines'> & { readonly at: number | null }) {
   const { t } = useTranslation();
   const row = at === null ? undefined : rows.find((one) => one.at === at);

@@ -8,17 +8,20 @@ export interface SeriesLine {
   readonly key: string;
   readonly label: string;
   readonly look: SeriesStyle;
-  /** The highest value that is drawn, and the latest; `null`: not known. */
+  /** The peak and the latest value; `null` if unknown. */
   readonly most: number | null;
   readonly now: number | null;
-  /** False: its history was dropped. */
+  /** `false` if its history was dropped. */
   readonly kept: boolean;
 }
 
-/** Two lines of text and some air (px). */
+/** Two lines of text plus spacing, in px. */
 const apart = 36;
 
-/** Names of the lines at their ends; on a phone a list beneath. Those that do not end in a number stand at the foot. */
+/**
+ * Labels the lines at their ends, or in a list below on a phone. Lines without a current value are labelled at the
+ * bottom.
+ */
 export function SeriesLegend({ lines, top }: { readonly lines: readonly SeriesLine[]; readonly top: number }) {
   const places = spread(
     lines.map(({ now }) => heightOf(now ?? 0, top) - apart / 2),

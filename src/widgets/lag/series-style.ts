@@ -1,7 +1,9 @@
 import type { ServerName } from '../../domain/base/ids';
 import { compareNames } from '../../lib/compare-names';
 
-/** How a series is drawn: its colour is that of its server on every page, its dash tells series of one server apart. */
+/**
+ * A series' style. The colour identifies its server on every page; the dash distinguishes series on the same server.
+ */
 export interface SeriesStyle {
   readonly colour: string;
   readonly dash: string | undefined;
@@ -10,7 +12,7 @@ export interface SeriesStyle {
 const colours = 5;
 const dashes = [undefined, '7 3', '2 3', '9 3 2 3', '1 5'] as const;
 
-/** Colours by the place of a server among all of the cluster; more than three lines differ by dash as well. */
+/** Assigns colours by each server's position in the cluster. With more than three lines, dashes differ as well. */
 export function seriesStyles(of: readonly ServerName[], servers: readonly ServerName[]): readonly SeriesStyle[] {
   const order = [...new Set([...servers, ...of])].sort((a, b) => compareNames(a, b));
   const colourOf = (server: ServerName) => order.indexOf(server) % colours;

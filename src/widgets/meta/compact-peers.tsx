@@ -10,7 +10,7 @@ interface MetaCompactPeersProps {
   readonly use: MetaDiagramContext;
 }
 
-/** A crowd in a small place: a mark for each follower, in the row of its zone. */
+/** Compact layout for many followers: one mark each, in one row per zone. */
 export function MetaCompactPeers({ clusters, use }: MetaCompactPeersProps) {
   return (
     <div className="flex flex-col gap-2 border-t border-line pt-2">

@@ -2,16 +2,16 @@ import type { ServerName } from '../../domain/base/ids';
 import type { MetaGroup } from '../../domain/cluster/model/cluster-model';
 import type { RovingFocus } from './use-roving-focus';
 
-/** Servers chosen in a drawing. */
+/** The servers selected in a diagram. */
 export interface DiagramSelection {
   readonly chosen: ReadonlySet<ServerName>;
   readonly onChoose: (servers: readonly ServerName[]) => void;
 }
 
-/** How a drawing is used, handed to each of its parts. */
+/** Interaction state shared by all parts of a diagram. */
 export interface MetaDiagramContext {
   readonly asOf: MetaGroup['asOf'];
-  /** `null`: members are links to their server. */
+  /** `null` makes each peer a link to its server. */
   readonly pick: DiagramSelection | null;
   readonly hrefOf: (server: ServerName) => string;
   readonly roving: RovingFocus;

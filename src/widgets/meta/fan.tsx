@@ -9,13 +9,13 @@ import type { MetaDiagramContext } from './diagram-context';
 import { outsideName, PeerCircle, PeerNode, peerTextClass } from './peer';
 import { ZoneLabel } from './zone-label';
 
-/** Width of the words below a circle, px: at least, and with room to spare. */
+/** The minimum and the comfortable width of the text below a circle, in px. */
 const narrow = 94;
 const roomy = 150;
-/** More would be a crowd at any width. */
+/** More would be crowded at any width. */
 const maxFanPeers = 10;
 
-/** Members that can stand side by side in so many px. */
+/** Returns how many peers fit side by side in `width` px. */
 export function fanCapacity(width: number): number {
   return Math.min(Math.floor(width / narrow), maxFanPeers);
 }
@@ -26,7 +26,7 @@ interface MetaFanProps {
   readonly use: MetaDiagramContext;
 }
 
-/** A zone of the fan, and its columns: from the first up to the one that is no longer its own; 1 is the first of all. */
+/** A zone and its grid columns: 1-based, with `to` exclusive. */
 interface ZoneSlot {
   readonly zone: MetaZone;
   readonly from: number;
@@ -40,7 +40,7 @@ function zoneSlots(zones: readonly MetaZone[]): readonly ZoneSlot[] {
   }, []);
 }
 
-/** The followers side by side in their zones, a line from the leader to each that tells its contact. */
+/** Draws the followers side by side in their zones, each with a line from the leader that shows its contact. */
 export function MetaFan({ clusters, leader, use }: MetaFanProps) {
   const columns: readonly (MetaPeer | null)[] = clusters.flatMap(({ zones }) => zones.flatMap(columnPeers));
   const style = { gridTemplateColumns: `repeat(${String(columns.length)}, minmax(0, 1fr))` };
@@ -69,7 +69,7 @@ export function MetaFan({ clusters, leader, use }: MetaFanProps) {
   );
 }
 
-/** A zone in which only the leader stands keeps its place. */
+/** A zone that holds only the leader still gets a column. */
 function columnPeers({ peers }: MetaZone): readonly (MetaPeer | null)[] {
   return peers.length === 0 ? [null] : peers;
 }
@@ -122,7 +122,7 @@ function Bracket({ row, from, to, children }: BracketProps) {
   );
 }
 
-/** From below the leader to the middle of each column: they are equally wide. */
+/** Lines from below the leader to the centre of each column. All columns are equally wide. */
 function Spokes({ columns }: { readonly columns: readonly (MetaPeer | null)[] }) {
   const middle = columns.length / 2;
   return (
@@ -150,7 +150,7 @@ function Spokes({ columns }: { readonly columns: readonly (MetaPeer | null)[] })
   );
 }
 
-/** Nothing joins the leader to a ghost. */
+/** A ghost peer has no line to the leader. */
 function lineOf(peer: MetaPeer): string {
   if (peer.ghost) return 'stroke-transparent';
   if (peer.presence.kind !== 'answering') return 'stroke-unknown [stroke-dasharray:3_4]';

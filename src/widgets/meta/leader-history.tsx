@@ -10,11 +10,11 @@ import { Name } from '../name';
 
 interface MetaLeaderHistoryProps {
   readonly spans: LeaderHistory['spans'];
-  /** Rows shown; the latest. */
+  /** The number of most recent rows to show. */
   readonly maxRows: number;
 }
 
-/** Who led from when to when, elections and times without a leader: the latest first. */
+/** Lists leader terms, elections and leaderless periods, newest first. */
 export function MetaLeaderHistory({ spans, maxRows }: MetaLeaderHistoryProps) {
   const { t } = useTranslation();
   if (spans.length === 0) return <p className="text-text-3">{t('meta:line.none')}</p>;
@@ -56,7 +56,7 @@ function Row({ span }: { readonly span: LeaderSpan }) {
   );
 }
 
-/** Leadership is a role, and no status: a crown. */
+/** Leadership is a role, not a status, so it gets a crown. */
 function Sign({ span }: { readonly span: LeaderSpan }) {
   if (span.kind !== 'reign') return <Mark tone={toneOf(span)} size={10} />;
   return <Crown size={12} aria-hidden className={span.to === null ? 'text-text' : 'text-text-3'} />;
@@ -83,7 +83,7 @@ function Words({ span }: { readonly span: LeaderSpan }) {
   }
 }
 
-/** The open span ticks with the page's clock; a closed one has the exact length. */
+/** An ongoing span ticks with the page's clock; a finished one shows its exact length. */
 function Length({ span: { from, to } }: { readonly span: LeaderSpan }) {
   const now = useNow();
   return to === null ? formatAge(Math.max(now - from, 0)) : formatDuration(to - from);

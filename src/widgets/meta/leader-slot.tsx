@@ -16,7 +16,7 @@ interface LeaderSlotProps {
   readonly leads: ReactNode;
 }
 
-/** The leader above all others. While nobody leads its place stays empty: nobody else may stand there. */
+/** Shows the leader above the other peers. Without a leader the slot stays empty; no other peer may appear in it. */
 export function LeaderSlot({ meta, leader, servers, use, leads }: LeaderSlotProps) {
   const { t } = useTranslation();
   if (leader === null) return <Vacant meta={meta} />;

@@ -5,7 +5,7 @@ import { Name } from '../name';
 import { QuorumText } from '../quorum';
 import { Status } from '../status';
 
-/** Who leads the meta group, and its quorum. */
+/** Shows the meta leader and the quorum. */
 export function MetaLeader({ meta }: { readonly meta: MetaGroup }) {
   const { t } = useTranslation();
   const { leadership } = meta;

@@ -18,18 +18,18 @@ export interface MetaDiagramProps {
   readonly servers: readonly ServerModel[];
   readonly pick?: DiagramSelection | null;
   readonly hrefOf: (server: ServerName) => string;
-  /** Many members are drawn as marks alone. */
+  /** Draws large groups as status marks only. */
   readonly compact?: boolean;
-  /** What to say of the leader besides, for example since when it leads. */
+  /** Extra text for the leader, such as how long it has led. */
   readonly leads?: ReactNode;
 }
 
-/** Up to so many members are named even where the room is small. */
+/** Up to this many peers are named even in the compact form. */
 const maxNamedPeers = 14;
-/** Before the first layout, px. */
+/** The width assumed before the first layout, in px. */
 const defaultWidth = 440;
 
-/** A zone that only the leader stands in keeps its place where it can be chosen. */
+/** Drops zones that hold only the leader. Selectable diagrams skip this, so that those zones can be selected. */
 function withFollowers(clusters: readonly MetaCluster[]): readonly MetaCluster[] {
   return clusters
     .map((cluster) => ({ ...cluster, zones: cluster.zones.filter(({ peers }) => peers.length > 0) }))
@@ -37,8 +37,8 @@ function withFollowers(clusters: readonly MetaCluster[]): readonly MetaCluster[]
 }
 
 /**
- * The Raft group drawn: the leader set apart, the others by cluster and zone with their contact and how far they are
- * behind. A few stand side by side; many are listed in their zones.
+ * Draws the meta group: the leader on its own, and the followers by cluster and zone with their contact and lag. A few
+ * are placed side by side; many are listed by zone.
  */
 export function MetaDiagram({ meta, metas, servers, pick = null, hrefOf, compact = false, leads }: MetaDiagramProps) {
   const { t } = useTranslation();

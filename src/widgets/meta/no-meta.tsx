@@ -4,7 +4,7 @@ import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 
-/** In place of a meta group where there is none: a single server needs none. */
+/** Shown when there is no meta group. A standalone server needs none. */
 export function NoMeta({ alone }: Pick<Summary, 'alone'>) {
   const { t } = useTranslation();
   if (alone.length === 0) return <EmptyState title={t('meta:none')}>{t('meta:noneBody')}</EmptyState>;

@@ -10,7 +10,7 @@ interface MetaNonPeersProps {
   readonly use: MetaDiagramContext;
 }
 
-/** Servers that run JetStream and have no vote here. */
+/** Lists JetStream servers that are not peers of this meta group. */
 export function MetaNonPeers({ outsiders, use: { hrefOf } }: MetaNonPeersProps) {
   const { t } = useTranslation();
   if (outsiders.length === 0) return null;

@@ -18,7 +18,7 @@ interface PeerNodeProps {
   readonly children: ReactNode;
 }
 
-/** A member in the drawing: pressed, it joins or leaves the choice; where nothing is chosen it leads to its server. */
+/** A peer in the diagram. Clicking toggles its selection or, if the diagram is not selectable, opens its server. */
 export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
   const { t } = useTranslation();
   const { asOf, pick, hrefOf, roving } = use;
@@ -36,7 +36,7 @@ export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
     title: label,
     className: clsx('relative rounded-panel text-left', server !== null && 'hover:bg-raised', className),
   };
-  // Nobody can lose a vote that no server is known to have.
+  // A peer without a known server cannot be selected.
   if (server === null) return <span {...common}>{children}</span>;
   const stop = {
     ...common,
@@ -75,7 +75,7 @@ const stroke: Readonly<Record<MarkValue, string>> = {
   unknown: 'stroke-unknown [stroke-dasharray:3_3]',
 };
 
-/** Longer names stand below the circle. */
+/** Longer names go below the circle. */
 const fits = 4;
 
 interface PeerCircleProps {
@@ -83,7 +83,7 @@ interface PeerCircleProps {
   readonly large?: boolean;
 }
 
-/** The circle of a member, with its name where it fits and its mark at the edge; a ghost's is empty. */
+/** A peer's circle, with its name if it fits and its mark on the edge. A ghost's circle is unfilled. */
 export function PeerCircle({ peer, large = false }: PeerCircleProps) {
   const size = large ? 46 : 40;
   const middle = size / 2;
@@ -119,13 +119,13 @@ export function PeerCircle({ peer, large = false }: PeerCircleProps) {
   );
 }
 
-/** Colour of what is said of a member: silence and ghosts are worth a warning. */
+/** Returns the colour of a peer's status text. Ghosts and peers that are not responding get the warning colour. */
 export function peerTextClass({ presence, ghost, mark }: MetaPeer): string {
   if (presence.kind === 'silent' || ghost) return 'text-warn-ink';
   return mark === 'ok' ? 'text-text-2' : toneText[mark];
 }
 
-/** The name of a member where its circle could not hold it. */
+/** Returns a peer's name if it does not fit in its circle. */
 export function outsideName({ server, peer }: MetaPeer, nameless: (peer: string) => string): string | null {
   if (server === null) return nameless(peer ?? '?');
   return literal(server).length <= fits ? null : server;

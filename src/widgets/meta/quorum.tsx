@@ -2,10 +2,10 @@ import { clsx } from 'clsx';
 import type { Quorum } from '../../domain/cluster/raft/quorum';
 import { QuorumText } from '../quorum';
 
-/** More votes are not told apart in so small a drawing. */
+/** More peers cannot be distinguished in such a small bar. */
 const maxPeersDrawn = 120;
 
-/** The votes of a group: those that are there, and a line at those it needs. */
+/** Shows a group's responding peers as a bar, with a line at the quorum. */
 export function MetaQuorum({ quorum }: { readonly quorum: Quorum }) {
   const { have, need, of } = quorum;
   return (

@@ -7,10 +7,10 @@ import { useNow } from '../../ui/use-now';
 import { formatDuration } from '../format';
 import { literal, shorten } from '../literal';
 
-/** Names are written out in spans of so much of the line (%). */
+/** Spans that cover at least this percentage of the timeline are labelled. */
 const minLabelledPercent = 9;
 
-/** Who led, drawn to scale; the list of leaderships says the same in words. */
+/** Draws the leader history to scale. The list has the same data as text. */
 export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans'] }) {
   const { t } = useTranslation();
   const now = localMs(useNow());
@@ -47,7 +47,7 @@ export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans']
   );
 }
 
-/** Two steps by turns; a time without a leader is as wide as a line at least. */
+/** Terms alternate between two shades. A leaderless period is at least a line wide. */
 function spanClass({ kind }: LeaderSpan, index: number): string {
   switch (kind) {
     case 'reign':

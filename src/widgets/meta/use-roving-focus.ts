@@ -1,7 +1,7 @@
 import { useState, type KeyboardEvent } from 'react';
 
 export interface RovingFocus {
-  /** The member that has the tab stop; `null`: none had the focus yet. */
+  /** The peer that holds the tab stop; `null` if none has had focus yet. */
   readonly active: string | null;
   readonly setActive: (member: string) => void;
   readonly onKeyDown: (event: KeyboardEvent<HTMLElement>) => void;
@@ -10,8 +10,8 @@ export interface RovingFocus {
 const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /**
- * One tab stop for all members of a drawing: arrow keys, Home and End go on to the next. A member is an element with
- * `data-member`; `onKeyDown` belongs to what holds them all.
+ * Gives all peers of a diagram one tab stop; arrow keys, Home and End move between them. Each peer is an element with
+ * `data-member`. Attach `onKeyDown` to their container.
  */
 export function useRovingFocus(): RovingFocus {
   const [active, setActive] = useState<string | null>(null);

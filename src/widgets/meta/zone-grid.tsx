@@ -11,17 +11,17 @@ import { ZoneLabel } from './zone-label';
 
 interface MetaZoneGridProps {
   readonly clusters: readonly MetaCluster[];
-  /** Of the whole drawing, px. */
+  /** The width of the whole diagram, in px. */
   readonly width: number;
   readonly use: MetaDiagramContext;
 }
 
-/** Width of a member with its name and age, px. */
+/** The width of a peer with its name and age, in px. */
 const column = 176;
-/** Rows of a zone before it takes a further column. */
+/** Rows in a zone before it gets another column. */
 const rows = 20;
 
-/** Many followers: listed in their zones, and these in their clusters. */
+/** Layout for many followers: listed by zone, with zones grouped by cluster. */
 export function MetaZoneGrid({ clusters, width, use }: MetaZoneGridProps) {
   const available = Math.max(Math.floor(width / column), 1);
   const named = clusters.length > 1;
@@ -46,7 +46,7 @@ export function MetaZoneGrid({ clusters, width, use }: MetaZoneGridProps) {
   );
 }
 
-/** Columns of a zone: one without a tag takes all. */
+/** Returns a zone's column count. An untagged zone takes all columns. */
 function columnsOf({ tag, peers }: MetaZone, available: number): number {
   return tag === '' ? available : Math.min(Math.ceil(peers.length / rows) || 1, available);
 }
@@ -55,7 +55,7 @@ function widthOf(zones: readonly MetaZone[], available: number): number {
   return zones.reduce((sum, zone) => sum + columnsOf(zone, available), 0);
 }
 
-/** Names are read down a column, then down the next. */
+/** Names run down one column, then the next. */
 const rowsOf = (peers: number, columns: number) => ({
   gridTemplateRows: `repeat(${String(Math.max(Math.ceil(peers / columns), 1))}, auto)`,
 });
@@ -63,7 +63,7 @@ const grid = (columns: number) => ({ gridTemplateColumns: `repeat(${String(colum
 
 interface ZoneSectionProps {
   readonly zone: MetaZone;
-  /** Columns there are. */
+  /** The number of available columns. */
   readonly maxColumns: number;
   readonly placed: boolean;
   readonly use: MetaDiagramContext;

@@ -7,7 +7,7 @@ import { Name } from '../name';
 import type { MetaDiagramContext } from './diagram-context';
 
 interface ZoneLabelProps {
-  /** Empty: there is no tag. `null`: nobody has told where these stand. */
+  /** Empty if there is no tag; `null` if the servers' location is unknown. */
   readonly name: string | null;
   readonly kind: 'zone' | 'cluster';
   readonly servers: readonly ServerName[];
@@ -15,7 +15,7 @@ interface ZoneLabelProps {
   readonly use: MetaDiagramContext;
 }
 
-/** The name of a zone or cluster; pressed, all of its servers are chosen, or none of them. */
+/** The name of a zone or cluster. Clicking selects or deselects all of its servers. */
 export function ZoneLabel({ name, kind, servers, hasLeader = false, use: { pick } }: ZoneLabelProps) {
   const { t } = useTranslation();
   const text = name === null ? t('meta:unplaced') : name === '' ? t('meta:untagged') : literal(name);

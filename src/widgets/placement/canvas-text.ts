@@ -1,15 +1,15 @@
-/** Measuring is slower than drawing: what was measured is kept, up to so many texts of a font. */
+/** Measuring text is slower than drawing it, so up to this many results are cached per font. */
 const maxCachedTexts = 4_000;
 
 interface FontCache {
   readonly widths: Map<string, number>;
-  /** By room and text. */
+  /** Keyed by available width and text. */
   readonly cuts: Map<string, string>;
 }
 
 const fonts = new Map<string, FontCache>();
 
-/** Writes into a drawing. Fonts are set only where they change: browsers parse them each time. */
+/** Draws text on a canvas. Sets the font only when it changes, because browsers parse it each time. */
 export class CanvasTextWriter {
   readonly context: CanvasRenderingContext2D;
   #font = '';
@@ -28,7 +28,7 @@ export class CanvasTextWriter {
     this.#known = known;
   }
 
-  /** px */
+  /** In px. */
   width(text: string): number {
     const { widths } = this.#known;
     const known = widths.get(text);
@@ -39,7 +39,7 @@ export class CanvasTextWriter {
     return width;
   }
 
-  /** Ends with an ellipsis where it does not fit; nothing where not even that does. */
+  /** Truncates text with an ellipsis; returns an empty string if not even that fits. */
   cut(text: string, room: number): string {
     if (this.width(text) <= room) return text;
     const { cuts } = this.#known;
@@ -60,7 +60,7 @@ export class CanvasTextWriter {
   }
 }
 
-/** Fonts that come late change every width. */
+/** Fonts that load late change all widths. */
 export function clearTextWidthCache(): void {
   fonts.clear();
 }

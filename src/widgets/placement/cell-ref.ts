@@ -1,7 +1,7 @@
 import type { ConsumerName, ServerName, StreamKey } from '../../domain/base/ids';
 import type { MatrixLine } from './matrix-lines';
 
-/** One cell: a stream or one of its consumers, on a server. */
+/** One cell: a stream or one of its consumers on a server. */
 export interface MatrixCellRef {
   readonly stream: StreamKey;
   readonly consumer: ConsumerName | null;
@@ -23,7 +23,7 @@ export function isSameCell(a: MatrixCellRef | null, b: MatrixCellRef | null): bo
   return a.stream === b.stream && a.server === b.server && a.consumer === b.consumer;
 }
 
-/** Where the pointer is, for those who show it, without drawing everybody else anew. */
+/** Holds the hovered cell, so that only its subscribers re-render. */
 export class HoverStore {
   #spot: MatrixCellRef | null = null;
   readonly #listeners = new Set<() => void>();

@@ -15,16 +15,16 @@ import { describePlacementCell } from './explanation-text';
 
 export interface ExplanationPanelProps {
   readonly explanation: PlacementExplanation;
-  /** The copy is one of this consumer; else of the stream. */
+  /** Set if the replica belongs to a consumer; `null` for the stream's. */
   readonly consumer: { readonly model: ConsumerModel; readonly cell: PlacementCell | null } | null;
   readonly context: PlacementContext;
   readonly streamHref: string;
   readonly serverHref: string;
-  /** What can be done about this cell: actions, what-if. */
+  /** Controls for this cell, such as actions and the failure impact link. */
   readonly children?: ReactNode;
 }
 
-/** One cell in words: how the copy stands by its three lamps, and why it is here or why none is. */
+/** Explains one cell: the replica's three statuses, and why there is or is not a replica on this server. */
 export function ExplanationPanel(props: ExplanationPanelProps) {
   const { explanation, consumer, context, streamHref, serverHref, children } = props;
   const { t } = useTranslation();

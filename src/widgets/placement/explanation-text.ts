@@ -12,10 +12,10 @@ import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../format';
 import { literal } from '../literal';
 
-/** Names are written out as long as a sentence can hold them. */
+/** Maximum names that fit in a sentence. */
 const maxNamesShown = 4;
 
-/** Why the copy is here, or why none is: one sentence after the other. */
+/** Explains why there is or is not a replica on a server, one sentence per entry. */
 export function describePlacementCell(
   t: Translate,
   explanation: PlacementExplanation,
@@ -92,7 +92,10 @@ function whyNot(
   ];
 }
 
-/** What puts one server before another in the server's own order. */
+/**
+ * Explains why one server ranks before another in nats-server's placement order.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8066
+ */
 function orderReason(
   t: Translate,
   first: ServerName,

@@ -13,17 +13,17 @@ import type { MatrixLabels } from './matrix-text';
 
 export interface MatrixAriaGridProps {
   readonly lines: readonly MatrixLine[];
-  /** Number of the first of them, from 0. */
+  /** The zero-based index of the first line. */
   readonly first: number;
-  /** Of the columns. */
+  /** The servers, in column order. */
   readonly servers: readonly ServerName[];
   readonly selected: MatrixCellRef | null;
   readonly words: MatrixLabels;
-  /** Of the selected cell. */
+  /** The element ID of the selected cell. */
   readonly activeId: string;
 }
 
-/** The lines in sight as rows of a grid, for those who do not see the drawing and for programs. Empty cells are left out. */
+/** Renders the visible lines as an ARIA grid, for screen readers and tests. Empty cells are omitted. */
 export const MatrixAriaGrid = memo(function MatrixTwin(props: MatrixAriaGridProps) {
   const { lines, first, servers, selected, words, activeId } = props;
   const { t } = useTranslation();
@@ -61,7 +61,7 @@ export const MatrixAriaGrid = memo(function MatrixTwin(props: MatrixAriaGridProp
   );
 });
 
-/** Not the line, which is another object after each poll. */
+/** Takes the line's parts, because the line itself is a new object after each poll. */
 interface AriaRowProps {
   readonly row: PlacementRow;
   readonly consumer: ConsumerModel | null;

@@ -5,23 +5,23 @@ import type { PlacementRow } from '../../domain/cluster/placement/row';
 import type { MatrixLine } from './matrix-lines';
 
 const stateCode: ReadonlyMap<CellState, number> = new Map(cellStates.map((state, index) => [state, index]));
-/** Of a server that is no column: beyond every edge. */
+/** Column index of a server without a column: beyond every edge. */
 const noColumn = 0xffff;
 
 /**
- * All cells of all lines in a form that thousands of them can be drawn from in a frame: cells of line `n` are those from
- * `starts[n]` to `starts[n + 1]`. They are filled in when they are first drawn, since most are never looked at.
+ * All cells packed into typed arrays, so that thousands can be drawn per frame. The cells of line `n` run from
+ * `starts[n]` to `starts[n + 1]`. They are filled in on first draw, since most are never seen.
  */
 export class CellCodes {
   readonly starts: Uint32Array;
   readonly columns: Uint16Array;
-  /** State in the lower four bits, heat (0: none asked or not known, else level + 1) in the next three. */
+  /** The state in the low four bits and the heat in the next three (0 if off or unknown, otherwise level + 1). */
   readonly codes: Uint8Array;
-  /** Caught up so far, of 255; 0 where that is not known. */
+  /** Catch-up progress out of 255; 0 if unknown. */
   readonly shares: Uint8Array;
   readonly #lines: readonly MatrixLine[];
   readonly #index: ReadonlyMap<ServerName, number>;
-  /** `null`: no heat is asked for. */
+  /** `null` if the heat map is off. */
   readonly #levelOf: ((row: PlacementRow, cell: PlacementCell) => number) | null;
   readonly #filled: Uint8Array;
 
@@ -51,7 +51,7 @@ export class CellCodes {
     this.shares = new Uint8Array(size);
   }
 
-  /** Lines from the first to the last can be drawn after this. */
+  /** Prepares lines `first` to `last` for drawing. */
   fill(first: number, last: number): void {
     for (let number = first; number <= last; number += 1) {
       const line = this.#lines[number];
@@ -77,7 +77,7 @@ export function stateOf(code: number): CellState {
   return cellStates[code & 15] ?? 'unknown';
 }
 
-/** Level of heat, 0 to 5; `null`: none asked for, or not known. */
+/** Returns the heat level from 0 to 5; `null` if off or unknown. */
 export function levelOf(code: number): number | null {
   return code >> 4 === 0 ? null : (code >> 4) - 1;
 }

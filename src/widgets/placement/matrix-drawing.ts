@@ -3,8 +3,8 @@ import { paintPixels, type MatrixViewport, type Scene } from './matrix-pixels';
 import { drawText, type MatrixLabels } from './matrix-text';
 
 /**
- * Keeps one canvas as its view is. Any number of changes in a frame cost one drawing. The buffer of pixels is made anew
- * only when the canvas changes its size.
+ * Keeps a canvas in sync with its view, drawing at most once per frame. The pixel buffer is reallocated only when the
+ * canvas is resized.
  */
 export class MatrixDrawing {
   readonly #canvas: HTMLCanvasElement;
@@ -28,7 +28,7 @@ export class MatrixDrawing {
   }
 
   look(view: MatrixViewport): void {
-    // What a step of the zoom moved is told again as a scroll.
+    // A zoom step also fires a scroll event with the same view.
     if (this.#view !== null && sameView(this.#view, view)) return;
     this.#view = view;
     this.#ask();
@@ -39,7 +39,7 @@ export class MatrixDrawing {
     this.#frame = 0;
   }
 
-  /** Now, without waiting for a frame. */
+  /** Draws immediately instead of on the next frame. */
   draw(): void {
     this.stop();
     const [context, scene, words, view] = [this.#context, this.#scene, this.#words, this.#view];
@@ -75,7 +75,7 @@ interface Buffer {
   readonly data: Uint32Array;
 }
 
-/** Pixels first, then text over them. */
+/** Paints the pixels, then the text on top. */
 function drawMatrix(
   context: CanvasRenderingContext2D,
   { image, data }: Buffer,
@@ -90,12 +90,12 @@ function drawMatrix(
   drawText(context, scene, view, words);
 }
 
-/** Drawings of a browser are at most so high. Pixels of the drawing. */
+/** The maximum canvas height in browsers, in canvas pixels. */
 const maxCanvasHeight = 16_000;
 
 /**
- * The whole matrix as one picture, however long it is on the screen: rows that would not fit are drawn smaller. `heads`
- * are the names of the columns. `null` where the browser cannot draw.
+ * Renders the whole matrix as one PNG, regardless of its height on screen. Rows shrink if they would not fit. `heads`
+ * are the column names. Returns `null` if the browser cannot draw.
  */
 export async function renderMatrixPng(
   scene: Scene,
@@ -143,7 +143,7 @@ export async function renderMatrixPng(
   return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
 }
 
-/** As on the screen, or with the highest rows that fit. */
+/** Returns the on-screen layout or, if that is too tall, the one with the tallest rows that fit. */
 function wholeLayout(layout: LineLayout, room: number): LineLayout {
   if ((layout.tops.at(-1) ?? 0) <= room) return layout;
   const smaller = zooms.map((zoom) => layOutLines(layout.lines, layout.heads, zoom, room));

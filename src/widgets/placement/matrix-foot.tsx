@@ -12,12 +12,12 @@ export interface MatrixFootProps {
   readonly shown: readonly Measure[];
 }
 
-/** px */
+/** In px. */
 export const footRow = 20;
 
 /**
- * Totals under each column, with a mark where a server is over or under its fair share. Read by eye: the same numbers are
- * in the table of servers, which is for everybody.
+ * Shows totals below each column and marks servers above or below their fair share. Visual only: the servers table has
+ * the same numbers in accessible form.
  */
 export const MatrixFoot = memo(function MatrixFoot({ geometry, totals, shown }: MatrixFootProps) {
   const { t } = useTranslation();
@@ -88,7 +88,7 @@ function Cells({ totals, measure, width }: FootCellsProps) {
   });
 }
 
-/** A dash where nobody has said. */
+/** Returns a dash if the value was not reported. */
 export function totalText(totals: ColumnTotals, measure: Measure): string {
   switch (measure) {
     case 'copies':

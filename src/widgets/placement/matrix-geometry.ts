@@ -1,30 +1,33 @@
-/** Where things stand from left to right, in px of the page. */
+/** The matrix's horizontal layout, in CSS px. */
 export interface Geometry {
   readonly width: number;
-  /** Names of the streams. */
+  /** The width of the stream names. */
   readonly left: number;
   readonly columnWidth: number;
   readonly columns: number;
-  /** The part in which columns are seen. */
+  /** The width of the visible columns. */
   readonly cellsWidth: number;
-  /** How many more losses are survived. */
+  /** The width of the fault tolerance column. */
   readonly right: number;
-  /** Columns beyond {@link cellsWidth}: so far can be scrolled. */
+  /** The width of the columns beyond {@link cellsWidth}, which is the scroll range. */
   readonly scrollWidth: number;
-  /** Messages stand beside the name. */
+  /** Whether the message count is shown next to the name. */
   readonly showsMessages: boolean;
-  /** Columns have their names from bottom to top. */
+  /** Whether column names are rotated to read upwards. */
   readonly upright: boolean;
   readonly headHeight: number;
 }
 
-/** Columns as wide as this hold names, words and numbers of any length, cut off where need be. px */
+/** Columns at least this wide (px) show names, labels and numbers, truncated if necessary. */
 export const minTextColumnWidth = 56;
 
 const widest = 96;
 const narrowest = 14;
 
-/** Columns share the room; more than fit are scrolled. `longest`: characters of the longest name of a column. */
+/**
+ * Columns share the available width and scroll if they do not fit. `longest` is the character count of the longest
+ * column name.
+ */
 export function geometry(width: number, columns: number, longest: number): Geometry {
   const narrow = width < 600;
   const least = narrow ? 104 : width < 800 ? 190 : 264;
@@ -33,9 +36,9 @@ export function geometry(width: number, columns: number, longest: number): Geome
   const columnWidth = columns === 0 ? widest : Math.min(widest, Math.max(narrowest, Math.floor(room / columns)));
   const all = columnWidth * columns;
   const cellsWidth = Math.min(all, room);
-  // What is left over is for names, up to a width at which they are not far from their cells.
+  // Leftover space goes to the names, capped so that they stay close to their cells.
   const left = Math.min(width - right - cellsWidth, Math.max(least, 420));
-  // Short names stand upright only where not even they have room beside their mark.
+  // Short names are rotated only if even they do not fit next to their mark.
   const upright = columnWidth < minTextColumnWidth && 28 + 8 * longest > columnWidth;
   return {
     width,
@@ -51,7 +54,7 @@ export function geometry(width: number, columns: number, longest: number): Geome
   };
 }
 
-/** The column at a place of the drawing; -1 for names and what is beside the cells. */
+/** Returns the column at an x position; -1 outside the cells. */
 export function columnAt({ left, columnWidth, cellsWidth, columns }: Geometry, x: number, scrollLeft: number): number {
   if (x < left || x >= left + cellsWidth) return -1;
   const column = Math.floor((x - left + scrollLeft) / columnWidth);

@@ -16,7 +16,7 @@ export interface MatrixHeadProps {
   readonly onChoose: (server: ServerName) => void;
 }
 
-/** Names of the columns. Each is a switch that chooses its server. The caller moves `[data-columns]` as the cells scroll. */
+/** Column headers, each a toggle that selects its server. The caller moves `[data-columns]` as the cells scroll. */
 export const MatrixHead = memo(function MatrixHead({ geometry, columns, chosen, onChoose }: MatrixHeadProps) {
   const { t } = useTranslation();
   const { left, cellsWidth, right, columnWidth, showsMessages, upright, headHeight } = geometry;

@@ -1,13 +1,13 @@
 import { zooms, type MatrixLine, type Zoom } from './matrix-lines';
 
-/** The next step of the zoom for `+` and `-`; `null`: not such a key, or no further step. */
+/** Returns the next zoom level for `+` or `-`; `null` for other keys or at the limit. */
 export function zoomAfterKey(key: string, zoom: Zoom): Zoom | null {
   const at = zooms.indexOf(zoom);
   if (key === '+' || key === '=') return zooms[at - 1] ?? null;
   return key === '-' ? (zooms[at + 1] ?? null) : null;
 }
 
-/** Line and column that a key leads to; `null`: not a key of matrices. Heads of groups are stepped over. */
+/** Returns the line and column that a key moves to; `null` if it is not a navigation key. Skips group headers. */
 export function cellAfterKey(
   key: string,
   lines: readonly MatrixLine[],
@@ -49,7 +49,7 @@ export function cellAfterKey(
   }
 }
 
-/** The next line in a direction that is no head of a group. */
+/** Returns the next line in a direction that is not a group header. */
 function step(lines: readonly MatrixLine[], from: number, by: 1 | -1): number | null {
   for (let at = from + by; at >= 0 && at < lines.length; at += by) if (lines[at]?.kind !== 'group') return at;
   return null;

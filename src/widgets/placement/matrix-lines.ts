@@ -4,7 +4,7 @@ import type { RowGroup } from '../../domain/cluster/placement/arrange';
 import { consumerCells, type PlacementCell } from '../../domain/cluster/placement/cell';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 
-/** One line of the matrix, from top to bottom. */
+/** One line of the matrix. */
 export type MatrixLine =
   | { readonly kind: 'group'; readonly group: RowGroup }
   | { readonly kind: 'stream'; readonly row: PlacementRow; readonly cells: readonly PlacementCell[] }
@@ -16,13 +16,13 @@ export type MatrixLine =
       readonly cells: readonly PlacementCell[];
     };
 
-/** Lines and where each begins (px from the first); `tops` has one more, the end of the last. */
+/** The lines and their offsets in px. `tops` has one extra entry for the end of the last line. */
 export interface LineLayout {
   readonly lines: readonly MatrixLine[];
-  /** Which of them are heads of groups, in order. */
+  /** The indices of the group headers, in order. */
   readonly heads: readonly number[];
   readonly tops: Float64Array;
-  /** px; below 1 several streams share a pixel. */
+  /** In px. Below 1, several streams share a pixel. */
   readonly rowHeight: number;
 }
 
@@ -31,7 +31,7 @@ export interface Expanded {
   readonly consumers: readonly ConsumerModel[];
 }
 
-/** Groups without a value have no head: there is but one. */
+/** Without a grouping there is only one group, which has no header. */
 export function linesOf(
   groups: readonly RowGroup[],
   headed: boolean,
@@ -50,11 +50,11 @@ export function linesOf(
   return lines;
 }
 
-/** px of a row at each step; `fit` shows every stream at once. */
+/** The row height in px at each zoom level. `fit` shows all streams at once. */
 export const zooms = ['24', '16', '8', '4', '2', '1', 'fit'] as const;
 export type Zoom = (typeof zooms)[number];
 
-/** Rows as high as this carry text. */
+/** Rows at least this tall show text. */
 export const textRow = 14;
 const groupHeight = 28;
 const smallGroup = 18;
@@ -63,7 +63,9 @@ export function headsOf(lines: readonly MatrixLine[]): readonly number[] {
   return lines.flatMap(({ kind }, index) => (kind === 'group' ? index : []));
 }
 
-/** `heads` are those of {@link headsOf}. Called at each step of the zoom, so that it does not look at the lines. */
+/**
+ * `heads` comes from {@link headsOf}, so that this function, which runs on every zoom step, need not inspect the lines.
+ */
 export function layOutLines(
   lines: readonly MatrixLine[],
   heads: readonly number[],
@@ -71,7 +73,7 @@ export function layOutLines(
   viewHeight: number,
 ): LineLayout {
   const rowHeight = zoom === 'fit' ? fitting(lines.length - heads.length, heads.length, viewHeight) : Number(zoom);
-  // So many groups that their heads would leave no room for the rows have none.
+  // Omit the headers if they would leave no room for the rows.
   const small = zoom === 'fit' && heads.length * smallGroup > viewHeight / 2 ? 0 : smallGroup;
   const head = rowHeight >= textRow ? groupHeight : small;
   const tops = new Float64Array(lines.length + 1);
@@ -84,7 +86,7 @@ export function layOutLines(
   return { lines, heads, tops, rowHeight };
 }
 
-/** Heads among the lines from the first to the last. */
+/** Returns the group headers among lines `first` to `last`. */
 export function headsWithin({ heads }: LineLayout, first: number, last: number): readonly number[] {
   return heads.filter((index) => index >= first && index <= last);
 }
@@ -94,7 +96,7 @@ function fitting(rows: number, heads: number, viewHeight: number): number {
   return rows === 0 ? 24 : Math.min(24, Math.max(0.01, (viewHeight - taken) / rows));
 }
 
-/** The line at a height (px from the first), the first or last beyond them; -1 where there is none. */
+/** Returns the line at an offset in px, clamped to the first and last; -1 if there are no lines. */
 export function lineAt(tops: Float64Array, y: number): number {
   let low = 0;
   let high = tops.length - 2;

@@ -1,4 +1,4 @@
-/** A colour for the pixel buffer (bytes in the order of the machine), for text, and the text that is best read on it. */
+/** A colour as a pixel value (native byte order) and as CSS, with the text colour that reads best on it. */
 interface Ink {
   readonly pixel: number;
   readonly css: string;
@@ -29,7 +29,7 @@ export const inks = [
 export type InkName = (typeof inks)[number];
 export type Palette = Readonly<Record<InkName, Ink>>;
 
-/** The colours of the theme that is on, as the browser itself resolves them. `null` where it cannot draw. */
+/** Reads the current theme's colours as the browser resolves them. Returns `null` if it cannot draw. */
 export function readPalette(): Palette | null {
   const context = Object.assign(document.createElement('canvas'), { width: 1, height: 1 }).getContext('2d', {
     willReadFrequently: true,
@@ -89,7 +89,7 @@ function pixelOf(red: number, green: number, blue: number): number {
   return bytes.reduce((all, byte) => all * 256 + byte, 0);
 }
 
-/** Of the theme's two extremes the one with more contrast, by WCAG. */
+/** Picks whichever of the theme's two extremes has the higher WCAG contrast. */
 function readable(on: Rgb, names: readonly InkName[], colours: ReadonlyMap<InkName, Rgb>): string {
   const candidates = names.map((name) => colours.get(name) ?? on);
   const best = candidates.reduce((a, b) => (contrast(a, on) >= contrast(b, on) ? a : b));

@@ -4,12 +4,12 @@ import type { Geometry } from './matrix-geometry';
 import { headsWithin, lineAt, textRow, type LineLayout } from './matrix-lines';
 import type { InkName, Palette } from './matrix-palette';
 
-/** The part of the matrix that is looked at, and what of it is marked. Indices are of lines and columns; -1: none. */
+/** The visible part of the matrix and its highlights. Indices refer to lines and columns; -1 means none. */
 export interface MatrixViewport {
   readonly scrollTop: number;
   readonly scrollLeft: number;
   readonly height: number;
-  /** Pixels of the screen to one of the page. */
+  /** Device pixels per CSS pixel. */
   readonly scale: number;
   readonly line: number;
   readonly column: number;
@@ -30,7 +30,10 @@ export interface Scene {
   readonly palette: Palette;
 }
 
-/** Everything but text. Touches each pixel a few times and makes no objects: 10,000 streams take a ms or two. */
+/**
+ * Paints everything except text. Touches each pixel only a few times and avoids allocations: 10,000 streams take 1 to 2
+ * ms.
+ */
 export function paintPixels(pixels: Pixels, { layout, codes, geometry, palette }: Scene, view: MatrixViewport): void {
   const { data, width, height } = pixels;
   const { scale } = view;
@@ -114,7 +117,7 @@ function outlineSelected(
   rect(x1 - thick, y0, x1, y1, colour);
 }
 
-/** What a cell is filled with; `null`: nothing, it has an outline only. */
+/** Returns a cell's fill; `null` if it has only an outline. */
 export function fillOf(code: number): InkName | null {
   const state = stateOf(code);
   if (state === 'silent' || state === 'unknown' || state === 'missing' || state === 'pending') return null;
@@ -199,7 +202,7 @@ function largeCell(
   }
 }
 
-/** Rows lower than a pixel: of the copies that share one the state is drawn that is worth most attention. */
+/** For rows shorter than a pixel: of the replicas that share a pixel, draws the most severe state. */
 function sharedCells(
   pixels: Pixels,
   { tops }: LineLayout,
@@ -221,7 +224,7 @@ function sharedCells(
       if (column >= columns) continue;
       const place = y * columns + column;
       const code = codes.codes[at] ?? 0;
-      // States are numbered in that order.
+      // States are numbered by severity.
       if ((code & 15) >= ((worst[place] ?? 0) & 15)) worst[place] = code | occupiedFlag;
     }
   }
@@ -234,13 +237,13 @@ function sharedCells(
 
 const occupiedFlag = 128;
 
-/** A cell of a few pixels: filled, or striped where nothing is known to be well. */
+/** A cell of a few pixels: solid, or striped if it is not known to be healthy. */
 interface SmallCellStyle {
   readonly pixel: number;
   readonly striped: boolean;
 }
 
-/** By the code of the cell. */
+/** Indexed by cell code. */
 function smallCellStyles(palette: Palette): readonly SmallCellStyle[] {
   return Array.from({ length: occupiedFlag }, (_, code) => {
     const fill = fillOf(code);

@@ -8,21 +8,21 @@ import { stateOf } from './matrix-codes';
 import { headsWithin, lineAt, textRow, type MatrixLine } from './matrix-lines';
 import { fillOf, type MatrixViewport, type Scene } from './matrix-pixels';
 
-/** What is written into the drawing, in the language of the page. */
+/** The localised texts drawn on the canvas. */
 export interface MatrixLabels {
   readonly cell: (cell: PlacementCell) => string;
   readonly group: (group: RowGroup) => string;
   readonly survival: (survival: FaultTolerance, short: boolean) => string;
-  /** The number of a cell while one colours the cells; `null`: not known. */
+  /** A cell's heat map value; `null` if unknown. */
   readonly value: ((row: PlacementRow, cell: PlacementCell) => string | null) | null;
 }
 
 const sans = '"IBM Plex Sans Variable", system-ui, sans-serif';
-/** Columns as wide as this carry words, as this a crown. px */
+/** Minimum column widths for labels and for a crown, in px. */
 const minLabelColumnWidth = 58;
 const crownColumn = 22;
 
-/** Names, numbers and words over the cells. Only what is seen is written. */
+/** Draws names, numbers and labels over the visible cells. */
 export function drawText(
   context: CanvasRenderingContext2D,
   scene: Scene,
@@ -138,7 +138,7 @@ function drawCells(
   });
 }
 
-/** A copy that trails says by how much; others say how they stand, and a follower that is well says nothing. */
+/** A lagging replica shows its lag, a healthy follower nothing, and any other replica its state. */
 function cellText(cell: PlacementCell, words: MatrixLabels): string {
   const store = cell.copy?.store;
   if ((cell.state === 'catchingUp' || cell.state === 'behind') && store?.kind === 'behind')
@@ -171,7 +171,7 @@ function survivalInk(survival: FaultTolerance, replicaCount: number) {
   return survival.more === 0 && (survival.reduced || replicaCount === 1) ? 'warn-ink' : 'text-2';
 }
 
-/** 9 px wide and 8 high. */
+/** 9 px wide and 8 px high. */
 function crown(context: CanvasRenderingContext2D, x: number, y: number): void {
   context.beginPath();
   context.moveTo(x, y + 1);

@@ -36,10 +36,10 @@ export interface MatrixProps {
   readonly groups: readonly RowGroup[];
   readonly group: Grouping;
   readonly columns: readonly PlacementColumn[];
-  /** The stream whose consumers are lines beneath it. */
+  /** The stream whose consumers are listed below it. */
   readonly expanded: Expanded | null;
   readonly heat: Heat;
-  /** Largest value among the cells, of {@link heat}. */
+  /** The largest {@link heat} value among the cells. */
   readonly maxHeat: number;
   readonly rateOf: RateOf;
   readonly zoom: Zoom;
@@ -57,32 +57,35 @@ export interface MatrixProps {
 }
 
 export interface MatrixHandle {
-  /** All of it as a PNG; `null` where the browser cannot draw. */
+  /** Renders the whole matrix as a PNG; `null` if the browser cannot draw. */
   readonly toPng: () => Promise<Blob | null>;
 }
 
-/** Lines that the twin holds at most: at a low zoom more are in sight than anybody reads. */
+/** Maximum lines in the accessible grid. At a low zoom, more are visible than anyone would read. */
 const maxAriaLines = 100;
-/** ms after the last scroll or zoom */
+/** Delay after the last scroll or zoom, in ms. */
 const settleDelayMs = 120;
 
-/** Names of the columns; the same array while they are the same: a column is another object whenever its server speaks. */
+/**
+ * Returns the column names as an array that stays identical while they do not change. The column objects change
+ * whenever their server reports.
+ */
 function useServers(columns: readonly PlacementColumn[]): readonly ServerName[] {
   const names = columns.map(({ name }) => name);
   const text = JSON.stringify(names);
-  // The names are as their text is.
+  // `text` identifies the list of names.
   // oxlint-disable-next-line react-hooks/exhaustive-deps
   return useMemo(() => names, [text]);
 }
 
-/** Heads and totals go with the cells. */
+/** Scrolls the headers and totals with the cells. */
 function moveColumns(scroller: HTMLElement, scrollLeft: number): void {
   const offset = `translateX(${-scrollLeft}px)`;
   for (const moved of scroller.querySelectorAll<HTMLElement>('[data-columns]'))
     if (moved.style.transform !== offset) moved.style.transform = offset;
 }
 
-/** Streams and servers in one drawing that stays fluent with 10,000 streams. Arrow keys go from cell to cell. */
+/** Draws streams against servers on one canvas that stays smooth with 10,000 streams. Arrow keys move between cells. */
 export function Matrix(props: MatrixProps) {
   const { groups, group, columns, expanded, heat, maxHeat: maxValue, rateOf, zoom, selected, chosen, pointing } = props;
   const { t } = useTranslation();
@@ -104,7 +107,7 @@ export function Matrix(props: MatrixProps) {
   const headed = group !== '';
   const lines = useMemo(() => linesOf(groups, headed, expanded), [groups, headed, expanded]);
   const heads = useMemo(() => headsOf(lines), [lines]);
-  // With its rule.
+  // Including its border.
   const head = geometry.headHeight + 1;
   const short = size.height < 480 || size.width < 600;
   const measures = useMemo(() => (short ? props.measures.slice(0, 2) : props.measures), [short, props.measures]);
@@ -146,7 +149,7 @@ export function Matrix(props: MatrixProps) {
     const last = Math.min(lineAt(layout.tops, top + viewHeight), first + maxAriaLines - 1);
     setRange((before) => (before.first === first && before.last === last ? before : { first, last }));
   };
-  // Words for lines that only pass by would cost more than the drawing.
+  // Updating the accessible grid for lines that only scroll past would cost more than drawing them.
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   const settleSoon = () => {
@@ -160,7 +163,7 @@ export function Matrix(props: MatrixProps) {
     drawing.current = new MatrixDrawing(element);
     return () => drawing.current?.stop();
   }, []);
-  // What was under the pointer stays there while the rows grow or shrink.
+  // Keep the line under the pointer in place while zooming.
   useLayoutEffect(() => {
     const [element, kept] = [scroller.current, anchor.current];
     anchor.current = null;
@@ -170,7 +173,7 @@ export function Matrix(props: MatrixProps) {
     if (scene !== null) drawing.current?.show(scene, words);
     look();
     settleSoon();
-    // `look` and `settleSoon` read what is named here.
+    // `look` and `settleSoon` read the values listed here.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
   }, [scene, words, marks, line, viewHeight]);
 
@@ -217,7 +220,7 @@ export function Matrix(props: MatrixProps) {
     if (x < element.scrollLeft) element.scrollLeft = x;
     else if (end > element.scrollLeft + geometry.cellsWidth) element.scrollLeft = end - geometry.cellsWidth;
   };
-  // An address may lead to a cell far down.
+  // A URL may select a cell far down the list.
   const revealed = useRef<MatrixCellRef | null>(null);
   useEffect(() => {
     if (line < 0 || viewHeight === 0 || isSameCell(revealed.current, selected)) return;

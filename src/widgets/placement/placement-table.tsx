@@ -23,7 +23,7 @@ export interface PlacementTableProps {
   readonly empty: ReactNode;
 }
 
-/** The matrix as a table: one line a stream, its copies in words. */
+/** The matrix as a table: one row per stream, with its replicas as text. */
 export function PlacementTable({ rows, hrefOf, sort, onSort, empty }: PlacementTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => tableColumns(t), [t]);
@@ -125,7 +125,9 @@ function number(
   };
 }
 
-/** Each server with how its copy stands; those that follow and are well are the rule, and need no word to the eye. */
+/**
+ * Lists each server with its replica's state. Healthy followers are the norm, so only screen readers get their label.
+ */
 function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) {
   const { t } = useTranslation();
   return (

@@ -11,7 +11,7 @@ export interface ShareBarsProps {
   readonly hrefOf: (server: ColumnTotals['column']) => string;
 }
 
-/** One bar a server with its fair share as a line; the numbers beside the bars are its twin. */
+/** One bar per server, with a line at its fair share. The numbers next to the bars are the text equivalent. */
 export const ShareBars = memo(function ShareBars({ totals, measure, hrefOf }: ShareBarsProps) {
   const { t } = useTranslation();
   const skews = skewOf(totals, measure);

@@ -23,7 +23,7 @@ export interface SpreadTableProps {
   readonly empty: ReactNode;
 }
 
-/** Streams with the zones their copies are in, those that the loss of one zone stops first. */
+/** Lists streams with the zones of their replicas, starting with those that one zone failure would stop. */
 export function SpreadTable({ spreads, zones, hrefOf, empty }: SpreadTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => spreadColumns(t, zones), [t, zones]);
@@ -51,7 +51,7 @@ export function SpreadTable({ spreads, zones, hrefOf, empty }: SpreadTableProps)
 }
 
 const rank = ({ spread }: Spread) => spreadKinds.indexOf(spread.kind);
-/** A single copy cannot be spread: that is how it was wanted, and no state. */
+/** An R1 stream cannot be spread. That is intended, so it gets no mark. */
 const marks = { oneZone: 'warn', majority: 'warn', unknown: 'unknown', single: null, spread: 'ok' } as const;
 
 function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): readonly Column<Spread>[] {

@@ -25,7 +25,7 @@ export interface TotalsTableProps {
   readonly empty: ReactNode;
 }
 
-/** Servers with what they hold, lead and reserve, and where that is far from their fair share. */
+/** Lists what each server holds, leads and reserves, and flags values far from its fair share. */
 export function TotalsTable({ totals, hrefOf, empty }: TotalsTableProps) {
   const { t } = useTranslation();
   const rows = useMemo(() => withSkews(totals), [totals]);

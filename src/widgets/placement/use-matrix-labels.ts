@@ -9,7 +9,7 @@ import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinV
 import { literal, shorten } from '../literal';
 import type { MatrixLabels } from './matrix-text';
 
-/** What the drawing says, in words of the catalogue. */
+/** Returns the matrix's localised texts. */
 export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): MatrixLabels {
   const { t } = useTranslation();
   const words = useMemo(() => new LabelCache(t), [t]);
@@ -30,7 +30,7 @@ export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): Ma
   );
 }
 
-/** Looking a word up in the catalogue takes longer than writing it: each is looked up once. */
+/** Caches translations, because looking one up takes longer than drawing it. */
 class LabelCache {
   readonly #t: Translate;
   readonly #known = new Map<string, string>();
@@ -56,7 +56,7 @@ class LabelCache {
   }
 }
 
-/** One word; a follower that is well needs none. */
+/** A one-word label. A healthy follower has none. */
 function cellLabel(t: Translate, { state, only }: PlacementCell): string {
   if (state === 'follower') return '';
   if (state === 'silent' && only) return t('placement:word.only');

@@ -2,7 +2,9 @@ import { useEffect, useState } from 'react';
 import { clearTextWidthCache } from './canvas-text';
 import { readPalette, type Palette } from './matrix-palette';
 
-/** The colours of the theme, read anew when it changes, and after fonts have come. `null` where nothing can be drawn. */
+/**
+ * Returns the theme's colours, read again after a theme change and after fonts load. `null` if the browser cannot draw.
+ */
 export function usePalette(): Palette | null {
   const [palette, setPalette] = useState<Palette | null>(readPalette);
   useEffect(() => {

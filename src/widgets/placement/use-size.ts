@@ -2,7 +2,7 @@ import { useLayoutEffect, useState, type RefObject } from 'react';
 
 const zeroSize = { width: 0, height: 0 };
 
-/** Inner size of an element in px, without its scroll bars. */
+/** Returns an element's inner size in px, excluding scroll bars. */
 export function useSize(ref: RefObject<HTMLElement | null>): { readonly width: number; readonly height: number } {
   const [size, setSize] = useState(zeroSize);
   useLayoutEffect(() => {

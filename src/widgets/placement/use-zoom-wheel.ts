@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 
-/** px that a wheel turns or fingers pinch for one step. A notch of a wheel is more; a pinch comes as many small turns. */
+/** Wheel or pinch distance per zoom step, in px. One wheel notch exceeds it; a pinch arrives as many small deltas. */
 const step = 40;
 
 export interface PointerPosition {
@@ -8,7 +8,7 @@ export interface PointerPosition {
   readonly clientY: number;
 }
 
-/** Wheel with Ctrl, and the pinch that browsers tell as such: at most one step of the zoom in a frame. */
+/** Zooms on Ctrl+wheel and on pinch, which browsers report the same way. At most one step per frame. */
 export function useZoomWheel(
   ref: RefObject<HTMLElement | null>,
   onStep: (key: '+' | '-', at: PointerPosition) => void,
@@ -25,7 +25,7 @@ export function useZoomWheel(
       if (!event.ctrlKey) return;
       event.preventDefault();
       const { clientX, clientY, deltaY } = event;
-      // Some browsers count lines or pages.
+      // Some browsers report lines or pages instead of pixels.
       const delta = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? deltaY : Math.sign(deltaY) * step;
       turned = delta * turned < 0 ? delta : turned + delta;
       if (Math.abs(turned) < step) return;
@@ -35,7 +35,7 @@ export function useZoomWheel(
         turned = 0;
       });
     };
-    // Not passive: with Ctrl the page would be zoomed instead.
+    // Not passive, so that the browser's own Ctrl+wheel zoom can be prevented.
     element?.addEventListener('wheel', listener, { passive: false });
     return () => {
       cancelAnimationFrame(frame);

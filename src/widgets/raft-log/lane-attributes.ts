@@ -4,9 +4,9 @@ import type { DataAttributes } from '../data-attributes';
 import { gapMark } from './lane-text';
 
 /**
- * What a lane says, for programs, as `widgets/marks.ts` tells. `data-testid="raft-lane"`; `data-entries` and
- * `data-messages` tell what kind of word the numbers are; an index that is not told is missing. `data-as-of` is the moment
- * of the store's numbers, `data-log-as-of` that of the log's.
+ * The attributes of a `data-testid="raft-lane"` lane, for tests and tools; see {@link DataAttributes}. `data-entries`
+ * and `data-messages` give the kind of each lag value. An unreported index is omitted. `data-as-of` is the time of the
+ * stream data, `data-log-as-of` that of the Raft log.
  */
 export function laneAttributes(lane: RaftLogLane): DataAttributes {
   const { server, role, presence, entries, messages, raft, state, catchUp, asOf } = lane;

@@ -3,7 +3,7 @@ import { leaderPlace, type LaneScale } from './lane-scale';
 
 const percent = (share: number) => `${String(share * 100)}%`;
 
-/** How far behind the places of a column are, and what stands at its line. */
+/** The lag axis of a column, with a label at the leader's line. */
 export function LaneAxis({ scale, leader }: { readonly scale: LaneScale; readonly leader: string }) {
   return (
     <div aria-hidden="true" className="type-mono relative h-4 whitespace-nowrap text-text-3">

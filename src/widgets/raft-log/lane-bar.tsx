@@ -2,16 +2,16 @@ import { clsx } from 'clsx';
 import { leaderPlace, type BarShape } from './lane-scale';
 
 export interface LaneBarProps {
-  /** `null`: nothing is known of where the copy is. */
+  /** `null` if the replica's position is unknown. */
   readonly shape: BarShape | null;
   readonly leads: boolean;
-  /** The gap is one to worry about. */
+  /** Whether the lag is a cause for concern. */
   readonly isLosing: boolean;
 }
 
 const percent = (share: number) => `${String(share * 100)}%`;
 
-/** One bar: what the copy has, what it has not applied yet, and the gap to the line of its leader. */
+/** One bar: what the replica has, what it has not applied yet, and its gap to the leader's line. */
 export function LaneBar({ shape, leads, isLosing }: LaneBarProps) {
   return (
     <div aria-hidden="true" className="relative h-4">

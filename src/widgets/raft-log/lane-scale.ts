@@ -1,27 +1,33 @@
 import { approximate, subtract, type Count } from '../../domain/base/count';
 import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
 
-/** Positions are drawn against the leader's: 0 is where it is, −span the left end. Entries or messages, never both. */
+/**
+ * Positions are relative to the leader: 0 is the leader and −span the left edge. A scale is in entries or messages,
+ * never both.
+ */
 export interface LaneScale {
   readonly span: number;
 }
 
-/** Where a bar begins and ends, and its marks, as shares of the width (0 to 1). */
+/** A bar's start, end and marks, as fractions of the width (0 to 1). */
 export interface BarShape {
   readonly start: number;
   readonly end: number;
-  /** Up to here the log is applied to the store. */
+  /** The log is applied to the store up to here. */
   readonly applied: number | null;
-  /** The last known place of a copy that does not say where it is now. */
+  /** The last known position of a replica that is not reporting its current one. */
   readonly isBound: boolean;
 }
 
-/** Where the leader's position stands: what it has not committed yet is to the right. */
+/** The leader's position on the axis. Its uncommitted entries are to the right. */
 export const leaderPlace = 0.95;
-/** A gap of less is drawn small: a handful of entries is under way on every busy stream. */
+/** Smaller gaps are drawn small, because any busy stream has a few entries in flight. */
 const minSpan = 20;
 
-/** A round number (1, 2 or 5 with noughts) that gives the widest gap some air, and stays while the gap changes little. */
+/**
+ * Returns a round span (1, 2 or 5 times a power of ten) that leaves room around the widest gap and is stable under
+ * small changes.
+ */
 export function scaleOf(widest: number): LaneScale {
   const wanted = Math.max(widest, minSpan) * 1.1;
   const unit = 10 ** Math.floor(Math.log10(wanted));
@@ -29,13 +35,13 @@ export function scaleOf(widest: number): LaneScale {
   return { span: factor * unit };
 }
 
-/** Share of the width at which a position stands; negative ones are behind the leader. */
+/** Returns a position as a fraction of the width. Negative positions are behind the leader. */
 export function placeOf({ span }: LaneScale, position: number): number {
   const place = leaderPlace + (position / span) * leaderPlace;
   return Math.min(Math.max(place, 0), 1);
 }
 
-/** How far a copy is behind in the log, as it is drawn; `null`: not known. */
+/** Returns a replica's Raft log lag as drawn; `null` if unknown. */
 export function entriesGap({ entries }: RaftLogLane): number | null {
   switch (entries.kind) {
     case 'leader':
@@ -67,8 +73,8 @@ export function widestGap(lanes: readonly RaftLogLane[], gapOf: (lane: RaftLogLa
 }
 
 /**
- * The bar of a copy in the log. Its end is by the leader's word, so that two replies of different moments make no gap;
- * what is applied, by its own, from its own end backwards.
+ * Returns a replica's Raft log bar. Its end comes from the leader's report, so that responses from different times do
+ * not create a false gap. The applied part comes from the replica's own report, measured back from its end.
  */
 export function logShape(log: RaftLog, lane: RaftLogLane, scale: LaneScale): BarShape | null {
   const gap = entriesGap(lane);
@@ -85,7 +91,7 @@ export function logShape(log: RaftLog, lane: RaftLogLane, scale: LaneScale): Bar
   };
 }
 
-/** The bar of a copy's store: its own first sequence to where it is behind the leader's last. */
+/** Returns a replica's stream data bar, from its own first sequence to its position behind the leader's last. */
 export function storeShape(log: RaftLog, lane: RaftLogLane, scale: LaneScale): BarShape | null {
   const gap = messagesGap(lane);
   if (gap === null || lane.state === null) return null;

@@ -13,7 +13,7 @@ import {
   raftStateLabel,
 } from './lane-text';
 
-/** Every number of the lanes, as a table. */
+/** All numbers of the lanes, as a table. */
 export function LaneTable({ log }: { readonly log: RaftLog }) {
   const { t } = useTranslation();
   const columns = columnsOf(t);

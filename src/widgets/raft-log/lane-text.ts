@@ -11,7 +11,7 @@ import type { Translate } from '../../ui/translate';
 import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '../format';
 import { literal, shorten } from '../literal';
 
-/** Entries of the log, never messages. 0 is said as a word, and only of a copy that answers. */
+/** Describes lag in Raft log entries, never messages. Zero is shown as "in sync", and only for a responding replica. */
 export function describeEntriesLag(t: Translate, entries: EntriesBehind): string {
   switch (entries.kind) {
     case 'leader':
@@ -25,7 +25,7 @@ export function describeEntriesLag(t: Translate, entries: EntriesBehind): string
   }
 }
 
-/** Messages, never entries. */
+/** Describes lag in messages, never entries. */
 export function describeMessagesLag(t: Translate, messages: MessagesBehind): string {
   switch (messages.kind) {
     case 'leader':
@@ -41,7 +41,7 @@ export function describeMessagesLag(t: Translate, messages: MessagesBehind): str
   }
 }
 
-/** Does it get better? Of a copy that is behind by an exact number; empty for any other. */
+/** Describes whether a replica is catching up. Empty unless its exact lag is known and above zero. */
 export function describeCatchUpProgress(t: Translate, lane: RaftLogLane): string {
   const { messages } = lane;
   if (messages.kind !== 'exact' || messages.messages === 0) return '';
@@ -62,24 +62,26 @@ function progressOf({ catchUp, trend }: RaftLogLane) {
   return { kind: 'gaining', values } as const;
 }
 
-/** How a gap is marked: a copy that gains is busy, one that does not is a warning, one that is silent is not known. */
+/**
+ * Marks a gap as busy if the replica is catching up, as a warning if it is not, and as unknown if it is not responding.
+ */
 export function gapMark({ entries, messages, trend, mark }: RaftLogLane): HealthMark {
   if (messages.kind === 'leader') return 'ok';
   if (messages.kind !== 'exact') return 'unknown';
-  // Less than a second of writes is under way on every busy stream: the model calls that well.
+  // Any busy stream has up to a second of writes in flight, which the model counts as healthy.
   if (messages.messages === 0)
     return entries.kind === 'exact' && mark !== 'ok' && entries.entries !== 0 ? 'busy' : 'ok';
   if (mark === 'ok') return 'ok';
   return trend === 'losing' || trend === 'still' ? 'warn' : 'busy';
 }
 
-/** What is out of the ordinary with a copy's log. */
+/** Lists the unusual flags on a replica's Raft log. */
 export function describeRaftFlags(t: Translate, raft: RaftPosition): readonly string[] {
   const flags = ['catchingUp', 'paused', 'observer', 'overrun', 'walError'] as const;
   return flags.filter((flag) => raft[flag]).map((flag) => t(`lag:flag.${flag}`));
 }
 
-/** What waits; nothing where nothing does. */
+/** Lists the non-empty queues. */
 export function describeRaftQueues(t: Translate, { queues }: RaftPosition): readonly string[] {
   const names = ['apply', 'proposals', 'entries', 'responses'] as const;
   return names
@@ -91,12 +93,12 @@ export function raftStateLabel(t: Translate, raft: RaftPosition): string {
   return t(`lag:state.${raft.state ?? 'unknown'}`);
 }
 
-/** Name of a lane; a member without a name goes by its peer id. */
+/** Returns a lane's server name, or its peer ID if it has none. */
 export function laneName({ server, peer }: RaftLogLane): string {
   return shorten(literal(server ?? peer ?? '?'), 40);
 }
 
-/** The whole drawing in a sentence: the copy that is worst off, and how many more are not even. */
+/** Summarises the diagram in one sentence: the worst replica, and how many others are not in sync. */
 export function summariseRaftLog(
   t: Translate,
   { lanes }: RaftLog,

@@ -25,7 +25,7 @@ import {
   raftStateLabel,
 } from './lane-text';
 
-/** Name, log and store side by side; on a phone one below the other. */
+/** Name, Raft log and stream data side by side; stacked on a phone. */
 export const laneGrid = 'grid gap-x-6 gap-y-2 @3xl:grid-cols-[9rem_minmax(0,3fr)_minmax(0,2fr)]';
 
 export interface LaneProps {
@@ -35,7 +35,9 @@ export interface LaneProps {
   readonly storeScale: LaneScale;
 }
 
-/** One copy: who it is, where it is in the log, and where its store is. Entries and messages each on their own scale. */
+/**
+ * One replica: its name and its positions in the Raft log and the stream. Entries and messages have separate scales.
+ */
 export function Lane({ log, lane, logScale, storeScale }: LaneProps) {
   const { t } = useTranslation();
   const mark = gapMark(lane);
@@ -119,7 +121,7 @@ function Caption({
   );
 }
 
-/** First, applied, committed and last index, as far as the copy tells. */
+/** The first, applied, committed and last index, as far as the replica reports them. */
 function LogPositions({ lane: { raft, presence } }: { readonly lane: RaftLogLane }) {
   const { t } = useTranslation();
   if (raft === null) return null;

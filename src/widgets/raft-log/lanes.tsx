@@ -9,8 +9,8 @@ import { entriesGap, messagesGap, scaleOf, widestGap } from './lane-scale';
 import { LaneTable } from './lane-table';
 
 /**
- * The Raft log of a group drawn: one lane for each copy, the leader's on top. Everything stands where it is against the
- * leader, so that the picture rests while all keep up, and a lane that stops is seen to fall behind.
+ * Draws a group's Raft log with one lane per replica, the leader on top. Positions are relative to the leader, so the
+ * diagram stays still while all keep up and a stalled lane visibly falls behind.
  */
 export function Lanes({ log }: { readonly log: RaftLog }) {
   const { t } = useTranslation();
@@ -40,7 +40,7 @@ export function Lanes({ log }: { readonly log: RaftLog }) {
           <Lane key={lane.server ?? lane.peer} log={log} lane={lane} logScale={logScale} storeScale={storeScale} />
         ))}
       </ol>
-      {/* A table keeps the width of its contents, hidden or not: the box around it does not. */}
+      {/* A table keeps its content width even when hidden, so the wrapper is hidden instead. */}
       <div className="relative">
         <div className="sr-only">
           <LaneTable log={log} />

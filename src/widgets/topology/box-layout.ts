@@ -1,4 +1,4 @@
-/** Half of a box, px. */
+/** Half a box's size, in px. */
 export interface Size {
   readonly halfWidth: number;
   readonly halfHeight: number;
@@ -12,19 +12,22 @@ interface BoxCentre {
 export interface BoxLayout {
   readonly width: number;
   readonly height: number;
-  /** Middles of the boxes. */
+  /** The centres of the boxes. */
   readonly places: readonly BoxCentre[];
-  /** Two, one below the other. */
+  /** Whether there are two boxes, one below the other. */
   readonly stacked: boolean;
 }
 
-/** Between two boxes: the line of their gateways and its words, px. `closest`: side by side where room is short. */
+/**
+ * The gap between two boxes for the gateway line and its labels, in px. `closest` applies side by side when space is
+ * tight.
+ */
 const beside = 150;
 const closest = 105;
 const below = 80;
 const margin = 4;
 
-/** Boxes side by side or one below the other; more than two around an ellipse, so that no line between two crosses a third. */
+/** Places two boxes side by side or stacked, and more around an ellipse so that no line between two crosses a third. */
 export function spread(sizes: readonly Size[], width: number): BoxLayout {
   const [first, second] = sizes;
   if (first === undefined) return { width, height: 0, places: [], stacked: false };
@@ -33,12 +36,12 @@ export function spread(sizes: readonly Size[], width: number): BoxLayout {
   return framed(sizes, around(sizes, width), width);
 }
 
-/** So wide may each of two boxes be that they stand side by side. */
+/** Returns the maximum width at which two boxes fit side by side. */
 export function halfOf(width: number): number {
   return (width - closest) / 2 - margin;
 }
 
-/** One more box below all others, in the middle of the width. */
+/** Adds one centred box below all others. */
 export function withOneBelow(spots: BoxLayout, { halfHeight }: Size): BoxLayout {
   const y = spots.height + below / 4 + halfHeight;
   return { ...spots, height: y + halfHeight + margin, places: [...spots.places, { x: spots.width / 2, y }] };
@@ -46,7 +49,7 @@ export function withOneBelow(spots: BoxLayout, { halfHeight }: Size): BoxLayout 
 
 function two(a: Size, b: Size, width: number): readonly BoxCentre[] {
   const inRow = 2 * (a.halfWidth + b.halfWidth);
-  // Side by side their tops are level.
+  // Side by side, their tops are aligned.
   if (inRow + closest + 2 * margin <= width) {
     const gap = Math.min(beside, width - inRow - 2 * margin);
     return [
@@ -60,7 +63,7 @@ function two(a: Size, b: Size, width: number): readonly BoxCentre[] {
   ];
 }
 
-/** The smallest ellipse, not wider than there is room if that can be, on which no two boxes come too close. */
+/** Finds the smallest ellipse on which no two boxes are too close, within the available width if possible. */
 function around(sizes: readonly Size[], width: number): readonly BoxCentre[] {
   const start = sizes.length === 4 ? -0.75 * Math.PI : -0.5 * Math.PI;
   const widest = Math.max(...sizes.map(({ halfWidth }) => halfWidth));
@@ -86,7 +89,7 @@ function isCrowded(size: Size, spots: readonly BoxCentre[], sizes: readonly Size
   });
 }
 
-/** Moved so that all boxes are inside, in the middle of the width. */
+/** Shifts the boxes so that all are inside the frame and centred horizontally. */
 function framed(sizes: readonly Size[], spots: readonly BoxCentre[], width: number): BoxLayout {
   const edges = sizes.map(({ halfWidth, halfHeight }, index) => {
     const { x, y } = spots[index] ?? { x: 0, y: 0 };

@@ -16,7 +16,7 @@ interface GatewayLinesProps {
   readonly onLink: (link: TopologyLink) => void;
 }
 
-/** One line between two clusters stands for all gateway connections between them; those that are odd have one of their own. */
+/** One line between two clusters represents all their gateway connections. Those with issues get their own. */
 export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesProps) {
   const { t } = useTranslation();
   const { name, sentence } = useLinkTexts();
@@ -87,7 +87,7 @@ export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesPr
   });
 }
 
-/** Between two boxes. */
+/** The shape of a box, for drawing lines between two of them. */
 function edgesOf({ x, y, halfWidth, halfHeight }: Ring) {
   return { x, y, half: [halfWidth, halfHeight] as const };
 }

@@ -4,11 +4,11 @@ import { useTranslation } from '../../ui/translate';
 
 interface Stroke {
   readonly seen: string;
-  /** The half of an end that does not list it, where it differs. */
+  /** The style of the half whose end does not list the link, if it differs. */
   readonly unseen?: string;
 }
 
-/** How lines are drawn: `graph-links.tsx`. */
+/** Mirrors the line styles in `graph-links.tsx`. */
 const strokes: Readonly<Record<LinkIssueKind, Stroke>> = {
   both: { seen: 'stroke-line-strong' },
   slow: { seen: 'stroke-warn stroke-2' },
@@ -23,11 +23,11 @@ const troubles = ['both', 'slow', 'oneEnd', 'oneWay', 'missing', 'ended', 'unkno
 
 interface GraphLegendProps {
   readonly links: readonly TopologyLink[];
-  /** Of large clusters only some links are drawn. */
+  /** In large clusters, only some links are drawn. */
   readonly isPartial: boolean;
 }
 
-/** What the lines of the drawing mean, while there is more than one kind. */
+/** Explains the graph's lines when there is more than one kind. */
 export function GraphLegend({ links, isPartial }: GraphLegendProps) {
   const { t } = useTranslation();
   const found = new Set(links.map(issueKindOf));

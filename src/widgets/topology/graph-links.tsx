@@ -12,22 +12,24 @@ interface Point {
   readonly y: number;
 }
 
-/** How a link is drawn. `plain`: with its round trip. `bare`: its mark only. `thin`: one of very many. */
+/** How a link is drawn. `plain`: with its round-trip time. `bare`: with its mark only. `thin`: one of very many. */
 export type LinkStyle = 'plain' | 'bare' | 'thin';
 
 export interface LinkLineProps {
   readonly link: TopologyLink;
   readonly line: GraphSegment;
   readonly selected: boolean;
-  /** Others are selected: it steps back. */
+  /** Dimmed because other links are selected. */
   readonly faint: boolean;
   readonly look: LinkStyle;
-  /** Where on the line its round trip stands, as a share of its length: off the crossings. */
+  /** The position of the round-trip label as a fraction of the line's length, chosen to avoid crossings. */
   readonly labelAt: number;
   readonly onSelect: (link: TopologyLink) => void;
 }
 
-/** One link. What is missing is drawn as missing; what one end lists is drawn from that end, up to its middle. */
+/**
+ * Draws one link. A missing link has its own style; one that only one end lists is solid from that end to the middle.
+ */
 export function LinkLine({ link, line, selected, faint, look, labelAt, onSelect }: LinkLineProps) {
   const { name, sentence } = useLinkTexts();
   const isMarked = link.mark !== 'ok' && link.mark !== 'unknown' && (look !== 'thin' || link.outlier === null);
@@ -97,7 +99,7 @@ function along({ x1, y1, x2, y2 }: GraphSegment, share: number): Point {
   return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share };
 }
 
-/** Shape with the colour, as all marks. */
+/** Uses both shape and colour, like all marks. */
 export function Glyph({ mark, x, y }: { readonly mark: MarkValue } & Point) {
   return (
     <g transform={`translate(${String(x)} ${String(y)})`}>
@@ -115,7 +117,7 @@ interface LineLabelProps {
   readonly mark: MarkValue | null;
 }
 
-/** Words on a line, with its mark before them, on a ground of their own. */
+/** A label on a line, preceded by its mark, on its own background. */
 function LineLabel({ at: { x, y }, text, mark }: LineLabelProps) {
   const width = widthInCharacters(text) * 6.2 + 6;
   const room = mark === null ? 0 : 16;

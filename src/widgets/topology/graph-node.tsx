@@ -26,13 +26,13 @@ export interface ServerNodeProps {
   readonly selected: boolean;
   readonly faint: boolean;
   readonly tabbable: boolean;
-  /** Links of it that are there, of those that should be. */
+  /** How many of its expected links are up. */
   readonly links: { readonly up: number; readonly of: number };
   readonly onToggle: (name: ServerName) => void;
   readonly onKey: (event: KeyboardEvent<SVGGElement>) => void;
 }
 
-/** A server in the drawing: pressed, it joins or leaves the selection. */
+/** A server in the graph. Clicking toggles its selection. */
 export function ServerNode(props: ServerNodeProps) {
   const { server, place, isLeaf, selected, faint, tabbable, links, onToggle, onKey } = props;
   const { t } = useTranslation();
@@ -118,7 +118,7 @@ function Plate({ place, whole, mark, selected }: ShapeProps) {
   );
 }
 
-/** A dot of a large ring; its name stands along the radius, never upside down. */
+/** A dot on a large ring. Its name runs along the radius and is never upside down. */
 function Dot({ place: { x, y, angle }, whole, mark, selected }: ShapeProps) {
   const left = Math.cos(angle) < -1e-9;
   const degrees = (angle * 180) / Math.PI + (left ? 180 : 0);

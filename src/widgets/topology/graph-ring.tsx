@@ -12,12 +12,12 @@ import { headHeight } from './ring-shape';
 interface RingBoxProps {
   readonly ring: Ring;
   readonly topology: TopologyModel;
-  /** All of its servers are. */
+  /** Whether all of its servers are selected. */
   readonly selected: boolean;
   readonly onToggle: (servers: readonly ServerName[]) => void;
 }
 
-/** A cluster as a box. Its head, which chooses all of its servers, says how much of its mesh is there. */
+/** Draws a cluster as a box. Its header shows how much of the mesh is up, and selects all of its servers. */
 export function RingBox({ ring, topology, selected, onToggle }: RingBoxProps) {
   const { t } = useTranslation();
   const { x, y, halfWidth, halfHeight, middle, radius, cluster, whole } = ring;

@@ -20,12 +20,12 @@ export interface TopologyGraphProps {
   readonly onLink: (link: TopologyLink) => void;
 }
 
-/** Before the first layout, px. */
+/** The width assumed before the first layout, in px. */
 const defaultWidth = 900;
-/** Servers of a ring up to which every line has its round trip beside it. */
+/** In rings of up to this many servers, every line shows its round-trip time. */
 const maxLabelledServers = 5;
 
-/** Servers in their clusters and what joins them. Its twin is the table of links. */
+/** Draws the servers in their clusters and the links between them. The links table is its accessible equivalent. */
 export function TopologyGraph({ topology, selected, link, onSelect, onLink }: TopologyGraphProps) {
   const { t } = useTranslation();
   const frame = useRef<HTMLDivElement>(null);
@@ -81,7 +81,9 @@ export function TopologyGraph({ topology, selected, link, onSelect, onLink }: To
   );
 }
 
-/** Gateways are drawn between clusters. Of a large mesh only what should be looked at is drawn, or was asked for. */
+/**
+ * Gateways are drawn between clusters instead. In a large mesh, only selected links and those with issues are drawn.
+ */
 function isDrawn(
   link: TopologyLink,
   { servers }: TopologyLayout,
@@ -123,7 +125,7 @@ function PlacedLink({ link, layout, selected, faint, onLink }: PlacedLinkProps) 
       selected={selected}
       faint={faint}
       look={look}
-      // The diagonals of a square cross in their middles, those of a pentagon do not.
+      // A square's diagonals cross at their midpoints; a pentagon's do not.
       labelAt={link.kind === 'route' && count === 4 ? 0.32 : 0.5}
       onSelect={onLink}
     />
@@ -137,7 +139,7 @@ interface NodesProps {
   readonly onToggle: (name: ServerName) => void;
 }
 
-/** One tab stop for all servers; arrow keys go on to the next, the space bar selects. */
+/** All servers share one tab stop. Arrow keys move between them and Space selects. */
 function Nodes({ topology, layout, selected, onToggle }: NodesProps) {
   const { t } = useTranslation();
   const servers = topology.servers.filter(({ name }) => layout.servers.has(name));

@@ -5,7 +5,7 @@ import { hubOf, partsOf, placeLeafs, rowsOf, type LeafPart } from './leaf-rows';
 import type { GraphNodePosition, Ring } from './node-position';
 import { angleAt, dotRadius, plateHalf, plateWidth, shapeOf } from './ring-shape';
 
-/** A leaf node, drawn beside the box of its hub. `name` is `null` where nobody tells it. */
+/** A leaf node, drawn next to its hub's box. `name` is `null` if no server reports it. */
 interface LeafPlace extends GraphNodePosition, LeafPart {}
 
 export interface TopologyLayout {
@@ -14,13 +14,13 @@ export interface TopologyLayout {
   readonly rings: readonly Ring[];
   readonly servers: ReadonlyMap<ServerName, GraphNodePosition>;
   readonly leafs: readonly LeafPlace[];
-  /** Leaf nodes that are not drawn, all of which are as they should be. */
+  /** The number of leaf nodes not drawn, all of them healthy. */
   readonly moreLeafs: number;
 }
 
 /**
- * Arithmetic instead of a layout engine: clusters are boxes side by side, their leaf nodes in rows that hang on them.
- * `nameless`: what is written on a box whose cluster nobody tells.
+ * Lays out the graph arithmetically, without a layout engine: clusters are boxes side by side, with their leaf nodes in
+ * attached rows. `nameless` labels a box whose cluster is unknown.
  */
 export function layOut(topology: TopologyModel, width: number, nameless = ''): TopologyLayout {
   const { boxes: all, leafs, moreLeafs } = partsOf(topology);
@@ -37,10 +37,10 @@ export function layOut(topology: TopologyModel, width: number, nameless = ''): T
     halfWidth: Math.max(shape.halfWidth, rows.halfWidth),
     halfHeight: shape.halfHeight + rows.height / 2,
   }));
-  // No gateway joins servers whose cluster nobody tells: they are out of the way of those of the others.
+  // Servers with an unknown cluster have no gateways, so keep them clear of the others' gateway lines.
   const aside = boxes.length > 2 && boxes.at(-1)?.name === null ? sizes.at(-1) : undefined;
   const spots = aside ? withOneBelow(spread(sizes.slice(0, -1), width), aside) : spread(sizes, width);
-  // Of two boxes one below the other the upper one has its leaf nodes above, so that gateways lead past nobody.
+  // If two boxes are stacked, the upper one's leaf nodes go above it so that gateway lines do not cross them.
   const isAbove = (index: number) => spots.stacked && index === 0;
   const rings = blocks.map(({ shape, rows }, index): Ring => {
     const spot = spots.places[index] ?? { x: 0, y: 0 };
@@ -61,7 +61,7 @@ export function layOut(topology: TopologyModel, width: number, nameless = ''): T
   return { width: spots.width, height: spots.height, rings, servers, leafs: placed, moreLeafs };
 }
 
-/** Leaf nodes by the box that they hang on; those of which no hub is drawn hang on the first. */
+/** Groups leaf nodes by their hub's box. Those whose hub is not drawn attach to the first box. */
 function groupByHubBox(
   leafs: readonly LeafPart[],
   boxes: readonly (readonly ServerName[])[],
@@ -89,7 +89,7 @@ interface GraphShape {
   readonly half: readonly [number, number];
 }
 
-/** A line from the edge of one plate, dot or box to that of another. */
+/** Returns a line from the edge of one plate, dot or box to the edge of another. */
 export function lineBetween(a: GraphShape, b: GraphShape) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = Math.hypot(dx, dy) || 1;
@@ -99,7 +99,7 @@ export function lineBetween(a: GraphShape, b: GraphShape) {
   return { x1: a.x + ux * edge(a), y1: a.y + uy * edge(a), x2: b.x - ux * edge(b), y2: b.y - uy * edge(b) };
 }
 
-/** Clusters that gateways join, each pair once. */
+/** Returns each pair of clusters joined by gateways once. */
 export function gatewayPairs(links: readonly TopologyLink[]) {
   const pairs = new Map<
     string,

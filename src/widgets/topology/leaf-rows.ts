@@ -4,22 +4,22 @@ import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/
 import type { GraphNodePosition } from './node-position';
 import { plateHalf, plateWidth } from './ring-shape';
 
-/** A leaf node on its own, or what nobody names at the end of leaf connections. */
+/** A standalone leaf node, or the unnamed far end of a leaf node connection. */
 export interface LeafPart {
   readonly key: string;
   readonly name: ServerName | null;
   readonly links: readonly TopologyLink[];
 }
 
-/** Leaf nodes drawn, at most. */
+/** Maximum leaf nodes drawn. */
 const maxLeafNodes = 24;
 const gap = 24;
-/** Height of a row with its captions, px. */
+/** The height of a row including its captions, in px. */
 const row = 74;
-/** Between a box and its first row, px. */
+/** The gap between a box and its first row, in px. */
 const first = 46;
 
-/** Leaf nodes on their own hang on the box of their hub; everything else is a box. */
+/** Standalone leaf nodes attach to their hub's box; everything else becomes a box. */
 export function partsOf({ clusters, links }: TopologyModel) {
   const leafLinks = links.filter(({ kind }) => kind === 'leaf');
   const byLeaf = group(leafLinks);
@@ -59,7 +59,7 @@ function isAlone(
   return byLeaf.has(server) && (name === null || (kind !== 'core' && servers.length === 1));
 }
 
-/** The server that a leaf node hangs on, the first of several. */
+/** Returns a leaf node's hub, or the first if it has several. */
 export function hubOf(leaf: LeafPart): ServerName | null {
   return hubsOf(leaf)[0] ?? null;
 }
@@ -74,7 +74,7 @@ export interface LeafRowLayout {
   readonly height: number;
 }
 
-/** Room for the leaf nodes of one box, which may be wider than it, px. */
+/** Returns the space for one box's leaf nodes in px. It may be wider than the box. */
 export function rowsOf(leafs: readonly LeafPart[], halfWidth: number, width: number): LeafRowLayout {
   if (leafs.length === 0) return { perRow: 1, halfWidth, height: 0 };
   const wide = Math.max(2 * halfWidth, Math.min(width, pitchOf(leafs) * Math.min(leafs.length, 6)));
@@ -87,15 +87,15 @@ function pitchOf(leafs: readonly LeafPart[]): number {
 }
 
 interface Hanging extends LeafRowLayout {
-  /** Middle of the box. */
+  /** The centre of the box. */
   readonly x: number;
-  /** Edge of the box that they hang on. */
+  /** The edge of the box that they attach to. */
   readonly y: number;
-  /** Above the box where another one stands below. */
+  /** Placed above the box because another box is below. */
   readonly above: boolean;
 }
 
-/** Each as near as can be to its hub, and where no other server of the box stands in between. */
+/** Places each leaf node as close to its hub as possible, with no other server of the box in between. */
 export function placeLeafs(
   leafs: readonly LeafPart[],
   { x, y, above, perRow, halfWidth }: Hanging,
@@ -124,7 +124,7 @@ export function placeLeafs(
 
 const offsets = [0, -40, 40, -80, 80, -120, 120, -160, 160];
 
-/** Where straight lines to all hubs lead past all other servers, as near to the first hub as can be. */
+/** Returns the x closest to the first hub from which straight lines to all hubs miss the other servers. */
 function clearX(
   hubs: readonly GraphNodePosition[],
   y: number,
@@ -153,7 +153,7 @@ function isBetween(
   });
 }
 
-/** Moves what is too close apart, to the right and then back inside. */
+/** Spreads positions that are too close: first to the right, then back within bounds. */
 function apart(wished: readonly number[], pitch: number, left: number, right: number): readonly number[] {
   const xs = wished.map((x) => Math.min(Math.max(x, left), Math.max(left, right)));
   for (let at = 1; at < xs.length; at++) xs[at] = Math.max(xs[at] ?? 0, (xs[at - 1] ?? 0) + pitch);

@@ -8,7 +8,7 @@ import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '..
 import { literal } from '../literal';
 import { formatRtt, useLinkTexts } from './link-text';
 
-/** All that is known of one link: what each end says, how long a message takes, how many connections. */
+/** Shows a link's details: what each end reports, the round-trip time and the number of connections. */
 export function LinkDetails({ link }: { readonly link: TopologyLink }) {
   const { t } = useTranslation();
   const { sentence, farEnd, state } = useLinkTexts();

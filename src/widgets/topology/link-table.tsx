@@ -24,12 +24,12 @@ export interface LinkTableProps {
 
 const severity = ['crit', 'warn', 'busy', 'unknown', 'ok'] as const;
 
-/** Every link as a row: the drawing for those who do not see it, and for those who look for numbers. */
+/** Lists all links: the graph's accessible equivalent, with exact numbers. */
 export function LinkTable({ links, selected, hrefOf, sort, onSort, filter, empty }: LinkTableProps) {
   const { t } = useTranslation();
   const words = useLinkTexts();
   const columns = useColumns();
-  // What should be looked at comes first, unless a column was asked for: of a hundred servers there are 4,950 links.
+  // Links with issues come first unless a column is sorted: a hundred servers have 4,950 links.
   const rows = useMemo(() => links.toSorted((a, b) => severity.indexOf(a.mark) - severity.indexOf(b.mark)), [links]);
   const text = useMemo(
     () => (link: TopologyLink) =>

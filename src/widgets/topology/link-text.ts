@@ -15,15 +15,15 @@ export function useLinkTexts(): TopologyLinkTexts {
 
 export interface TopologyLinkTexts {
   readonly name: (link: TopologyLink) => string;
-  /** Its second end. */
+  /** The link's second end. */
   readonly farEnd: (link: TopologyLink) => string;
   /** The state in a word or two. */
   readonly state: (link: TopologyLink) => string;
-  /** A sentence that says who says what. */
+  /** A sentence stating what each end reports. */
   readonly sentence: (link: TopologyLink) => string;
 }
 
-/** What a link is called, and what is to be said of it: for titles, tables and details alike. */
+/** Creates a link's name and descriptions, shared by titles, tables and details. */
 export function createLinkTexts(t: Translate): TopologyLinkTexts {
   const farEnd = (link: TopologyLink): string => {
     if (link.to !== null) return literal(link.to);
@@ -64,7 +64,7 @@ function linkSentence(t: Translate, link: TopologyLink): string {
   return t(`topology:detail.${state}`, { from: literal(from), to: literal(to) });
 }
 
-/** `0.42 ms`, `24 ms`; a dash where none was measured. */
+/** `0.42 ms`, `24 ms`, or a dash if none was measured. */
 export function formatRtt(ms: number | null): string {
   if (ms === null) return unknownText;
   return withUnit(formatDecimal(ms, ms < 9.995 ? 2 : ms < 99.95 ? 1 : 0), 'ms');
@@ -83,7 +83,7 @@ export function linkAttributes(link: TopologyLink): DataAttributes {
   };
 }
 
-/** A link as an address holds it: `route,n1,n4`. */
+/** Encodes a link for the URL: `route,n1,n4`. */
 export function encodeLinkParam({ key }: TopologyLink): string {
   return key
     .split('\n')

@@ -1,7 +1,7 @@
 import type { ServerName } from '../../domain/base/ids';
 import type { LinkEndStatus, TopologyLink } from '../../domain/cluster/topology/topology-model';
 
-/** What the server of a row says of that of a column. */
+/** What the row's server reports about the column's server. */
 export interface RouteMatrixCell {
   readonly row: number;
   readonly column: number;
@@ -9,21 +9,23 @@ export interface RouteMatrixCell {
   readonly word: LinkEndStatus;
 }
 
-/** Smaller ones could not be pointed at, px. */
+/** In px. Smaller cells would be too hard to point at. */
 const minCellSize = 7;
 
-/** Side of a cell, px: as large as there is room for, but a few servers do not fill a page. */
+/** Returns a cell's side in px: as large as fits, but capped so that a few servers do not fill the page. */
 export function cellSize(count: number, room: number): number {
   const highest = count <= 12 ? 40 : count <= 24 ? 26 : 16;
   return Math.max(minCellSize, Math.min(highest, Math.floor(room / Math.max(count, 1))));
 }
 
-/** Every n-th name is written, so that names stay apart. */
+/** Only every n-th name is drawn, so that names do not overlap. */
 export function nameStep(size: number): number {
   return Math.ceil(12 / size);
 }
 
-/** Both ends of every link: what is one-way shows as a cell that has no twin across the diagonal. */
+/**
+ * Returns a cell for each end of every link. A one-way link shows as a cell without a counterpart across the diagonal.
+ */
 export function cellsOf(servers: readonly ServerName[], links: readonly TopologyLink[]): readonly RouteMatrixCell[] {
   const at = new Map(servers.map((name, index) => [name, index]));
   return links.flatMap((link) => {
@@ -39,11 +41,14 @@ export function cellsOf(servers: readonly ServerName[], links: readonly Topology
 export const steps = [1, 2, 3, 4, 5] as const;
 export type RampStep = (typeof steps)[number];
 
-/** Step of a round trip on the ramp, by its place among all: the links of a cluster differ by little or by thousands. */
+/**
+ * Maps a round-trip time to a colour step relative to all others, because a cluster's links may differ slightly or a
+ * thousandfold.
+ */
 export function rampOf(links: readonly TopologyLink[]): (rtt: number | null) => RampStep {
   const sorted = links.flatMap(({ rtt }) => (rtt === null ? [] : [rtt])).sort((a, b) => a - b);
   const [lowest, highest] = [sorted[0] ?? 0, sorted.at(-1) ?? 0];
-  // Less than twice the shortest, or less than a millisecond more, is all the same.
+  // A spread of less than a factor of two, or less than a millisecond, counts as uniform.
   if (highest < 2 * lowest || highest - lowest < 1) return () => 1;
   const [low, high] = [Math.log(Math.max(lowest, 0.01)), Math.log(highest)];
   return (rtt) => {

@@ -18,7 +18,10 @@ export interface TopologyMatrixProps {
   readonly onLink: (link: TopologyLink) => void;
 }
 
-/** The routes of each cluster, server by server: a row says what that server lists. Its twin is the table of links. */
+/**
+ * Shows each cluster's routes server by server; a row is what that server lists. The links table is its accessible
+ * equivalent.
+ */
 export function TopologyMatrix({ topology, ...rest }: TopologyMatrixProps) {
   const clusters = topology.clusters.filter(({ servers, kind }) => servers.length > 1 && kind !== 'outside');
   const frame = useRef<HTMLDivElement>(null);
@@ -33,7 +36,7 @@ export function TopologyMatrix({ topology, ...rest }: TopologyMatrixProps) {
   );
 }
 
-/** Characters of a name that are written. */
+/** Maximum characters shown of a name. */
 const maxNameLength = 14;
 
 const ramp: Readonly<Record<RampStep, string>> = {
@@ -57,7 +60,7 @@ function ClusterMatrix({
   const { name: nameOf, sentence } = useLinkTexts();
   const { servers, name } = cluster;
   const longest = Math.max(...servers.map((server) => widthInCharacters(shorten(literal(server), maxNameLength))));
-  // Room for the names of the rows and columns, px.
+  // Space for the row and column names, in px.
   const names = Math.round(longest * 6.9) + 10;
   const size = cellSize(servers.length, width - names - 1);
   const links = useMemo(
@@ -146,7 +149,7 @@ interface NamesProps {
   readonly onToggle: (server: ServerName) => void;
 }
 
-/** Around the cells; a name chooses its server, as in the graph. */
+/** The names around the cells. Clicking one selects its server, as in the graph. */
 function Names({ servers, size, names, selected, hovered, onToggle }: NamesProps) {
   const step = nameStep(size);
   return servers.map((server, index) => {
@@ -178,7 +181,7 @@ interface RouteCellsProps {
   readonly count: number;
 }
 
-/** One path for all cells of a kind: a hundred servers have ten thousand cells. */
+/** Draws one path per kind of cell, because a hundred servers have ten thousand cells. */
 function Cells({ cells, links, size, count }: RouteCellsProps) {
   const step = useMemo(() => rampOf(links), [links]);
   const square = ({ row, column }: Pick<RouteMatrixCell, 'row' | 'column'>, inset = 0.5) =>
@@ -220,7 +223,7 @@ function Cells({ cells, links, size, count }: RouteCellsProps) {
   );
 }
 
-/** The number alone: the unit is in the words above. */
+/** The number only; the unit is in the caption. */
 function short(rtt: number | null): string {
   return rtt === null ? '' : formatDecimal(rtt, rtt < 9.95 ? 1 : 0);
 }
@@ -235,7 +238,7 @@ function crosses(cells: readonly RouteMatrixCell[], size: number): string {
     .join('');
 }
 
-/** In the lower right corner: the colour of the ramp alone must not tell. */
+/** Marks the lower right corner, so that colour is not the only cue. */
 function triangles(cells: readonly RouteMatrixCell[], size: number): string {
   const side = Math.max(4, size * 0.3);
   return cells

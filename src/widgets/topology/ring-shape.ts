@@ -2,47 +2,50 @@ import type { TopologyCluster } from '../../domain/cluster/topology/topology-mod
 import { literal, shorten } from '../literal';
 import { widthInCharacters } from '../text-width';
 
-/** Half of the height of a server's plate, px. */
+/** Half the height of a server's plate, in px. */
 export const plateHalf = 14;
-/** Of a dot, px. */
+/** In px. */
 export const dotRadius = 5.5;
-/** Height of a box's head with the name of the cluster, px. */
+/** The height of a box's header with the cluster name, in px. */
 export const headHeight = 34;
-/** Characters of a name that are written on a plate, and beside a dot. */
+/** Maximum name length on a plate and next to a dot. */
 export const maxNameLengths = { plate: 16, dot: 14 } as const;
 
-/** Servers of a ring up to which they are plates. */
+/** Rings of up to this many servers use plates. */
 const maxPlateServers = 8;
-/** Servers of a ring up to which every route is drawn: 66 lines. */
+/** Rings of up to this many servers draw every route: 66 lines. */
 const maxFullMeshServers = 12;
-/** Between names of neighbours around a ring, px. */
+/** The spacing of neighbouring names around a ring, in px. */
 const step = 17;
-/** A character of a name, on the average, px. */
+/** The average character width of a name, in px. */
 const character = 6.4;
-/** Between the edge of a box and what is in it, px. */
+/** The padding inside a box, in px. */
 const pad = 18;
-/** Half of the height of a large ring with its names: the drawing is seen whole on a screen of 900 px. */
+/** Half the height of a large ring with its names, so that the whole graph fits on a 900 px screen. */
 const maxRingHalfHeight = 240;
-/** A character of a cluster's name, which is bold, px. */
+/** The character width of a bold cluster name, in px. */
 const boldCharacter = 7;
-/** Between two plates side by side: a round trip, px. */
+/** The gap between adjacent plates, in px: room for a round-trip label. */
 const roundTrip = 74;
 
-/** A cluster as a box: its servers on a circle. */
+/** A cluster as a box with its servers on a circle. */
 export interface RingShape {
   readonly cluster: TopologyCluster;
   readonly radius: number;
-  /** Few servers are plates with their names on them, many are dots with their names around. */
+  /** A few servers are drawn as named plates; many as dots with their names around the ring. */
   readonly roomy: boolean;
-  /** Every link is drawn; else only what should be looked at, since a full mesh of many is a black disc. */
+  /** Whether every link is drawn. Otherwise only those with issues are, because a large full mesh is a black disc. */
   readonly whole: boolean;
   readonly halfWidth: number;
   readonly halfHeight: number;
-  /** Of the middle of the circle below that of the box: the head, and a triangle reaches further up than down. */
+  /**
+   * How far the circle's centre is below the box's. It allows for the header, and for a triangle reaching further up
+   * than down.
+   */
   readonly drop: number;
 }
 
-/** How large the box of a cluster is where there is so much room for it, px. `nameless`: what is written for no name. */
+/** Returns the size of a cluster's box for the available width, in px. `nameless` labels a cluster without a name. */
 export function shapeOf(cluster: TopologyCluster, width: number, nameless: string): RingShape {
   const { name, servers } = cluster;
   const count = servers.length;
@@ -71,7 +74,7 @@ export function shapeOf(cluster: TopologyCluster, width: number, nameless: strin
   };
 }
 
-/** So large that the round trip between two plates side by side can be read. */
+/** Large enough for a readable round-trip label between adjacent plates. */
 function plateRadius(count: number, plate: number): number {
   if (count <= 1) return 0;
   const side = 2 * Math.sin(Math.PI / count);
@@ -82,12 +85,12 @@ function dotsRadius(count: number, room: number): number {
   return Math.max(120, (count * step) / (2 * Math.PI), room);
 }
 
-/** From the top, clockwise; two stand side by side. Radians. */
+/** Returns the angle in radians, clockwise from the top. Two servers are placed side by side. */
 export function angleAt(index: number, count: number): number {
   return (2 * Math.PI * index) / count - (count === 2 ? Math.PI : Math.PI / 2);
 }
 
-/** Of a server with its mark and its name on it, px. */
+/** The width of a server's plate with its mark and name, in px. */
 export function plateWidth(name: string): number {
   return Math.round(textWidth(name, maxNameLengths.plate) + 36);
 }

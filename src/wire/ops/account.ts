@@ -12,18 +12,22 @@ import { apiFamily } from '../family';
 export interface Page<Item> {
   readonly items: readonly Item[];
   readonly total: number;
-  /** Names that a page covers, whatever is told of them: the next one begins behind. */
+  /** Number of names that the page covers, with or without details. The next page starts after them. */
   readonly limit: number;
-  /** Named by the servers, and not among the items: a leader did not tell in time, or a newer server is needed. */
+  /** Listed by the servers but not among the items: a leader did not respond in time, or a newer server is required. */
   readonly missing: number;
 }
 
-/** `JSApiListLimit` */
+/**
+ * `JSApiListLimit`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L454
+ */
 const listLimit = 256;
 
 /**
- * What has no server left is told by the meta leader and named in `missing` as well, what needs a newer server is in `missing`
- * and in `offline` (2.12+): https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L12434-L12483
+ * An asset with no server left is reported by the meta leader and also listed in `missing`. One that requires a newer
+ * server is in both `missing` and `offline` (2.12+).
+ * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L12434-L12483
  */
 function page<Item extends { readonly name: string }>(reply: ReplyFields, items: readonly Item[]): Page<Item> {
   const named = new Set([
@@ -44,7 +48,7 @@ function page<Item extends { readonly name: string }>(reply: ReplyFields, items:
   };
 }
 
-/** `STREAM.LIST`, 256 a page. `streams` is `null` where there are none. */
+/** `STREAM.LIST`, 256 per page. `streams` is `null` if there are none. */
 export const streamListPage = apiFamily<Page<ExistingStream>>('STREAM.LIST', (reply) => {
   const items = rows(reply, 'streams', (row) => {
     const config = field(fields(row), 'config', wholeConfig);
@@ -53,7 +57,7 @@ export const streamListPage = apiFamily<Page<ExistingStream>>('STREAM.LIST', (re
   return page(reply, items);
 });
 
-/** `CONSUMER.LIST`, 256 a page. */
+/** `CONSUMER.LIST`, 256 per page. */
 export const consumerListPage = apiFamily<Page<StreamConsumers['consumers'][number]>>('CONSUMER.LIST', (reply) => {
   const items = rows(reply, 'consumers', (row) => {
     const consumer = fields(row);
@@ -63,14 +67,14 @@ export const consumerListPage = apiFamily<Page<StreamConsumers['consumers'][numb
   return page(reply, items);
 });
 
-/** `$JS.API.INFO`: one set of limits, or one for each number of replicas (`tiers`: `R1`, `R3`). */
+/** `$JS.API.INFO`: one set of limits, or one per replica count (`tiers`: `R1`, `R3`). */
 export const accountLimitsReply = apiFamily<Limits>('INFO', (reply) => {
   const tiers = optional(reply, 'tiers', entries(tierOf), []);
   if (tiers.length === 0) return { kind: 'flat', limits: field(reply, 'limits', limitsOf) };
   return { kind: 'tiered', tiers: new Map(tiers.flatMap((tier) => (tier === null ? [] : [tier]))) };
 });
 
-/** Integers exact, as it came. */
+/** As received, with exact integers. */
 const wholeConfig = (value: unknown): ReplyFields => fields(exact(fields(value)));
 
 function tierOf(name: string, value: unknown): readonly [number, AccountLimits] | null {

@@ -6,9 +6,9 @@ import { exact } from '../exact';
 import { apiFamily, family } from '../family';
 import { writeJson } from '../write-json';
 
-/** The first word of a server that is asked for a snapshot. */
+/** A server's initial response to a snapshot request. */
 export interface SnapshotResponse {
-  /** `backup.json`, as `nats stream backup` writes it: the configuration and the state, integers exact. */
+  /** `backup.json`, as `nats stream backup` writes it: the configuration and the state, with exact integers. */
   readonly description: string;
   readonly holding: StreamTotals;
 }
@@ -19,7 +19,7 @@ export const snapshotReply = apiFamily<SnapshotResponse>('STREAM.SNAPSHOT', (rep
   return { description: writeJson({ config, state }), holding: holdingOf(state) };
 });
 
-/** What `backup.json` says. */
+/** The content of `backup.json`. */
 export type BackupDescription = Omit<BackupFacts, 'format' | 'size'>;
 
 export const descriptionFamily = family<BackupDescription>('backup.json', (value) => {
@@ -36,7 +36,7 @@ export const descriptionFamily = family<BackupDescription>('backup.json', (value
   };
 });
 
-/** Where the data of a restore are to be sent. */
+/** The subject to send restore data to. */
 export const restoreReply = apiFamily<{ readonly deliverTo: string }>('STREAM.RESTORE', (reply) => ({
   deliverTo: field(reply, 'deliver_subject', text),
 }));

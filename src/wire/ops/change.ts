@@ -4,7 +4,7 @@ import { field, fields, flag, Mismatch, named } from '../decode';
 import type { Family } from '../decoded';
 import { apiFamily, refusable } from '../family';
 
-/** The server took the request. Not that anything came of it: only reading again tells that. */
+/** The server accepted the request. Only a re-read shows whether it took effect. */
 export interface Accepted {
   readonly accepted: true;
 }
@@ -15,29 +15,36 @@ export const successReply = apiFamily<Accepted>('success', (reply) => {
   return { accepted: true };
 });
 
-/** Replies to a rescue, of which each member sends one: `{server}`, or with an error. */
+/** Replies to a rescue, one from each peer: `{server}`, with or without an error. */
 export const rescueReply = apiFamily<{ readonly server: ServerName }>('META.RESCUE', (reply) => ({
   server: field(reply, 'server', named(serverName)),
 }));
 
-/** Replies to a move or an update, which tell the stream or consumer as it was: anything but an error. */
+/**
+ * Replies to a move or an update, which contain the stream or consumer as it was. Anything but an error counts as
+ * accepted.
+ */
 export const streamReply = apiFamily<Accepted>('stream', () => ({ accepted: true }));
 
-/** Replies of one server to a call of its own: `{server}`, or with an error. */
+/** Replies to a request addressed to one server: `{server}`, with or without an error. */
 export const serverReply = refusable<Accepted>('server', (reply) => {
   field(reply, 'server', fields);
   return { accepted: true };
 });
 
-/** Any reply that may be an error instead, whatever it tells. */
+/** Any reply that may be an error, regardless of its content. */
 const anyReply = apiFamily<null>('change', () => null);
 
-/** "JetStream system temporarily unavailable." */
+/**
+ * "JetStream system temporarily unavailable."
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L697
+ */
 const unavailable = 10008;
 
 /**
- * Is it the answer of the server that the request is for? Beside the leader every member answers that has heard none for
- * 10 s, with this error: it may be first, and the leader does what was asked all the same.
+ * Whether the reply comes from the server that decides on the request. Besides the leader, every peer that has not seen
+ * one for 10 s responds with this error. That error may arrive first, while the leader still carries out the request.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L1152
  */
 export function isDecision(payload: Uint8Array): boolean {
   const reply = anyReply.read(payload);

@@ -19,7 +19,7 @@ import {
 import { exact } from '../exact';
 import { apiFamily } from '../family';
 
-/** `CONSUMER.INFO`: its state and its configuration. */
+/** `CONSUMER.INFO`: the consumer's state and configuration. */
 export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', (reply) => {
   const given = field(reply, 'config', fields);
   return { facts: factsOf(reply, given), ...readConsumerConfig(exact(given)) };
@@ -58,7 +58,7 @@ function sequencePair(at: ReplyFields) {
   return { consumerSeq: field(at, 'consumer_seq', counter), streamSeq: field(at, 'stream_seq', counter) };
 }
 
-/** Those of the configuration; whom each is pinned to stands beside it. */
+/** The groups come from the configuration. Their pinned clients are reported separately. */
 function groupsOf(reply: ReplyFields, config: ReplyFields): readonly PriorityGroup[] {
   const pinned = new Map(rows(reply, 'priority_groups', pinnedGroup).map((one) => [one.name, one]));
   return rows(config, 'priority_groups', text).map(

@@ -3,12 +3,12 @@ import type { Count } from '../../domain/base/count';
 import { counter, field, fields, Mismatch, name, optional, text, type Decoder } from '../decode';
 import { apiFamily } from '../family';
 
-/** A message of `STREAM.MSG.GET` without its body, and its sequence. */
+/** A message from `STREAM.MSG.GET`, with its sequence but without its body. */
 export interface SequencedMessageHead extends MessageSummary {
   readonly sequence: Count;
 }
 
-/** Replies to `STREAM.MSG.GET`; error 10037: there is none. */
+/** Replies to `STREAM.MSG.GET`. Error 10037 means that there is no such message. */
 export const messageHeadReply = apiFamily<SequencedMessageHead>('STREAM.MSG.GET', (reply) => {
   const message = field(reply, 'message', fields);
   return {

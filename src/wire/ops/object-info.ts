@@ -3,15 +3,15 @@ import { isPlainToken } from '../../domain/account/queries/object-entry';
 import { field, fields, flag, Mismatch, optional, size, text, type Decoder } from '../decode';
 import { family } from '../family';
 
-/** What a store holds of an object. */
+/** A store's info about an object. */
 export interface ObjectInfo {
   readonly object: Omit<ObjectRow, 'entry' | 'misnamed'>;
   readonly deleted: boolean;
-  /** Its pieces are on this subject of the store. */
+  /** The last token of the subject that holds the object's chunks. */
   readonly nuid: string;
 }
 
-/** The entry of an object. Any client of the account may have written it, and anything in it. */
+/** An object's entry. Untrusted: any client of the account may have written anything into it. */
 export const objectInfo = family<ObjectInfo>('ObjectInfo', (value) => {
   const info = fields(value);
   const metadata = optional(info, 'metadata', texts, []);
@@ -31,15 +31,18 @@ export const objectInfo = family<ObjectInfo>('ObjectInfo', (value) => {
       link,
     },
     deleted: optional(info, 'deleted', flag, false),
-    // Pieces are removed by it: with a wildcard in it, those of every object would be.
+    // Chunks are purged by this id, so it must be a plain token without wildcards.
     nuid: link === null ? field(info, 'nuid', token) : optional(info, 'nuid', token, ''),
   };
 });
 
-/** Characters of a name. A subject has no room for more: servers take lines of 4 KiB. */
+/**
+ * Maximum characters in a name. A subject has no room for more, because servers accept control lines of 4 KiB.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/const.go#L90
+ */
 const maxName = 4096;
 
-/** Whole or not at all: by a part of it nothing is found. */
+/** Never truncated, because a partial name would find nothing. */
 const objectName: Decoder<string> = (value) => {
   const name = text(value);
   if (name === '' || String(value).length > maxName) throw new Mismatch('no name of an object');

@@ -2,15 +2,15 @@ import type { Count } from '../../domain/base/count';
 import { counter, field, flag, optional, text } from '../decode';
 import { apiFamily } from '../family';
 
-/** A stream has the message: its name and the sequence. */
+/** Confirms that a stream stored the message: the stream's name and the sequence. */
 export interface PubAck {
   readonly stream: string;
   readonly sequence: Count;
-  /** It had one of the same id already, within the duplicate window: this is that one's sequence. */
+  /** The stream already had a message with this id within the duplicate window. `sequence` is that message's. */
   readonly duplicate: boolean;
 }
 
-/** `{stream, seq}`, or an error: the message is not kept. */
+/** `{stream, seq}`, or an error if the message was not stored. */
 export const pubAckReply = apiFamily<PubAck>('PubAck', (reply) => ({
   stream: field(reply, 'stream', text),
   sequence: field(reply, 'seq', counter),

@@ -5,19 +5,19 @@ import { counter, field, fields, Mismatch, optional, time } from '../decode';
 import { apiFamily } from '../family';
 import { isMarked } from '../json';
 
-/** A message as a stream holds it. */
+/** A message as stored in a stream. */
 export interface StoredMessage {
   readonly seq: Count;
   readonly subject: string;
   readonly time: ServerMs;
-  /** To the nanosecond. */
+  /** With nanosecond precision. */
   readonly timeText: string;
-  /** As it stands in the message; empty: it has no headers. */
+  /** The raw header block. Empty if the message has no headers. */
   readonly headerBlock: Uint8Array;
   readonly body: Uint8Array;
 }
 
-/** The reply to `STREAM.MSG.GET`. Servers write bytes as base64 and leave out what is empty. */
+/** The reply to `STREAM.MSG.GET`. Servers encode bytes as base64 and omit empty fields. */
 export const storedMessageReply = apiFamily<StoredMessage>('STREAM.MSG.GET', (reply) => {
   const message = field(reply, 'message', fields);
   return {
@@ -35,18 +35,24 @@ export type DirectReply =
   | {
       readonly kind: 'message';
       readonly message: Omit<StoredMessage, 'headerBlock'>;
-      /** Messages that fit and come after it; `null`: the server does not count, nor does it send more than one. */
+      /**
+       * Number of matching messages after this one. `null`: the server does not count them, and sends only one message.
+       */
       readonly pending: Count | null;
     }
-  /** The end of a batch; messages that fit and come after it. */
+  /**
+   * The end of a batch, with the number of matching messages after it.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L5901
+   */
   | { readonly kind: 'end'; readonly pending: Count | null }
   | { readonly kind: 'none' }
-  /** Refused, or not of that form. */
+  /** Rejected or malformed. */
   | { readonly kind: 'unreadable' };
 
 /**
- * Reads it out of the headers that the server adds, which stand last (`genHeader`), whatever whoever published it wrote
+ * Decodes a reply from the headers that the server appends (`genHeader`). They come last, whatever the publisher wrote
  * before them.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L5899
  */
 export function readDirectReply(
   added: ReadonlyMap<string, string> | undefined,
@@ -70,8 +76,8 @@ const none = new Uint8Array();
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
- * The headers of a message: `NATS/1.0` and one line for each, a name as often as it was written. One that breaks the form
- * is not guessed at: some are published by other means than a client library.
+ * Parses a header block: `NATS/1.0`, then one line per header, where names may repeat. A malformed block is reported as
+ * unreadable rather than guessed at, since not every message is published by a client library.
  */
 export function readHeaderBlock(block: Uint8Array): MessageHeaders {
   if (block.length === 0) return { kind: 'read', fields: [] };
@@ -79,7 +85,7 @@ export function readHeaderBlock(block: Uint8Array): MessageHeaders {
   const text = textOf(block);
   if (text === null) return unreadable;
   const [first = '', ...lines] = text.split('\r\n');
-  // Closed by an empty line: two empty parts.
+  // The block ends with an empty line, which splits into two empty parts.
   if (!first.startsWith('NATS/1.0') || lines.pop() !== '' || lines.pop() !== '') return unreadable;
   const read: (readonly [string, string])[] = [];
   for (const line of lines) {
@@ -90,7 +96,10 @@ export function readHeaderBlock(block: Uint8Array): MessageHeaders {
   return { kind: 'read', fields: read };
 }
 
-/** Blanks and tabs at both ends. No pattern: one for the end tries at every blank, which takes minutes in a long run of them. */
+/**
+ * Trims spaces and tabs. No regex: one anchored at the end retries at every space, which takes minutes on a long run of
+ * them.
+ */
 function trimSpaces(text: string): string {
   const isBlank = (at: number) => text[at] === ' ' || text[at] === '\t';
   let start = 0;
@@ -112,7 +121,7 @@ function digits(text: string | undefined): Count | null {
   return text !== undefined && /^\d{1,20}$/.test(text) ? count(BigInt(text)) : null;
 }
 
-/** Longer than what is shown of a name: a subject is a part of what is asked next. */
+/** Never truncated, because the subject is used in follow-up requests. */
 function wholeText(value: unknown): string {
   if (typeof value !== 'string' || isMarked(value)) throw new Mismatch('not a text');
   return value;

@@ -4,7 +4,7 @@ import { field, fields, optional, size, type ReplyFields } from '../decode';
 import { apiFamily } from '../family';
 import { writeJson } from '../write-json';
 
-/** The configuration in the reply to `STREAM.INFO`, to be sent back changed in one field. */
+/** The configuration from `STREAM.INFO`, to be sent back with one field changed. */
 export const streamConfigReply = apiFamily<Extract<PreflightResult, { kind: 'streamConfig' }>>(
   'STREAM.INFO',
   (reply) => {
@@ -15,13 +15,16 @@ export const streamConfigReply = apiFamily<Extract<PreflightResult, { kind: 'str
     return {
       kind: 'streamConfig',
       replicas: field(config, 'num_replicas', size),
-      // In one order, so that two readings can be compared, whichever version answers.
+      // Sorted, so that two reads can be compared whichever version responds.
       rest: writeJson(Object.fromEntries(rest.sort(([a], [b]) => (a < b ? -1 : 1)))),
     };
   },
 );
 
-/** From 2.11 on servers write what they need to know of a stream into its metadata, and refuse nobody who leaves it out. */
+/**
+ * From 2.11 on, servers add their own keys to a stream's metadata, and accept requests that omit them.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_versioning.go#L22
+ */
 function ownMetadata(metadata: ReplyFields): ReplyFields | null {
   const own = Object.entries(metadata).filter(([name]) => !isServerMetadata(name));
   return own.length === 0 ? null : Object.fromEntries(own);

@@ -18,7 +18,7 @@ import {
 import { apiFamily } from '../family';
 import { streamState } from '../stream';
 
-/** What a look into a stream needs of `STREAM.INFO`. */
+/** The parts of `STREAM.INFO` that are needed to browse a stream. */
 export const streamFactsReply = apiFamily<Omit<StreamFacts, 'asOf'>>('STREAM.INFO', (reply) => {
   const config = field(reply, 'config', fields);
   return {
@@ -50,7 +50,7 @@ export const deletedDetailsReply = apiFamily<DeletedDetails>('STREAM.INFO', (rep
 
 /** One page of `STREAM.INFO` with `subjects_filter`. */
 export interface SubjectsReply {
-  /** Subjects that fit in all; left out where there are none. */
+  /** Total number of matching subjects. The server omits it if there are none. */
   readonly total: number;
   readonly subjects: readonly (readonly [subject: string, messages: Count])[];
 }
@@ -62,7 +62,7 @@ const subjectsOf = (reply: ReplyFields): SubjectsReply => ({
 
 export const subjectsReply = apiFamily('STREAM.INFO', subjectsOf);
 
-/** The same of an object store, with what else than an upload may bring it messages. */
+/** The subjects of an object store, plus whether it can receive messages other than by upload. */
 export interface StoreSubjects extends SubjectsReply {
   readonly created: ServerMs;
   /** It has a mirror or sources. */
@@ -81,7 +81,7 @@ function subjectEntry(subject: string, messages: unknown): readonly [string, Cou
   return [subject, counter(messages)];
 }
 
-/** Without the cap of a list: up to half a million numbers are asked for. */
+/** Bypasses the usual list limit, because up to half a million sequences are requested. */
 function sequences(value: unknown): readonly Count[] {
   if (!Array.isArray(value)) throw new Mismatch('not a list');
   return value.map(counter);

@@ -6,10 +6,10 @@ import { exact } from '../exact';
 import { apiFamily } from '../family';
 import { storedOf } from '../stored';
 
-/** A stream as `STREAM.INFO` tells it. */
+/** A stream as reported by `STREAM.INFO`. */
 export interface StreamInfoResponse {
   readonly created: string;
-  /** As it came, integers exact: for `readStreamConfig`. */
+  /** As received, with exact integers, for `readStreamConfig`. */
   readonly config: unknown;
   readonly content: StreamContent;
   readonly stored: StoredData;
@@ -43,7 +43,7 @@ export const streamInfoReply = apiFamily<StreamInfoResponse>('STREAM.INFO', (rep
   };
 });
 
-/** How many messages the subjects of a filtered reply have; `null`: there are more of them than one reply holds. */
+/** Total messages on the subjects of a filtered reply. `null`: there are more subjects than fit in one reply. */
 export const matchingReply = apiFamily<Count | null>('STREAM.INFO', (reply) => {
   const counts = optional(field(reply, 'state', fields), 'subjects', subjectCounts, []);
   return isWhole(reply, counts.length) ? counts.reduce<Count>((sum, one) => add(sum, one), 0) : null;
@@ -51,7 +51,10 @@ export const matchingReply = apiFamily<Count | null>('STREAM.INFO', (reply) => {
 
 const subjectCounts = entries((_subject, value) => counter(value));
 
-/** `total` is told where the subjects are paged (2.9+); up to 100,000 of them are on a page. */
+/**
+ * `total` is reported when subjects are paged (2.9+). A page holds up to 100,000.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L435
+ */
 function isWhole(reply: ReplyFields, listed: number): boolean {
   return optional(reply, 'total', size, listed) <= listed;
 }

@@ -10,8 +10,9 @@ import { ByteFeeder } from './byte-feeder';
 import { S2Reader } from './s2-reader';
 
 /**
- * Reads the packed data of a backup (`stream.tar.s2`) as they come, to the end: every checksum, every entry. A server before
- * 2.15 ends a transfer that failed like any other, and a link may lose the rest: only the contents tell whether it is whole.
+ * Verifies a backup's compressed data (`stream.tar.s2`) as it arrives: every checksum and every entry. Servers before
+ * 2.15 end a failed transfer like a successful one, and the connection may lose the tail, so only the contents show
+ * whether it is complete.
  */
 export class ArchiveCheck {
   readonly #progress: ArchiveProgress = { ...initialArchiveProgress };
@@ -23,13 +24,13 @@ export class ArchiveCheck {
   #unpacked = 0;
   #isReadable = true;
 
-  /** `false`: it is of no use to go on. */
+  /** Returns `false` if there is no point in continuing. */
   push(bytes: Uint8Array): boolean {
     this.#isReadable &&= this.#packed.push(bytes);
     return this.#isReadable && this.#entries.result === null;
   }
 
-  /** Bytes so far. */
+  /** Decompressed bytes so far. */
   get unpacked(): number {
     return this.#unpacked;
   }
@@ -38,7 +39,7 @@ export class ArchiveCheck {
     return this.#progress;
   }
 
-  /** After the last byte. */
+  /** Call after the last byte. */
   end(): Result<ArchiveContents, ArchiveFault> {
     const fault = this.#entries.result;
     const { ended, format, messages, firstSeq, lastSeq, consumers } = this.#progress;

@@ -2,35 +2,34 @@ import { count, type Count } from '../../base/count';
 import type { ByteParser } from './byte-feeder';
 import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar';
 
-/** How the servers write a backup: as messages from 2.15 on, before that as the files of a store, in a tar. */
+/** The backup format: messages from 2.15 on, a tar of the store's files before. */
 export type ArchiveFormat = 'messages' | 'files';
 
-/** What a backup holds by its own word. */
+/** What a backup contains, according to its own data. */
 export interface ArchiveContents {
   readonly format: ArchiveFormat;
-  /** Counted while reading; `null`: the files of a store do not tell. */
+  /** Counted while reading; `null` for the `files` format. */
   readonly messages: { readonly count: number; readonly firstSeq: Count; readonly lastSeq: Count } | null;
   readonly consumers: number;
 }
 
 export type ArchiveFault =
-  /** No backup of a stream, or of a format that this console does not know. */
+  /** Not a stream backup, or in an unknown format. */
   | 'notArchive'
-  /** It ends before its end. */
   | 'truncated'
-  /** A checksum is wrong, or what it holds is not as it is written. */
+  /** A checksum is wrong, or the contents are malformed. */
   | 'damaged'
-  /** The server says in it that it could not read the stream (`errors.txt`, before 2.15). */
+  /** The archive says that the server could not read the stream (`errors.txt`, before 2.15). */
   | 'serverFailed';
 
-/** Told while it is read. */
+/** Updated while the archive is read. */
 export interface ArchiveProgress {
   format: ArchiveFormat | null;
   messages: number;
   firstSeq: Count;
   lastSeq: Count;
   consumers: number;
-  /** It is whole, unless more comes behind its end. */
+  /** The archive is complete, unless more data follows. */
   ended: boolean;
 }
 
@@ -38,14 +37,17 @@ export const initialArchiveProgress: ArchiveProgress = {
   ...{ format: null, messages: 0, firstSeq: 0, lastSeq: 0, consumers: 0, ended: false },
 };
 
-/** Before the entries of the archive of 2.15 (server/archive). */
+/** Precedes the entries of a 2.15 archive (server/archive). */
 const magic = 'NATSARC1';
-/** Longer names are none (server/archive). */
+/** Longer names are invalid (server/archive). */
 const maxNameLength = 1024 * 1024;
-/** Where the magic of a tar stands. */
+/** Offset of the tar magic. */
 const tarMagicAt = 257;
 
-/** Reads what the packed data of a backup unpack to. Ends with a fault alone: of what is whole it waits for more, which is one. */
+/**
+ * Parses a backup's decompressed data. Returns only on a fault: after a complete archive it keeps waiting, and further
+ * data is a fault.
+ */
 export function* readArchive(progress: ArchiveProgress): ByteParser<ArchiveFault> {
   const first = text(yield { kind: 'take', bytes: magic.length });
   if (first === magic) {
@@ -61,7 +63,7 @@ export function* readArchive(progress: ArchiveProgress): ByteParser<ArchiveFault
   return yield* readFiles(progress, readTarHeader(head));
 }
 
-/** `state.json`, the consumers, each message, and an entry of nothing but zeros at the end (server/stream_backup.go, 2.15). */
+/** Reads `state.json`, the consumers, each message, and a final all-zero entry (server/stream_backup.go, 2.15). */
 function* readMessages(progress: ArchiveProgress): ByteParser<ArchiveFault> {
   for (;;) {
     const nameLength = approximate(yield { kind: 'varint' });
@@ -86,11 +88,17 @@ function* readMessages(progress: ArchiveProgress): ByteParser<ArchiveFault> {
   return 'damaged';
 }
 
-/** The description of each of its consumers, as the path of the file that it is in (server/filestore.go, 2.10). */
+/**
+ * The path of a consumer's metadata file (server/filestore.go, 2.10).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L324
+ */
 const consumerFile = /^obs[/\\][^/\\]+[/\\]meta\.inf$/;
-/** What a server writes in place of the rest when it cannot read the stream. */
+/**
+ * What a server writes instead of the remaining files when it cannot read the stream.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L12160
+ */
 const errorFile = 'errors.txt';
-/** Bytes of a name that is too long for the head of a tar: in front of the file, in an entry of its own. */
+/** Maximum size of the extended entry that precedes a file whose name does not fit the tar header. */
 const maxExtendedRecordBytes = 64 * 1024;
 
 function* readFiles(progress: ArchiveProgress, first: TarHeader | null): ByteParser<ArchiveFault> {
@@ -124,7 +132,7 @@ function text(bytes: Uint8Array): string {
   return new TextDecoder('latin1').decode(bytes);
 }
 
-/** Rounded beyond 2^53. */
+/** Rounds values beyond 2^53. */
 function approximate(varint: Uint8Array): number {
   let value = 0;
   for (let at = varint.length - 1; at >= 0; at -= 1) value = value * 128 + ((varint[at] ?? 0) & 0x7f);

@@ -8,18 +8,18 @@ import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-rea
 import type { RestoreLeftovers } from './restore-leftovers';
 
 /**
- * The two files of a backup, as the `nats` tool names them in its folder. From 0.5 on it calls data of 2.15 `stream.arc.s2`, and
- * takes them under either name; earlier ones look for this name alone.
+ * The two files in a `nats` CLI backup folder. From 0.5 on the CLI names 2.15 data `stream.arc.s2` but accepts either
+ * name; earlier versions accept only this one.
  */
 export const backupJsonFile = 'backup.json';
 export const dataFile = 'stream.tar.s2';
 
-/** Bytes of a backup that a browser is given to keep or read: it holds the file on disk, within a part of what is free there. */
+/** The largest backup to save or read. The browser keeps the file on disk, within a share of the free space. */
 export const maxBackupBytes = 4 * 1024 ** 3;
-/** Bytes of `backup.json`: a configuration with as many subjects as a request holds. */
+/** Enough for a configuration with as many subjects as fit in a request. */
 export const maxBackupJsonBytes = 1024 * 1024;
 
-/** Name of the one file that holds both, such as `ORDERS-20261121T183000Z.tar`. */
+/** The name of the archive that holds both files, such as `ORDERS-20261121T183000Z.tar`. */
 export function backupName(stream: string, at: Date): string {
   return `${stream.replace(/[^\w.-]+/g, '-')}-${at.toISOString().replace(/[-:]|\.\d+/g, '')}.tar`;
 }
@@ -27,130 +27,132 @@ export function backupName(stream: string, at: Date): string {
 export interface BackupArgs {
   readonly stream: StreamKey;
   readonly consumers: boolean;
-  /** All checksums of the stream are checked before anything is sent (`jsck`); from 2.15 on they always are, while it is read. */
+  /**
+   * Verify all of the stream's checksums before sending (`jsck`). From 2.15 on they are always verified while reading.
+   */
   readonly check: boolean;
 }
 
-/** Why a backup was not made, or a file is none, beyond the failures of any question. */
+/** Why a backup failed or a file is not a valid backup, besides the general query failures. */
 export type BackupFault =
   | ArchiveFault
-  /** Something of the transfer was lost on its way. */
+  /** Part of the transfer was lost. */
   | 'gap'
-  /** Nothing more came. */
+  /** The transfer stopped making progress. */
   | 'stalled'
-  /** No file of a backup in it. */
+  /** Contains no backup files. */
   | 'nothing'
-  /** No `backup.json` in it. */
+  /** `backup.json` is missing. */
   | 'noDescription'
-  /** `backup.json` cannot be read. */
+  /** `backup.json` cannot be parsed. */
   | 'notDescription'
-  /** No data in it. */
+  /** The data file is missing. */
   | 'noData'
-  /** Files of several backups, which cannot be told apart. */
+  /** Contains files from several backups that cannot be told apart. */
   | 'mixed'
-  /** The tool did not come to the end of it. */
+  /** The CLI did not finish the backup. */
   | 'unfinished'
-  /** Compressed as a whole. */
+  /** The whole archive is compressed. */
   | 'packed'
-  /** Beyond `mostBackup`. */
+  /** Larger than {@link maxBackupBytes}. */
   | 'tooLarge'
-  /** The file ends before its end. */
+  /** The file is truncated. */
   | 'cut'
-  /** It cannot be read from the disk (any more). */
+  /** The file cannot be read from disk, or no longer can. */
   | 'unreadable';
 
 export interface BackupReport {
   readonly kind: 'backup';
-  /** `asking`: the server looks at the stream, and has not said anything yet. */
+  /** `asking`: the server is examining the stream and has not responded yet. */
   readonly stage: 'asking' | 'receiving' | 'done';
-  /** Bytes that came, packed. */
+  /** Compressed bytes received. */
   readonly bytes: number;
-  /** The same unpacked, to be held against `holding.bytes`. */
+  /** Decompressed bytes received, to compare with `holding.bytes`. */
   readonly unpacked: number;
-  /** What the stream holds, by the server's word at the beginning; `null`: not yet told. */
+  /** The stream's totals as the server reported them at the start; `null` until then. */
   readonly holding: StreamTotals | null;
   readonly contents: ArchiveContents | null;
   readonly fault: BackupFault | null;
   readonly name: string;
-  /** At the end: the file. */
+  /** The file, once finished. */
   readonly content: Blob | null;
 }
 
-/** A file as somebody chose it. */
+/** A file selected by the user. */
 export interface ChosenFile {
-  /** With the folders that it is in, where a folder was chosen. */
+  /** Includes the relative path if a folder was selected. */
   readonly name: string;
   readonly content: Blob;
 }
 
-/** What belongs to one backup. */
+/** The files of one backup. */
 export interface BackupFolder {
   readonly name: string;
   readonly files: readonly ChosenFile[];
 }
 
-/** What a chosen backup says of itself. */
+/** The metadata of a selected backup. */
 export interface BackupFacts {
   readonly config: StreamConfig;
-  /** Fields that this console does not know: they are sent back, too. */
+  /** Fields that Conclave does not know; they are sent back too. */
   readonly unknown: readonly UnknownField[];
   readonly holding: StreamTotals;
-  /** The whole state, as JSON: a server wants it back with the request. */
+  /** The full state as JSON, which the restore request must include. */
   readonly state: string;
   readonly firstTime: ServerMs | null;
   readonly lastTime: ServerMs | null;
   readonly format: ArchiveFormat;
-  /** Bytes of the data, packed. */
+  /** Compressed size of the data, in bytes. */
   readonly size: number;
 }
 
 export interface BackupQueries {
-  /** Reads the description and the beginning of the data. No server is asked. */
+  /** Reads `backup.json` and the start of the data, without contacting a server. */
   readonly readBackup: {
     readonly args: { readonly files: readonly ChosenFile[] };
     readonly value:
       | { readonly facts: BackupFacts }
-      /** One of them is to be chosen: such as the folders of the streams of an account. */
+      /** The user must pick one, for example from the stream folders of an account backup. */
       | { readonly several: readonly BackupFolder[] }
       | { readonly fault: BackupFault };
   };
 }
 
-/** What is there of a restore that was written down without an end. */
+/** Queries for the leftovers of a restore that has no outcome in the audit log. */
 export interface RestoreLeftoverQueries {
   readonly restoreRemains: {
     readonly args: { readonly command: Extract<Command, { kind: 'streamRestore' }> };
     readonly value: RestoreLeftovers;
   };
-  /** Frees a name that servers keep without a stream. */
+  /** Frees a name that the servers still reserve although no stream exists. */
   readonly freeRestoredName: { readonly args: RestoreLeftoverQueries['restoreRemains']['args']; readonly value: null };
 }
 
 export interface RestoreArgs {
-  /** Of a `streamRestore`, as it was agreed to. */
+  /** The confirmed `streamRestore` plan. */
   readonly plan: Plan;
   readonly files: readonly ChosenFile[];
 }
 
 export interface RestoreReport {
   readonly kind: 'restore';
-  /** What it comes back as. */
+  /** The stream that the backup is restored as. */
   readonly stream: StreamKey;
   /**
-   * `checking`: the file is read to its end. `sending`. `restoring`: the server has all of it. `looking`: what came of it is
-   * read. `removing`: what was restored before it ended is taken away. `done`.
+   * `checking`: verifying the whole file. `restoring`: the server has all the data. `looking`: verifying the result.
+   * `removing`: deleting a partially restored stream.
    */
   readonly stage: 'checking' | 'sending' | 'restoring' | 'looking' | 'removing' | 'done';
-  /** Bytes of the present stage, packed, of `size`. */
+  /** Compressed bytes processed in the current stage, out of `size`. */
   readonly bytes: number;
   readonly size: number;
-  /** What is to come back. */
+  /** The totals that the backup should restore. */
   readonly expected: StreamTotals | null;
-  /** What the stream holds now, by its leader's word. */
+  /** The stream's current totals, as reported by its leader. */
   readonly found: StreamTotals | null;
   readonly fault: BackupFault | null;
-  /** `null`: nothing was asked of a server. */
+  /** `null`: no request was sent. */
   readonly outcome: Outcome | null;
-  /** What is left of a restore that did not come to its end; `null`: it did, or was refused at once. */
+  /** What an incomplete restore left behind; `null` if it completed or was rejected immediately. */
   readonly left: 'nothing' | 'removed' | 'there' | 'unknown' | null;
 }

@@ -1,19 +1,18 @@
-/** What a reader wants next of the bytes that come. Answered with bytes, which are its own only until it asks again. */
+/** What a parser needs next from the input. The bytes it receives are valid only until its next request. */
 export type ByteRequest =
   | { readonly kind: 'take'; readonly bytes: number }
-  /** Passed over. */
   | { readonly kind: 'skip'; readonly bytes: number }
-  /** Up to the byte below 0x80 that ends a varint, and with it. */
+  /** Up to and including the byte below 0x80 that ends a varint. */
   | { readonly kind: 'varint' };
 
-/** Reads by asking; a wrong shape ends it by itself. */
+/** A parser that yields requests for bytes, and returns early on malformed input. */
 export type ByteParser<T> = Generator<ByteRequest, T, Uint8Array>;
 
-/** Encoders of 64 bits write no more. */
+/** The longest encoding of a 64-bit value. */
 const maxVarintBytes = 10;
 const nothing = new Uint8Array();
 
-/** Gives a reader the bytes that it asks for, of blocks as they come. */
+/** Feeds a parser the bytes that it requests, from blocks as they arrive. */
 export class ByteFeeder<T> {
   readonly #reader: ByteParser<T>;
   #want: ByteRequest | null = null;
@@ -26,7 +25,7 @@ export class ByteFeeder<T> {
     this.#next(nothing);
   }
 
-  /** `null`: it wants more. */
+  /** `null` while the parser needs more input. */
   get result(): T | null {
     return this.#result;
   }
@@ -48,11 +47,11 @@ export class ByteFeeder<T> {
 
   #keep(want: ByteRequest, rest: Uint8Array): void {
     if (want.kind === 'skip') this.#skipped += rest.length;
-    // Of its own: the block is not.
+    // Copy the bytes: the block belongs to the caller.
     this.#kept = want.kind === 'skip' ? nothing : rest.slice();
   }
 
-  /** Bytes of `bytes` from `at` on that answer it; `null`: not all have come. */
+  /** How many bytes from `at` satisfy the request; `null` if not all have arrived. */
   #given(want: ByteRequest, bytes: Uint8Array, at: number): number | null {
     const rest = bytes.length - at;
     switch (want.kind) {

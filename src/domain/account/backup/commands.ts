@@ -1,7 +1,7 @@
 import type { DomainName, StreamAddress } from '../../base/ids';
 import { domainOptions, natsCommand, shellArgument } from '../../base/shell';
 
-/** Unpacks the one file of this console into a folder, and restores that. */
+/** A command that extracts Conclave's backup archive into a folder and restores from it. */
 export function unpackCommand(file: string, domain: DomainName): string {
   const folder = `./${file.replace(/\.tar$/, '')}`;
   const line = (...words: readonly string[]) => words.map(shellArgument).join(' ');
@@ -10,15 +10,15 @@ export function unpackCommand(file: string, domain: DomainName): string {
 }
 
 /**
- * The commands of the `nats` tool that keep a stream in a folder, and bring it back. Before 0.5.0 they were `stream backup` and
- * `stream restore`, which it still takes, with a warning.
+ * The `nats` CLI commands to back a stream up to a folder and restore it. Before 0.5.0 they were `stream backup` and
+ * `stream restore`, which still work with a warning.
  */
 export function backupCommands({ name, domain }: Pick<StreamAddress, 'name' | 'domain'>): {
   readonly backup: string;
   readonly restore: string;
 } {
   const folder = `./${name}-backup`;
-  // With its consumers, and after a look at its health: what is damaged is not worth keeping.
+  // Includes consumers and checks the stream first: a damaged backup is not worth keeping.
   return {
     backup: natsCommand('backup stream', [name, folder], ['--check', ...domainOptions(domain)]),
     restore: natsCommand('backup restore stream', [folder], domainOptions(domain)),

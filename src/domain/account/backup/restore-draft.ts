@@ -5,10 +5,13 @@ import { jsonText } from '../../config/schema/json-text';
 import { readStreamConfig, streamRequest } from '../../config/stream/wire';
 import type { BackupFacts } from './backup';
 
-/** What may be different of a stream that is restored. */
+/** The settings that can be changed when restoring a stream. */
 export interface RestoreDraft {
   readonly name: string;
-  /** Of a stream with another name: those of the backup, or its own name alone, so that it stands beside the first one. */
+  /**
+   * For a renamed stream: keep the backup's subjects, or use just the new name so that it can coexist with the
+   * original.
+   */
   readonly subjects: 'kept' | 'own';
   readonly replicas: number;
   readonly keepsPlacement: boolean;
@@ -16,7 +19,7 @@ export interface RestoreDraft {
 
 export type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
-/** As it was, or as it was to come back the last time. */
+/** Starts from the backup's settings, or from those of the previous attempt. */
 export function restoreDraftOf({ config }: BackupFacts, before: RestoreCommand | null = null): RestoreDraft {
   const draft = {
     name: config.name,
@@ -33,7 +36,7 @@ export function restoreDraftOf({ config }: BackupFacts, before: RestoreCommand |
   };
 }
 
-/** Is it the very backup of that restore? Its state has the times of its first and last message. */
+/** Whether this is the backup that the restore used. The state includes the times of the first and last message. */
 export function isBackupOf({ config, state }: BackupFacts, { original, state: before }: RestoreCommand): boolean {
   return config.name === original && state === before;
 }
@@ -41,27 +44,28 @@ export function isBackupOf({ config, state }: BackupFacts, { original, state: be
 const parsed = (text: string): unknown => JSON.parse(text);
 
 /**
- * Under another name? Before 2.15 a backup is the files of a store, whose checksums are made with the name of the stream: servers
- * refuse another one.
+ * Before 2.15 a backup consists of store files whose checksums are keyed by the stream name, so servers reject another
+ * name.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L486
  */
 export function mayRename({ format }: Pick<BackupFacts, 'format'>): boolean {
   return format === 'messages';
 }
 
-/** Since then servers write a backup as messages, and read both kinds. */
+/** From this version on, servers write backups as messages and read both formats. */
 const messagesSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 
-/** Can servers of that version not read it? `null`: their version is not known. */
+/** Whether the backup is too new for the servers. `lowest` is `null` if their version is unknown. */
 export function isTooNew({ format }: Pick<BackupFacts, 'format'>, lowest: Version | null): boolean {
   return format === 'messages' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
 }
 
-/** Do servers of that version check each message as they send it, so that there is nothing to check before? */
+/** Whether the servers verify each message as they send it, which makes a prior check unnecessary. */
 export function checksWhileSending(lowest: Version | null): boolean {
   return lowest !== null && compareVersions(lowest, messagesSince) >= 0;
 }
 
-/** Can servers of that version not write it? Before 2.15 only a stream on disk. */
+/** Before 2.15 only file-based streams can be backed up. */
 export function isBackupUnsupported(storage: string | null, lowest: Version | null): boolean {
   return storage === 'memory' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
 }

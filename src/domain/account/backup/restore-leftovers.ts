@@ -10,27 +10,30 @@ import type { ConfigComparison } from '../../config/schema/compare-config';
 
 type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
-/** What is there now of a restore whose end nobody saw. */
+/** The current state of a restore whose outcome was not observed. */
 export type RestoreLeftovers =
-  /** It goes on, in this page or another one of this browser. */
+  /** Still running, in this tab or another one of this browser. */
   | { readonly kind: 'running' }
-  /** Nothing, all of it, or a stream that somebody made since. */
+  /** No stream, the complete stream, or a stream created since. */
   | { readonly kind: 'settled' }
-  /** A part of its backup. `isSure`: this very restore made the stream. */
+  /** Partially restored. `isSure`: this restore certainly created the stream. */
   | { readonly kind: 'part'; readonly found: Omit<StreamTotals, 'bytes'>; readonly isSure: boolean }
-  /** No stream, and its name is taken: nobody can make one. */
+  /** No stream exists, but its name is reserved and cannot be used. */
   | { readonly kind: 'name' }
-  /** Nobody answers for it. */
+  /** No server responds for the stream. */
   | { readonly kind: 'unknown' };
 
-/** Servers make the stream when the first data come, within seconds of the request, each by its own clock (ms). */
+/** Servers create the stream when the first data arrives, within seconds of the request, each by its own clock (ms). */
 const creationTolerance: DurationMs = 60_000;
 
 export function restoredStream({ account, domain, config }: Pick<RestoreCommand, 'account' | 'domain' | 'config'>) {
   return streamKey(domain, account, streamName(nameInConfig(config, 'name')));
 }
 
-/** Is what is there nothing but a part of the backup? Messages come back with their times: one after all of those was published since. */
+/**
+ * Whether the stream contains only part of the backup. Restored messages keep their timestamps, so a newer one was
+ * published afterwards.
+ */
 export function isPartialRestore(
   comparison: Pick<ConfigComparison, 'differing'>,
   content: StreamContent | null | undefined,
@@ -41,13 +44,13 @@ export function isPartialRestore(
   return lastTime === null ? messages === 0 : newest !== null && lastTime <= newest;
 }
 
-/** The stream that is there, held against the restore. */
+/** Compares the existing stream with the restore. */
 export function leftoversIn(
   { holding, begun = null, newest }: RestoreCommand,
   comparison: Pick<ConfigComparison, 'differing'>,
   content: StreamContent | null | undefined,
 ): RestoreLeftovers {
-  // Up to 0.1 neither time was written down.
+  // Releases up to 0.1 recorded neither time.
   const isKnown = newest !== undefined && begun !== null;
   const latest = newest === undefined ? (content?.lastTime ?? null) : newest;
   if (!isPartialRestore(comparison, content, { holding, newest: latest }) || wasFullyRestored(content, holding))
@@ -58,8 +61,8 @@ export function leftoversIn(
 }
 
 /**
- * Messages are worked off and age away, and consumers expire: the last sequence stays. A part has not reached it. Of a stream
- * that never had a message only its consumers tell.
+ * Messages get consumed or expire, and so do consumers, but the last sequence stays, and a partial restore has not
+ * reached it. For a stream that never had messages, only the consumers can tell.
  */
 function wasFullyRestored(content: StreamContent, holding: StreamTotals): boolean {
   return compare(holding.lastSeq, 0) > 0
@@ -67,12 +70,12 @@ function wasFullyRestored(content: StreamContent, holding: StreamTotals): boolea
     : containsAll(content, holding);
 }
 
-/** A restore that was sent, as it was written down. */
+/** The audit entry of a restore that was sent. */
 export interface RestoreEntry extends AuditEntry {
   readonly command: RestoreCommand;
 }
 
-/** The last restore of each stream, where nobody saw it end well; the newest first. */
+/** Each stream's latest restore, if it was not seen to succeed; newest first. */
 export function unfinishedRestores(entries: readonly AuditEntry[]): readonly RestoreEntry[] {
   const last = new Map<StreamKey, RestoreEntry>();
   for (const entry of entries) {
@@ -88,7 +91,7 @@ function isRestore(entry: AuditEntry): entry is RestoreEntry {
   return entry.command.kind === 'streamRestore';
 }
 
-/** One that holds less came to its end: the limits of the stream took the rest. */
+/** `holdsLess` counts as finished: the stream's limits removed the rest. */
 function isUnfinished({ end }: RestoreEntry): boolean {
   if (end === null || end.outcome.kind === 'failed') return true;
   return end.outcome.kind === 'notVerified' && end.outcome.reason !== 'holdsLess';

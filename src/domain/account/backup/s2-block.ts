@@ -1,6 +1,6 @@
 /**
- * Unpacks one block of S2 (github.com/klauspost/compress/s2, an extension of Snappy), whose length comes first. `false`: it is
- * damaged. `into` has room for {@link unpackedLength} bytes.
+ * Decompresses one length-prefixed S2 block (github.com/klauspost/compress/s2, a Snappy extension). Returns `false` if
+ * it is corrupt. `into` must have room for {@link unpackedLength} bytes.
  */
 export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array): boolean {
   let from = start;
@@ -11,7 +11,7 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
     const tag = byte(from);
     let length = tag >> 2;
     if ((tag & 3) === 0) {
-      // As it is: the length, less one, in the tag or in up to four bytes after it.
+      // Literal: the length minus one is in the tag, or in up to four bytes after it.
       const extra = Math.max(length - 59, 0);
       if (extra > 0) length = littleEndian(block, from + 1, extra);
       from += 1 + extra;
@@ -27,7 +27,7 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
       length &= 7;
       from += 2;
       if (far !== 0) offset = far;
-      // No offset: that of the copy before, and longer lengths in up to three bytes.
+      // Repeat: reuses the previous offset, with longer lengths in up to three bytes.
       else if (length >= 5) {
         const extra = length - 4;
         length = littleEndian(block, from, extra) + (longer[extra] ?? 0);
@@ -42,7 +42,7 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
     }
     if (from > block.length || offset === 0 || offset > to || length > into.length - to) return false;
     if (offset >= length) into.copyWithin(to, to - offset, to - offset + length);
-    // It repeats what it is just writing.
+    // The source overlaps the bytes being written.
     else for (let at = 0; at < length; at += 1) into[to + at] = into[to + at - offset] ?? 0;
     to += length;
   }
@@ -51,7 +51,7 @@ export function unpackBlock(block: Uint8Array, start: number, into: Uint8Array):
 
 const longer = [0, 4, 256, 65_536];
 
-/** The length that a block begins with, and where its contents do; `null`: none that could be. */
+/** A block's decompressed length and the offset of its contents; `null` if the prefix is invalid. */
 export function unpackedLength(block: Uint8Array): { readonly length: number; readonly start: number } | null {
   let length = 0;
   for (let at = 0; at < Math.min(5, block.length); at += 1) {
@@ -62,7 +62,7 @@ export function unpackedLength(block: Uint8Array): { readonly length: number; re
   return null;
 }
 
-/** Beyond the end of `bytes`: zeros, which the caller's own bounds refuse. */
+/** Reads zeros past the end of `bytes`; the caller's bounds checks reject those cases. */
 export function littleEndian(bytes: Uint8Array, at: number, size: number): number {
   let value = 0;
   for (let index = size - 1; index >= 0; index -= 1) value = value * 256 + (bytes[at + index] ?? 0);

@@ -1,18 +1,21 @@
 import { crc32c } from './crc32c';
 import { littleEndian, unpackBlock, unpackedLength } from './s2-block';
 
-/** Of an unpacked block (bytes): writers make none larger. */
+/** Encoders never write larger blocks. */
 const maxBlockBytes = 4 * 1024 * 1024;
-/** Bytes before each chunk: its type and length. */
+/** Each chunk starts with its type and length. */
 const chunkHeaderBytes = 4;
-/** Bytes before the contents of a chunk of data: their checksum. */
+/** A data chunk's contents start with their checksum. */
 const checksumSize = 4;
-/** Padding, and an index. The format lets any of 0x80 and above be skipped: then one wrong bit would hide a chunk of data. */
+/**
+ * Padding and index. The format allows skipping any type from 0x80 up, but then one flipped bit could hide a data
+ * chunk.
+ */
 const skippableChunkTypes: ReadonlySet<number> = new Set([0xfe, 0x99]);
 
 /**
- * Unpacks a stream of S2, chunk by chunk, as it comes. Each block is handed on once its checksum is right, and is the
- * receiver's until the next one. Format: github.com/google/snappy/blob/main/framing_format.txt, with blocks up to 4 MiB.
+ * Decompresses an S2 stream chunk by chunk as it arrives. Each block is passed on once its checksum is verified, and is
+ * valid until the next one. Format: github.com/google/snappy/blob/main/framing_format.txt, with blocks up to 4 MiB.
  */
 export class S2Reader {
   #kept = new Uint8Array(256 * 1024);
@@ -26,7 +29,7 @@ export class S2Reader {
     this.#receive = receive;
   }
 
-  /** `false`: what came is damaged, or no S2 at all; nothing after it is read. */
+  /** Returns `false` if the input is corrupt or not S2; later input is then ignored. */
   push(bytes: Uint8Array): boolean {
     if (this.#damaged) return false;
     this.#keep(bytes);
@@ -48,12 +51,12 @@ export class S2Reader {
     return true;
   }
 
-  /** Whether it ended with a whole chunk. That it is the last one only its contents tell. */
+  /** Whether the input ended on a chunk boundary. Only the contents can show that it was the last chunk. */
   get isWhole(): boolean {
     return this.#begun && !this.#damaged && this.#length === 0;
   }
 
-  /** It began as S2 does. */
+  /** Whether the input started with an S2 stream identifier. */
   get isBegun(): boolean {
     return this.#begun;
   }

@@ -1,20 +1,20 @@
-/** A tar is made of blocks of that many bytes. */
+/** The tar block size, in bytes. */
 export const tarBlock = 512;
 
-/** The head of one entry, as far as a backup needs it. */
+/** The header fields of an entry that a backup needs. */
 export type TarHeader =
   | { readonly kind: 'file'; readonly name: string; readonly size: number }
-  /** Records about the entry after it, such as a long name. */
+  /** Metadata for the next entry, such as a long name. */
   | { readonly kind: 'extended'; readonly name: string; readonly size: number }
-  /** A folder, or what else is no file. */
+  /** A directory or other non-file entry. */
   | { readonly kind: 'other'; readonly name: string; readonly size: number }
   /** A block of zeros. */
   | { readonly kind: 'end' };
 
-/** Larger sizes do not fit the eleven octal digits (bytes). */
+/** The largest size that fits in eleven octal digits. */
 const maxOctalSize = 8 ** 11 - 1;
 
-/** The head of a file (POSIX ustar). `seconds`: when it was written, since 1970. */
+/** Builds a POSIX ustar file header. `seconds`: the modification time, as Unix time. */
 export function tarHeader(name: string, size: number, seconds: number): Uint8Array<ArrayBuffer> {
   const block = new Uint8Array(tarBlock);
   const put = (at: number, text: string) => block.set(new TextEncoder().encode(text), at);
@@ -33,7 +33,7 @@ export function tarHeader(name: string, size: number, seconds: number): Uint8Arr
   return block;
 }
 
-/** `null`: its checksum is wrong, or it is none. */
+/** Returns `null` if the checksum is wrong or the block is not a header. */
 export function readTarHeader(block: Uint8Array): TarHeader | null {
   if (block.every((byte) => byte === 0)) return { kind: 'end' };
   const stated = octalAt(block, 148, 8);
@@ -50,7 +50,7 @@ export function readTarHeader(block: Uint8Array): TarHeader | null {
   return { kind, name, size };
 }
 
-/** Zeros that fill the last block of a file of that size. */
+/** The number of zero bytes that pad a file of this size to a full block. */
 export function tarPadding(size: number): number {
   return (tarBlock - (size % tarBlock)) % tarBlock;
 }
@@ -65,7 +65,9 @@ function textAt(block: Uint8Array, at: number, length: number): string {
   return new TextDecoder().decode(end < 0 ? bytes : bytes.subarray(0, end));
 }
 
-/** Octal digits between spaces; or, with the first bit set, a binary number, as GNU tar writes large ones. */
+/**
+ * Parses space-padded octal digits or, if the first bit is set, the binary format that GNU tar uses for large values.
+ */
 function octalAt(block: Uint8Array, at: number, length: number): number | null {
   if (((block[at] ?? 0) & 0x80) !== 0) {
     const bytes = block.subarray(at + 1, at + length);

@@ -1,16 +1,16 @@
 import { isReadable, textOf } from './utf8';
 
-/** A way to read a body. */
+/** A way to display a message body. */
 export type BodyFormat = 'text' | 'json' | 'msgpack' | 'cbor' | 'hex';
 
-/** Bytes that are taken for a text; of more, only the bytes are shown. */
+/** Larger bodies are shown only as bytes. */
 export const maxTextBytes = 4 * 1024 * 1024;
-/** Bytes of MessagePack or CBOR that are decoded. */
+/** The largest MessagePack or CBOR body to decode. */
 export const maxBinaryDecodeBytes = 1024 * 1024;
 
 /**
- * The forms that a body may have, the likeliest first, by the word of a `Content-Type` header and by the bytes. MessagePack
- * and CBOR have no mark of their own: what is no text and begins with a map or a list is tried.
+ * The possible formats of a body, likeliest first, from its `Content-Type` header and its bytes. MessagePack and CBOR
+ * have no signature, so they are tried for binary data that starts with a map or array.
  */
 export function likelyFormats(body: Uint8Array, contentType: string): readonly BodyFormat[] {
   const type = contentType.toLowerCase();
@@ -34,7 +34,7 @@ function beginsMessagePack([first]: Uint8Array): boolean {
   return first !== undefined && ((first >= 0x80 && first <= 0x9f) || (first >= 0xdc && first <= 0xdf));
 }
 
-/** Major types 4 (list) and 5 (map), or the tag 55799 that says "this is CBOR" (RFC 8949, 3.4.6). */
+/** Major type 4 (array) or 5 (map), or the self-describing CBOR tag 55799 (RFC 8949, 3.4.6). */
 function beginsCbor([first, second, third]: Uint8Array): boolean {
   if (first === undefined) return false;
   return (first >= 0x80 && first <= 0xbf) || (first === 0xd9 && second === 0xd9 && third === 0xf7);

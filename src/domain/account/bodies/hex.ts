@@ -1,4 +1,3 @@
-/** Bytes of one row. */
 const bytesPerRow = 16;
 
 export function hexRows(bytes: Uint8Array): number {
@@ -8,7 +7,7 @@ export function hexRows(bytes: Uint8Array): number {
 export interface HexRow {
   readonly offset: string;
   readonly hex: string;
-  /** What is a visible ASCII character; a dot for the rest. */
+  /** Printable ASCII characters, with a dot for any other byte. */
   readonly text: string;
 }
 

@@ -1,15 +1,14 @@
 import { LineWriter, TooLarge, type BodyLine } from './lines';
 
-/** Characters of a JSON that is taken apart; a longer one is shown as text. */
+/** In characters. Longer JSON is shown as plain text. */
 const maxJsonLength = 4_000_000;
 
 const token =
   /[ \t\n\r]*(?:([{}[\],:])|"([^"\\]*(?:\\.[^"\\]*)*)"|(-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)|(true|false|null))/y;
 
 /**
- * The lines of a JSON text as it stands: with every digit of its numbers, and names that stand in it twice. The parser of
- * the language, which rounds the one and drops the other, says first that it is JSON at all. `null`: it is not, or is
- * larger than can be drawn.
+ * Splits JSON into lines, preserving every digit and duplicate keys. `JSON.parse` would lose both, so it is used only
+ * to validate. Returns `null` if the text is invalid or too large to render.
  */
 export function jsonLines(text: string): readonly BodyLine[] | null {
   if (text.length > maxJsonLength || !isJson(text)) return null;

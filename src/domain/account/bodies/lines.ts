@@ -1,10 +1,10 @@
 /**
- * A value as the lines it is written in, so that any part of a large one can be drawn without the rest. Texts are as they
- * came: what draws them makes hidden characters visible.
+ * One line of a formatted value, so that any part of a large value can be rendered on its own. Strings are unmodified:
+ * the renderer makes hidden characters visible.
  */
 export interface BodyLine {
   readonly depth: number;
-  /** Name of the member; `null` in a list, at the top, and where it closes. */
+  /** The property name; `null` in an array, at the top level and on closing lines. */
   readonly name: string | null;
   readonly content: LineContent;
   readonly comma: boolean;
@@ -12,21 +12,20 @@ export interface BodyLine {
 
 export type LineContent =
   | { readonly kind: 'value'; readonly type: 'text' | 'number' | 'word' | 'bytes'; readonly text: string }
-  /** `close`: index of the line that closes it; `size`: members or items. */
+  /** `close`: the index of the closing line; `size`: the number of properties or items. */
   | { readonly kind: 'open'; readonly bracket: '{' | '['; readonly close: number; readonly size: number }
   | { readonly kind: 'close'; readonly bracket: '}' | ']' };
 
-/** Lines of one body; more are not drawn. */
+/** Larger bodies are not rendered as a tree. */
 const maxLines = 200_000;
-/** Levels of nesting; deeper ones are shown as text only. */
+/** More deeply nested bodies are shown only as text. */
 const maxDepth = 200;
 
-/** More lines, or deeper ones, than are drawn. */
+/** Thrown when a value has too many lines or levels to render. */
 export class TooLarge extends Error {
   override readonly name = 'TooLarge';
 }
 
-/** Writes lines one by one. */
 export class LineWriter {
   readonly #lines: { depth: number; name: string | null; content: LineContent; comma: boolean }[] = [];
   readonly #open: { line: number; size: number }[] = [];
@@ -70,7 +69,7 @@ export class LineWriter {
   }
 }
 
-/** Containers that are folded at first: those of a value with more lines than that, below its first two levels. */
+/** In values with more lines than this, containers below the first two levels start out folded. */
 const unfoldedLines = 400;
 
 export function initialFolds(lines: readonly BodyLine[]): ReadonlySet<number> {
@@ -82,7 +81,7 @@ export function initialFolds(lines: readonly BodyLine[]): ReadonlySet<number> {
   return folds;
 }
 
-/** Indexes of the lines that are drawn: of a folded container its first line only. */
+/** The indexes of the lines to render; a folded container shows only its first line. */
 export function visibleLines(lines: readonly BodyLine[], folds: ReadonlySet<number>): readonly number[] {
   const visible: number[] = [];
   for (let index = 0; index < lines.length; index += 1) {

@@ -1,9 +1,9 @@
-/** What follows the first byte of a value, or of a container the bytes that say how many values it holds. */
+/** What follows a value's first byte. For a container, that is its element count. */
 interface ValueLayout {
-  /** Bytes with the number of what comes behind them; 0: `fixed` is it. */
+  /** Size of the length prefix in bytes; 0: the length is `fixed`. */
   readonly counted: 0 | 1 | 2 | 4;
   readonly fixed: number;
-  /** Of what: bytes, or values. */
+  /** What the length counts. */
   readonly of: 'bytes' | 'items' | 'pairs';
 }
 
@@ -11,7 +11,7 @@ const bytes = (fixed: number, counted: ValueLayout['counted'] = 0): ValueLayout 
 const items = (fixed: number, counted: ValueLayout['counted'] = 0): ValueLayout => ({ counted, fixed, of: 'items' });
 const pairs = (fixed: number, counted: ValueLayout['counted'] = 0): ValueLayout => ({ counted, fixed, of: 'pairs' });
 
-/** From 0xc0 on; `null` is never used. The bytes of an extension's type are `fixed`. */
+/** Indexed from 0xc0; `null` is an unused marker. An extension's type byte is included in `fixed`. */
 const marked: readonly (ValueLayout | null)[] = [
   ...[bytes(0), null, bytes(0), bytes(0)],
   ...[bytes(0, 1), bytes(0, 2), bytes(0, 4)],
@@ -25,8 +25,8 @@ const marked: readonly (ValueLayout | null)[] = [
 ];
 
 /**
- * Is all that bytes of MessagePack announce within them? Every value takes at least one byte, so that lists within lists that
- * each say they are large, which a decoder sets aside room for, are told from those that are.
+ * Whether the body contains everything that its MessagePack headers declare. Every value takes at least one byte, so
+ * this rejects inflated container sizes before a decoder allocates for them.
  */
 export function isCompleteMessagePack(body: Uint8Array): boolean {
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);

@@ -1,11 +1,11 @@
 import { isReadable, textStart } from './utf8';
 
-/** The beginning of a body. */
+/** The start of a body. */
 export type Preview =
   | { readonly kind: 'empty' }
-  /** `cut`: there is more. */
+  /** `cut`: the preview is truncated. */
   | { readonly kind: 'text'; readonly text: string; readonly cut: boolean }
-  /** Bytes that are no text, as hexadecimal digits. */
+  /** Binary data, in hexadecimal. */
   | { readonly kind: 'bytes'; readonly hex: string; readonly cut: boolean };
 
 const textBytes = 160;

@@ -1,4 +1,4 @@
-/** The lines of a text, a long one broken after so many characters, so that each has the same height. */
+/** Splits a text into lines and wraps long ones at `columns`, so that all rows have the same height. */
 export function wrapText(text: string, columns: number): readonly string[] {
   const wrapped: string[] = [];
   for (const line of text.split('\n')) {
@@ -8,7 +8,7 @@ export function wrapText(text: string, columns: number): readonly string[] {
   return wrapped;
 }
 
-/** Never between the halves of a character. */
+/** Never splits a surrogate pair. */
 function pushPart(wrapped: string[], line: string, at: number, columns: number): number {
   const high = line.charCodeAt(at + columns - 1);
   const end = at + columns + (high >= 0xd800 && high < 0xdc00 ? 1 : 0);

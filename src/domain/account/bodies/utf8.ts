@@ -1,7 +1,7 @@
 const exact = { fatal: true, ignoreBOM: true };
 const strict = new TextDecoder('utf-8', exact);
 
-/** The text of bytes that are one; `null`: they are not valid UTF-8. */
+/** Decodes UTF-8; `null` if it is invalid. */
 export function textOf(bytes: Uint8Array): string | null {
   try {
     return strict.decode(bytes);
@@ -10,21 +10,21 @@ export function textOf(bytes: Uint8Array): string | null {
   }
 }
 
-/** The text of the first bytes, of which the last character may be cut; `null`: they are not valid UTF-8. */
+/** Decodes the first bytes, tolerating a truncated last character; `null` if they are invalid UTF-8. */
 export function textStart(bytes: Uint8Array, maxBytes: number): string | null {
   if (bytes.length <= maxBytes) return textOf(bytes);
   try {
-    // A stream waits for the rest of a character that is cut, and for nothing else: another decoder each time.
+    // Streaming mode buffers a truncated character, so use a new decoder each time.
     return new TextDecoder('utf-8', exact).decode(bytes.subarray(0, maxBytes), { stream: true });
   } catch {
     return null;
   }
 }
 
-/** Share of control characters from which on a valid text is none that people wrote. */
+/** Valid UTF-8 with a higher share of control characters is treated as binary. */
 const maxControlShare = 0.1;
 
-/** Is it a text to be read, and not bytes that happen to be valid UTF-8? */
+/** Whether this is human-readable text rather than binary data that happens to be valid UTF-8. */
 export function isReadable(text: string): boolean {
   if (text === '') return true;
   if (text.includes('\u0000')) return false;

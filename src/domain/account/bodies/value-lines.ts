@@ -2,7 +2,7 @@ import { LineWriter, TooLarge, type BodyLine } from './lines';
 
 const bytesShown = 64;
 
-/** The lines of a decoded value (MessagePack, CBOR); `null`: larger than can be drawn. */
+/** The lines of a decoded MessagePack or CBOR value; `null` if it is too large to render. */
 export function valueLines(value: unknown): readonly BodyLine[] | null {
   const writer = new LineWriter();
   try {
@@ -45,7 +45,7 @@ function writeAll(
   writer.close();
 }
 
-/** Names that are no texts are written as what they are. */
+/** Formats a map key, which need not be a string. */
 function keyText(key: unknown): string {
   if (typeof key === 'string') return key;
   if (key instanceof Uint8Array) return hexOf(key);

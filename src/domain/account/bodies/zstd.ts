@@ -1,18 +1,18 @@
-/** How a frame of zstd begins (RFC 8878, 3.1.1). */
+/** A zstd frame header (RFC 8878, 3.1.1). */
 interface ZstdFrame {
-  /** Bytes of the header. */
+  /** Header size in bytes. */
   readonly length: number;
-  /** Bytes that it wants to be set aside before it is read. */
+  /** Bytes that the decoder must allocate for the frame. */
   readonly window: number;
   readonly hasChecksum: boolean;
 }
 
-/** A block becomes that many bytes at most, and no more than the window has. */
+/** The maximum decompressed block size; the window size limits it too. */
 const maxBlockBytes = 128 * 1024;
-/** Bytes of windows that are moved in all: `fzstd` moves a whole one for each block, and a block may be of three bytes. */
+/** Caps the total bytes moved: `fzstd` moves the whole window for each block, and a block can be just three bytes. */
 const maxMovedBytes = 8 * 2 ** 30;
 
-/** `null`: none begins there, or its header is cut. */
+/** Returns `null` if no frame starts there or its header is truncated. */
 export function zstdFrame(body: Uint8Array, at = 0): ZstdFrame | null {
   if (body.length < at + 6 || uint32At(body, at) !== 0xfd2fb528) return null;
   const view = viewOf(body);
@@ -27,8 +27,8 @@ export function zstdFrame(body: Uint8Array, at = 0): ZstdFrame | null {
 }
 
 /**
- * Where parts end that become one block each, so that whoever unpacks them may stop after any. Ends before the bytes do
- * where they break the form, want a larger window than `mostWindow`, or come in more blocks than anybody means to read.
+ * Yields the end offset of each block, so that the caller can stop decompressing after any of them. Stops early on
+ * malformed input, a window larger than `maxWindow`, or an excessive number of blocks.
  */
 export function* zstdParts(body: Uint8Array, maxWindow: number): Generator<number, void> {
   let moved = 0;
@@ -50,7 +50,7 @@ export function* zstdParts(body: Uint8Array, maxWindow: number): Generator<numbe
   }
 }
 
-/** `null`: of a kind or size that no block has. A checksum goes with the last one. */
+/** Returns `null` for an invalid block type or size. The last block includes the checksum. */
 function blockAt(body: Uint8Array, at: number, { window, hasChecksum }: ZstdFrame) {
   if (body.length < at + 3) return null;
   const header = (body[at] ?? 0) | ((body[at + 1] ?? 0) << 8) | ((body[at + 2] ?? 0) << 16);
@@ -60,7 +60,7 @@ function blockAt(body: Uint8Array, at: number, { window, hasChecksum }: ZstdFram
   return { isLast, end: at + 3 + (isRun ? 1 : size) + (isLast && hasChecksum ? 4 : 0) };
 }
 
-/** The end of a frame that holds no data (3.1.2); `null`: none begins there. */
+/** The end of a skippable frame (3.1.2); `null` if none starts there. */
 function skippable(body: Uint8Array, at: number): number | null {
   if (body.length < at + 8 || uint32At(body, at) >>> 4 !== 0x184d2a5) return null;
   return at + 8 + uint32At(body, at + 4);

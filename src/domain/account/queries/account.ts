@@ -2,13 +2,13 @@ import type { AccountId, ConsumerName, DomainName, StreamKey } from '../../base/
 import type { ConsumerConfig } from '../../config/consumer/fields';
 import type { ExistingStream, Limits } from '../../config/stream/context';
 
-/** What an account has, so that what is to be made can be held against it. */
+/** Queries for an account's assets and limits, to validate new ones against. */
 export interface AccountInfoQueries {
   readonly accountStreams: {
     readonly args: { readonly account: AccountId; readonly domain: DomainName };
     readonly value: AccountStreams;
   };
-  /** By `$JS.API.INFO`. */
+  /** From `$JS.API.INFO`. */
   readonly accountLimits: {
     readonly args: { readonly account: AccountId; readonly domain: DomainName };
     readonly value: Limits;
@@ -19,13 +19,13 @@ export interface AccountInfoQueries {
 /** The streams of an account with their configurations. */
 export interface AccountStreams {
   readonly streams: readonly ExistingStream[];
-  /** Streams that the account has by the servers' count. */
+  /** The account's stream count, as the servers report it. */
   readonly total: number;
-  /** Every one of them is among `streams`. False: some did not answer (no leader), or there are more than are read. */
+  /** False if some streams did not respond (no leader), or there are more than are read. */
   readonly complete: boolean;
 }
 
-/** The consumers of a stream with their configurations, without those that servers made for mirrors and sources. */
+/** A stream's consumers with their configurations, except the internal ones for mirrors and sources. */
 export interface StreamConsumers {
   readonly consumers: readonly { readonly name: ConsumerName; readonly config: ConsumerConfig }[];
   readonly complete: boolean;

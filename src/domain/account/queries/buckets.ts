@@ -1,16 +1,16 @@
 import type { Count } from '../../base/count';
 import type { ServerMs } from '../../base/time';
 
-/** What was last done to a key. */
+/** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';
 
-/** One state of a key, without its value. */
+/** One revision of a key, without its value. */
 export interface KeyRow {
   readonly key: string;
   readonly revision: Count;
   readonly operation: KeyOperation;
   readonly at: ServerMs;
-  /** Bytes of the value; `null`: the message says none that can be. */
+  /** The value's size in bytes; `null` if the message has no valid size. */
   readonly size: number | null;
 }
 
@@ -18,12 +18,12 @@ export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
 }
 
-/** Keys that a bucket's clients accept. */
+/** Whether clients accept the text as a key. */
 export function isKey(text: string): boolean {
   return /^[-/=.\w]+$/.test(text) && !text.startsWith('.') && !text.endsWith('.') && !text.includes('..');
 }
 
-/** The same with wildcards, to watch some of them. */
+/** Like {@link isKey}, but allows wildcards, for watching a subset. */
 export function isKeyFilter(text: string): boolean {
   const parts = text.split('.');
   return parts.every(
@@ -31,74 +31,77 @@ export function isKeyFilter(text: string): boolean {
   );
 }
 
-/** Keys of one list. */
+/** Per list. */
 export const maxKeys = 200_000;
 
-/** The keys of a bucket, as far as they changed since the last answer. */
+/** The keys of a bucket that changed since the last report. */
 export interface KeysReport {
   readonly kind: 'keys';
   readonly changed: readonly KeyRow[];
-  /** All that were there at the beginning have come. */
+  /** All keys that existed at the start have been received. */
   readonly complete: boolean;
   /** There are more than {@link maxKeys}: the others are left out. */
   readonly cut: boolean;
 }
 
 export interface ObjectRow {
-  /** What its entry is found by in the store: the last part of the entry's subject. */
+  /** The key of the object's metadata entry: the last token of its subject. */
   readonly entry: string;
-  /** As its entry says. */
+  /** The name in the entry. */
   readonly name: string;
-  /** Its entry is found by another name, so that clients do not find it by this one. */
+  /** The entry is stored under another name, so clients cannot find it by this one. */
   readonly misnamed: boolean;
   readonly description: string;
   readonly size: number;
   readonly chunks: number;
   /** `SHA-256=…` */
   readonly digest: string;
-  /** RFC 3339, as the client that wrote it says. */
+  /** RFC 3339, as set by the client that wrote the object. */
   readonly modified: string;
   readonly metadata: Readonly<Record<string, string>>;
   readonly headers: readonly (readonly [string, string])[];
   /** Metadata and headers beyond {@link maxObjectDetails}, which are left out. */
   readonly more: number;
-  /** Another object that it stands for: bucket and name. */
+  /** The object that this one links to. */
   readonly link: { readonly bucket: string; readonly name: string } | null;
 }
 
-/** Metadata and headers that are shown of one object. */
+/** Metadata entries and headers shown per object. */
 export const maxObjectDetails = 100;
 
-/** Entries of one list, and bytes of them all: each may be as large as a message may. */
+/** Limits on a list's entry count and total size: each entry can be as large as a message. */
 export const maxObjects = 20_000;
 export const maxEntryBytes = 64 * 1024 * 1024;
 
-/** What is in a store. */
+/** The contents of an object store. */
 export interface ObjectList {
   readonly objects: readonly ObjectRow[];
-  /** Entries that are none that a client could read. */
+  /** Entries that no client could parse. */
   readonly unreadable: number;
-  /** There are more: the others are left out. */
+  /** The list is truncated. */
   readonly cut: boolean;
 }
 
-/** A file as it is written or read, in bytes. */
+/** The progress of an upload or download, in bytes. */
 export interface TransferReport {
   readonly kind: 'upload' | 'download';
-  /** Of the object. */
+  /** The object's name. */
   readonly name: string;
   readonly bytes: number;
   readonly size: number;
-  /** At the end: of what was written, or of what was read and whose digest is right. */
+  /** Once finished: the uploaded object, or the downloaded one if its digest matches. */
   readonly object: ObjectRow | null;
-  /** What was read, at the end. */
+  /** The downloaded data, once finished. */
   readonly content: Blob | null;
-  /** Of an upload that broke off: what has become of the pieces that had arrived. `removing`: it waits for the store to answer. */
+  /**
+   * For an interrupted upload: what happened to the chunks already stored. `removing`: waiting for the store to
+   * respond.
+   */
   readonly left?: LeftoverChunks | 'removing';
 }
 
-/** What an upload without an end has left in its store. */
+/** What an unfinished upload left in its store. */
 export type LeftoverChunks = 'nothing' | 'removed' | 'there' | 'unknown';
 
-/** Bytes of a file that is read into memory to be saved. */
+/** Downloads are read into memory before they are saved. */
 export const maxDownloadBytes = 512 * 1024 * 1024;

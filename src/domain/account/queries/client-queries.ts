@@ -6,20 +6,20 @@ import type { AckArgs, FetchArgs, FetchResult } from './consume';
 import type { PublishAck, PublishArgs, PublishManyArgs, PublishManyReport } from './publish';
 import type { AccountQueryFailure } from './queries';
 
-/** What only a connection of the account itself does; else `needsConnection`. */
+/** Queries that need the account's own connection, and otherwise fail with `needsConnection`. */
 export interface ClientQueries {
   readonly publish: { readonly args: PublishArgs; readonly value: PublishAck };
-  /** Also under a prefix, where nothing can be acknowledged. */
+  /** Also works under a prefix, but messages cannot be acknowledged there. */
   readonly fetchNext: { readonly args: FetchArgs; readonly value: FetchResult };
   /** Confirmed by the consumer's leader. */
   readonly settle: { readonly args: AckArgs; readonly value: null };
-  /** All revisions that are kept of a key, the newest first. `seen`: so that a page asks again when it has another one. */
+  /** All retained revisions of a key, newest first. `seen`: changing it makes a page query again. */
   readonly keyHistory: { readonly args: KeyArgs & { readonly seen?: string }; readonly value: readonly KeyEntry[] };
   readonly keyWrite: { readonly args: KeyWriteArgs; readonly value: { readonly revision: Count | null } };
   readonly objectList: { readonly args: BucketArgs; readonly value: ObjectList };
   readonly objectDelete: { readonly args: BucketArgs & { readonly entry: string }; readonly value: null };
   readonly startJob: { readonly args: JobRequest; readonly value: JobId };
-  /** Answers when there is something newer than `after`, and after some seconds in any case. `null`: no such job any more. */
+  /** Responds when there is an update newer than `after`, or after a few seconds. `null`: the job no longer exists. */
   readonly readJob: {
     readonly args: { readonly job: JobId; readonly after: number };
     readonly value: JobUpdate | null;
@@ -28,7 +28,7 @@ export interface ClientQueries {
 }
 
 export interface BucketArgs {
-  /** The stream of the bucket. */
+  /** The bucket's stream. */
   readonly stream: StreamKey;
 }
 
@@ -36,14 +36,14 @@ export interface KeyArgs extends BucketArgs {
   readonly key: string;
 }
 
-/** `revision`: that the key must have, 0: it is not there; `null`: whatever it has. */
+/** `revision`: the key's expected revision; 0: it must not exist; `null`: any. */
 export interface KeyWriteArgs extends KeyArgs {
   readonly write:
     | { readonly kind: 'put'; readonly value: Uint8Array; readonly revision: Count | null }
     | { readonly kind: 'delete' | 'purge'; readonly revision: Count | null };
 }
 
-/** Something that goes on until it is done, stopped, or its connection ends. */
+/** A job, which runs until it finishes, is stopped, or loses its connection. */
 export type JobRequest =
   | { readonly kind: 'publishMany'; readonly args: PublishManyArgs }
   | { readonly kind: 'keys'; readonly args: BucketArgs & { readonly filter: string } }
@@ -61,12 +61,12 @@ export interface UploadArgs {
 export type JobId = number;
 export type JobReport = PublishManyReport | KeysReport | TransferReport | BackupReport | RestoreReport;
 
-/** How far a job is. */
+/** A job's progress. */
 export interface JobUpdate {
-  /** To be given back as `after`. */
+  /** Pass this back as `after`. */
   readonly revision: number;
   readonly report: JobReport;
-  /** `null`: it goes on. */
+  /** `null` while the job runs. */
   readonly end: JobEnd | null;
 }
 

@@ -8,9 +8,9 @@ import type { HeaderLines } from './publish';
 export interface FetchArgs {
   readonly consumer: ConsumerKey;
   readonly batch: number;
-  /** How long to wait for messages; 0: only what is there. */
+  /** How long to wait for messages; 0: return only those available now. */
   readonly wait: DurationMs;
-  /** `null`: the consumer has none. */
+  /** `null` if the consumer has no priority group. */
   readonly group: PriorityGroupPin | null;
 }
 
@@ -20,12 +20,15 @@ export interface PriorityGroupPin {
   readonly pin: string | null;
 }
 
-/** Messages of one fetch, at most; each may be as large as the server allows. */
+/** Messages per fetch. Each can be as large as the server allows. */
 export const maxFetchBatch = 100;
-/** Longer than that (s) nobody waits before a screen. */
+/** Users do not wait longer than this at a screen. */
 export const maxFetchWaitSeconds = 30;
 
-/** What one fetch may ask for: more than its own limits a consumer refuses (409). */
+/**
+ * The limits for one fetch. A consumer rejects requests beyond its own limits (409).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L4586
+ */
 export function fetchLimits(config: Pick<ConsumerConfig, 'maxRequestBatch' | 'maxRequestExpires'> | null): {
   readonly batch: number;
   /** Whole seconds. */
@@ -39,68 +42,68 @@ export function fetchLimits(config: Pick<ConsumerConfig, 'maxRequestBatch' | 'ma
   };
 }
 
-/** A message as a consumer delivered it to us, and to no other client until it is due again. */
+/** A message delivered to Conclave, and to no other client until it is due for redelivery. */
 export interface DeliveredMessage {
   readonly subject: string;
-  /** `null`: there are some that cannot be read. */
+  /** `null`: the headers cannot be parsed. */
   readonly headers: HeaderLines | null;
   readonly body: Uint8Array;
-  /** Where it is acknowledged; `null`: the delivery does not say. */
+  /** The ack subject; `null` if the delivery has none. */
   readonly reply: string | null;
-  /** In the stream. */
+  /** The stream sequence. */
   readonly sequence: Count;
-  /** Of this consumer's deliveries. */
+  /** The consumer sequence. */
   readonly delivery: Count;
-  /** How often it was delivered, this time included. */
+  /** The delivery count, including this one. */
   readonly times: number;
-  /** When the stream took it. */
+  /** When the stream stored the message. */
   readonly at: ServerMs;
-  /** Messages that the consumer still has for later, as of this delivery. */
+  /** The consumer's unprocessed messages as of this delivery. */
   readonly pending: Count;
 }
 
-/** How a fetch ended. What came before counts in any case. */
+/** How a fetch ended. Messages received before that are valid in any case. */
 export type FetchEnd =
-  /** As many as were asked for. */
+  /** The full batch arrived. */
   | 'complete'
   /** There are no more messages now. */
   | 'empty'
-  /** The time was over. */
+  /** The wait timed out. */
   | 'expired'
   | 'consumerDeleted'
-  /** The consumer's leader changed or went: ask again. */
+  /** The consumer's leader changed or was lost: fetch again. */
   | 'leaderChanged'
-  /** As many deliveries wait for their acknowledgement as the consumer allows. */
+  /** Outstanding acks are at the consumer's limit. */
   | 'ackPendingFull'
-  /** The group is not pinned to this client any more. */
+  /** The group is no longer pinned to this client. */
   | 'unpinned'
-  /** No such consumer, or none with a leader. */
+  /** The consumer does not exist or has no leader. */
   | 'nobodyListens'
   | 'connectionLost'
   | 'silent'
-  /** Something else; in the server's words. */
+  /** Any other status; see the server's text. */
   | 'refused';
 
 export interface FetchResult {
   readonly deliveries: readonly DeliveredMessage[];
   readonly end: FetchEnd;
-  /** The server's own words at the end; empty where it had none. */
+  /** The server's final status text, if any. */
   readonly text: string;
-  /** False where the deliveries came through the system account: from there nothing is acknowledged. */
+  /** False if the messages came through the system account, which cannot acknowledge them. */
   readonly canSettle: boolean;
-  /** Where the group is pinned to this client: to be said with its next fetch. */
+  /** The pin id if the group is pinned to this client; send it with the next fetch. */
   readonly pin: string | null;
 }
 
-/** What is said of a delivery. */
+/** A client's response to a delivery. */
 export type AckResponse =
-  /** Done with: never delivered again. */
+  /** Processed: never redeliver. */
   | { readonly kind: 'acknowledge' }
-  /** To be delivered again, at once or after a while (ms). */
+  /** Redeliver, immediately or after a delay (ms). */
   | { readonly kind: 'negative'; readonly delay: DurationMs }
-  /** Never to be delivered again although nobody dealt with it. The reason (2.10.4+) goes into an advisory. */
+  /** Not processed, but never redeliver. The reason (2.10.4+) appears in an advisory. */
   | { readonly kind: 'terminate'; readonly reason: string }
-  /** Still at it: the time to acknowledge begins anew. */
+  /** Still processing: restarts the ack wait. */
   | { readonly kind: 'inProgress' };
 
 export interface AckArgs {
@@ -110,13 +113,16 @@ export interface AckArgs {
   readonly verdict: AckResponse;
 }
 
-/** What is sent to settle a delivery. */
+/**
+ * The payload that acknowledges a delivery.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L2760
+ */
 export function ackBody(response: AckResponse): string {
   switch (response.kind) {
     case 'acknowledge':
       return '+ACK';
     case 'negative':
-      // The server reads nanoseconds.
+      // The server expects nanoseconds.
       return response.delay > 0 ? `-NAK {"delay": ${Math.round(response.delay * 1_000_000)}}` : '-NAK';
     case 'terminate':
       return response.reason === '' ? '+TERM' : `+TERM ${response.reason}`;
@@ -125,13 +131,17 @@ export function ackBody(response: AckResponse): string {
   }
 }
 
-/** The metadata in the subject to which a delivery is acknowledged; `null`: it is none. */
+/**
+ * Parses the metadata in an ack subject; `null` for any other subject.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L5517
+ */
 export function parseAckSubject(
   reply: string,
 ): Pick<DeliveredMessage, 'sequence' | 'delivery' | 'times' | 'at' | 'pending'> | null {
   const tokens = reply.split('.');
   if (tokens[0] !== '$JS' || tokens[1] !== 'ACK') return null;
-  // $JS.ACK.<stream>.<consumer>.<5 numbers>, or with <domain>.<hash of the account> before and a random token behind.
+  // $JS.ACK.<stream>.<consumer>.<5 numbers>, optionally with <domain>.<account hash> before the stream and a random
+  // token at the end.
   const numbers = tokens.length === 9 ? tokens.slice(4) : tokens.length >= 11 ? tokens.slice(6, 11) : [];
   if (numbers.length !== 5 || !numbers.every((text) => /^\d{1,20}$/.test(text))) return null;
   const [times = 0n, sequence = 0n, delivery = 0n, at = 0n, pending = 0n] = numbers.map(BigInt);

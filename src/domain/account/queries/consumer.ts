@@ -3,13 +3,13 @@ import type { ConsumerConfig } from '../../config/consumer/fields';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import type { ParsedConfig } from '../../config/schema/read';
 
-/** Questions about one consumer. */
+/** Queries about one consumer. */
 export interface ConsumerQueries {
-  /** `CONSUMER.INFO`. A consumer that is not there is `refused` with code 10014, a stream with 10059. */
+  /** `CONSUMER.INFO`. Fails as `refused` with code 10014 for a missing consumer, or 10059 for a missing stream. */
   readonly consumerDetail: { readonly args: { readonly consumer: ConsumerKey }; readonly value: ConsumerInfoResult };
 }
 
-/** Both halves of one answer: its state, and its configuration as it was read. */
+/** The state and the parsed configuration from one response. */
 export interface ConsumerInfoResult extends ParsedConfig<ConsumerConfig> {
   readonly facts: ConsumerFacts;
 }

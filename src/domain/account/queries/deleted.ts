@@ -1,14 +1,14 @@
 import { add, approximate, compare, subtract, type Count } from '../../base/count';
 import type { SequenceRange } from './messages';
 
-/** Ranges that are told one by one. */
+/** The number of ranges listed individually. */
 export const rangesShown = 100;
-/** Parts of the drawn range. */
+/** The number of bins in the chart. */
 export const binCount = 200;
-/** Deleted messages that are asked for one by one: a reply of some 4 MB. */
+/** The most deleted messages to request individually: a reply of about 4 MB. */
 export const maxDeletedListed = 500_000;
 
-/** Runs of sequences without a break, of a list in ascending order. */
+/** Groups an ascending list of sequences into contiguous ranges. */
 export function rangesOf(deleted: readonly Count[]): readonly SequenceRange[] {
   const ranges: { from: Count; to: Count }[] = [];
   for (const seq of deleted) {
@@ -19,19 +19,19 @@ export function rangesOf(deleted: readonly Count[]): readonly SequenceRange[] {
   return ranges;
 }
 
-/** Messages in a range. */
+/** The number of messages in a range. */
 export function lengthOf({ from, to }: SequenceRange): Count {
   return add(subtract(to, from), 1);
 }
 
-/** The longest ranges, in the order of their sequences. */
+/** The longest ranges, in sequence order. */
 export function longestRanges(ranges: readonly SequenceRange[], maxRanges: number): readonly SequenceRange[] {
   if (ranges.length <= maxRanges) return ranges;
   const kept = new Set([...ranges].sort((a, b) => compare(lengthOf(b), lengthOf(a))).slice(0, maxRanges));
   return ranges.filter((range) => kept.has(range));
 }
 
-/** Share of each equal part of `first` to `last` that the ranges cover, 0 to 1. */
+/** Splits `first` to `last` into equal bins, and returns the share of each that the ranges cover (0 to 1). */
 export function binsOf(ranges: readonly SequenceRange[], first: Count, last: Count): readonly number[] {
   const bins = new Array<number>(binCount).fill(0);
   const span = approximate(subtract(last, first)) + 1;

@@ -3,9 +3,8 @@ import type { KeyRow } from './buckets';
 const byName = (a: KeyRow, b: KeyRow) => (a.key < b.key ? -1 : Number(a.key > b.key));
 
 /**
- * Keys in the order of their names, with what changed since: of a key that is in `changed` more than once the last state
- * counts. One pass over the list, so that a change of one among 200,000 does not sort them all. Rows that did not change stay
- * the same objects.
+ * Merges changes into a list sorted by key; the last change to a key wins. Takes one pass, so that one change among
+ * 200,000 keys does not re-sort them. Unchanged rows keep their identity.
  */
 export function mergeKeys(rows: readonly KeyRow[], changed: readonly KeyRow[]): readonly KeyRow[] {
   if (changed.length === 0) return rows;

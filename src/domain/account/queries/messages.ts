@@ -5,15 +5,15 @@ import type { StreamState } from '../../replies/jsz';
 import type { BodyCompression } from '../bodies/compression';
 import type { Preview } from '../bodies/preview';
 
-/** Questions about what is in a stream. */
+/** Queries about a stream's messages. */
 export interface MessageQueries {
   readonly messagePage: { readonly args: PageRequest; readonly value: MessagePage };
-  /** `null`: there is no such message (any more). */
+  /** `null`: the message does not exist, or no longer does. */
   readonly message: {
     readonly args: { readonly stream: StreamKey; readonly at: MessageAt };
     readonly value: StreamMessage | null;
   };
-  /** The first sequence that was stored at that time or later; `null`: none was. */
+  /** The first sequence stored at or after that time; `null` if there is none. */
   readonly sequenceAt: {
     readonly args: { readonly stream: StreamKey; readonly time: ServerMs };
     readonly value: Count | null;
@@ -21,12 +21,12 @@ export interface MessageQueries {
   readonly deleted: { readonly args: { readonly stream: StreamKey }; readonly value: DeletedMap };
 }
 
-/** Which message. */
+/** Selects a message. */
 export type MessageAt =
   | { readonly kind: 'sequence'; readonly seq: Count }
-  /** The newest one of a subject, which may have wildcards. */
+  /** The last message on a subject, which may have wildcards. */
   | { readonly kind: 'last'; readonly subject: string }
-  /** The first one of a subject, which may have wildcards, from a sequence on. */
+  /** The first message on a subject, which may have wildcards, at or after a sequence. */
   | { readonly kind: 'next'; readonly subject: string; readonly seq: Count };
 
 export type Order = 'newest' | 'oldest';
@@ -34,65 +34,65 @@ export type Order = 'newest' | 'oldest';
 export interface PageRequest {
   readonly stream: StreamKey;
   readonly order: Order;
-  /** Sequence that it begins at, itself included; `null`: at the newest, or the oldest. */
+  /** The first sequence, inclusive; `null`: start at the newest or oldest. */
   readonly from: Count | null;
-  /** Subject, which may have wildcards; empty: all. */
+  /** A subject, which may have wildcards; empty: all. */
   readonly filter: string;
-  /** Messages at most. */
+  /** The maximum number of messages. */
   readonly limit: number;
 }
 
-/** Some messages in the order asked for, one after the other: what is missing between two of one page is not there. */
+/** Consecutive messages in the requested order: no matching message exists between two on a page. */
 export interface MessagePage {
   readonly messages: readonly MessageListItem[];
-  /** Sequence that the next page begins at. */
+  /** The sequence at which the next page starts. */
   readonly next: Count;
-  /** `end`: nothing further now. `bytes`, `requests`: as much was read as one look may read; there may be more. */
+  /** `end`: no more messages for now. `bytes`, `requests`: the query hit its budget; there may be more. */
   readonly ended: 'full' | 'end' | 'bytes' | 'requests';
-  /** `copies`: any copy of the stream answered, which may be behind; `leader`: its leader. */
+  /** `copies`: any replica may have responded, and may lag. `leader`: the leader responded. */
   readonly from: 'copies' | 'leader';
   readonly state: StreamFacts;
 }
 
-/** What a list shows of a message. */
+/** A message as shown in a list. */
 export interface MessageListItem {
   readonly seq: Count;
   readonly subject: string;
   readonly time: ServerMs;
-  /** Bytes of the body. */
+  /** The body size in bytes. */
   readonly size: number;
   readonly preview: Preview;
 }
 
-/** A whole message, as the stream's leader has it. */
+/** A full message, from the stream's leader. */
 export interface StreamMessage {
   readonly seq: Count;
   readonly subject: string;
   readonly time: ServerMs;
-  /** As the server writes it, to the nanosecond. */
+  /** The server's timestamp text, to the nanosecond. */
   readonly timeText: string;
   readonly headers: MessageHeaders;
   readonly body: Uint8Array;
-  /** The body as it was before it was compressed, as far as that is plain from its first bytes. */
+  /** The decompressed body, if its first bytes identify a compression format. */
   readonly opened: DecompressedBody | null;
 }
 
-/** All headers in their order, names as they were written, a name as often as it stands there. */
+/** All headers in their original order and spelling, including repeated names. */
 export type MessageHeaders =
   | { readonly kind: 'read'; readonly fields: readonly (readonly [name: string, value: string])[] }
-  /** Not of the form that clients write; `block` is what there is. */
+  /** Malformed headers; `block` has the raw bytes. */
   | { readonly kind: 'unreadable'; readonly block: Uint8Array };
 
-/** What became of opening a compressed body. */
+/** The result of decompressing a body. */
 export type DecompressedBody =
-  /** `whole`: false when more was in it than is opened here. */
+  /** `whole`: false if the output was truncated. */
   | { readonly kind: 'opened'; readonly packing: BodyCompression; readonly bytes: Uint8Array; readonly whole: boolean }
-  /** It says that it is packed so, and is not. */
+  /** The body claims this format but is not valid. */
   | { readonly kind: 'damaged'; readonly packing: BodyCompression }
-  /** Nothing here opens it. */
+  /** Conclave has no decoder for this format. */
   | { readonly kind: 'notOpened'; readonly packing: BodyCompression };
 
-/** A stream as its leader tells it now. */
+/** A stream's current state, as reported by its leader. */
 export interface StreamFacts extends StreamState {
   readonly allowDirect: boolean;
   readonly sealed: boolean;
@@ -100,26 +100,26 @@ export interface StreamFacts extends StreamState {
   readonly denyPurge: boolean;
   /** Name of the stream that it mirrors. */
   readonly mirrorOf: string | null;
-  /** When it was told. */
+  /** When it was reported. */
   readonly asOf: LocalMs;
 }
 
-/** Sequences between the first and the last that hold no message. */
+/** The sequences between the first and the last that have no message. */
 export interface DeletedMap {
   readonly firstSeq: Count;
   readonly lastSeq: Count;
-  /** Messages. */
+  /** The number of deleted messages. */
   readonly count: number;
   readonly map:
     | {
         readonly kind: 'listed';
-        /** Runs of sequences in their order, the longest {@link rangesShown} of them. */
+        /** The longest {@link rangesShown} ranges, in sequence order. */
         readonly ranges: readonly SequenceRange[];
         readonly rangeCount: number;
-        /** Share that is deleted (0 to 1) of each of {@link binCount} equal parts from the first to the last. */
+        /** The deleted share (0 to 1) of each of {@link binCount} equal bins from the first to the last sequence. */
         readonly bins: readonly number[];
       }
-    /** More than are asked for one by one. */
+    /** Too many to request individually. */
     | { readonly kind: 'tooMany' };
 }
 

@@ -1,21 +1,21 @@
 import type { DurationMs, ServerMs } from '../../base/time';
 import type { BucketArgs } from './client-queries';
 
-/** What uploads that broke off have left in a store. Servers keep it for good. */
+/** Queries for the chunks that interrupted uploads left in a store. Servers never remove them. */
 export interface ChunkQueries {
-  /** `null`: not known, since some entries could not be read, and each may name pieces. */
+  /** `null`: unknown, because some entries could not be parsed and may refer to chunks. */
   readonly ownerlessPieces: { readonly args: BucketArgs; readonly value: OrphanedChunks | null };
-  /** Of those that are old enough; each is looked for once more. */
+  /** Removes those that are old enough, after checking each again. */
   readonly removeOwnerless: { readonly args: BucketArgs; readonly value: { readonly left: number } };
 }
 
-/** Pieces that no entry names. */
+/** Chunks that no entry refers to. */
 export interface OrphanedChunks {
-  /** Nobody has added to them for an hour. */
+  /** No chunk has been added for an hour. */
   readonly old: ChunkTotals;
-  /** An upload may be going on, here or elsewhere. */
+  /** An upload may still be running, here or elsewhere. */
   readonly young: ChunkTotals;
-  /** There are more: they are counted when these are gone. */
+  /** There are more, which are counted once these are removed. */
   readonly isCut: boolean;
 }
 
@@ -24,20 +24,20 @@ export interface ChunkTotals {
   readonly bytes: number;
 }
 
-/** The pieces of one upload. */
+/** The chunks of one upload. */
 export interface UploadChunks {
   readonly subject: string;
   readonly bytes: number;
-  /** Nobody has added to them for long enough. */
+  /** No chunk has been added for long enough. */
   readonly hasRested: boolean;
 }
 
-/** A piece waits a minute at most for its acknowledgement; nobody uploads one an hour (ms). */
+/** A chunk waits at most a minute for its acknowledgement, and no client uploads one per hour (ms). */
 export const orphanIdleTime: DurationMs = 60 * 60_000;
 
 /**
- * Has nobody added a piece for so long? `last`: when the last one was first stored. A restore brings pieces with their old times,
- * and the entries that name them later: so what is in a store is not older than the store itself.
+ * Whether no chunk was added for `idleTime`. `last`: when the last one was first stored. A restore brings chunks with
+ * their old times before the entries that refer to them, so no chunk counts as older than the store itself.
  */
 export function isIdleLongEnough(last: ServerMs, created: ServerMs, now: ServerMs, idleTime: DurationMs): boolean {
   return now - Math.max(last, created) >= idleTime;
@@ -47,7 +47,7 @@ export function chunkTotalsOf(chunks: readonly UploadChunks[]): ChunkTotals {
   return { uploads: chunks.length, bytes: chunks.reduce((sum, { bytes }) => sum + bytes, 0) };
 }
 
-/** Clients cut a file into pieces of one size, of which the last is what is left. */
+/** Clients split a file into chunks of equal size; the last holds the remainder. */
 export function totalChunkBytes(count: number, first: number, last: number): number {
   return (count - 1) * first + last;
 }

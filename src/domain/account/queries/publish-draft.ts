@@ -3,12 +3,12 @@ import { patternMatches } from '../../session/access/rights';
 import { bodyOf, lacksContent, type BodyFile } from './body-file';
 import { headerFault, maxPublishCount, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
 
-/** What a person typed to publish, as it was typed. */
+/** The raw input of the publish form. */
 export interface PublishDraft {
   readonly mode: 'one' | 'many';
   readonly subject: string;
   readonly body: string;
-  /** In place of the text. */
+  /** Replaces the text body. */
   readonly file: BodyFile | null;
   readonly headers: readonly { readonly name: string; readonly value: string }[];
   readonly id: string;
@@ -29,15 +29,15 @@ export const emptyDraft: PublishDraft = {
 type DraftField = Exclude<keyof PublishDraft, 'mode' | 'headers' | 'body' | 'id'>;
 type PublishFieldFault = 'subject' | 'number' | 'ttl' | 'count' | 'file';
 
-/** What is wrong with a draft, by field; of headers by their place in the list. */
+/** A draft's errors, by field and by header index. */
 export interface DraftFaults {
   readonly fields: Partial<Readonly<Record<DraftField, PublishFieldFault>>>;
   readonly headers: readonly ('name' | 'value' | 'reserved' | null)[];
 }
 
-/** Tokens with dots between them, without wildcards. */
+/** Dot-separated tokens without wildcards. */
 export function isPublishable(subject: string): boolean {
-  // As the transport checks it: no white space, control characters or half characters.
+  // The same check as the transport's: no whitespace, control characters or lone surrogates.
   return (
     new TextEncoder().encode(subject).byteLength <= 2048 &&
     subject
@@ -46,7 +46,6 @@ export function isPublishable(subject: string): boolean {
   );
 }
 
-/** Does one of a stream's subjects take it? */
 export function matchesStreamSubjects(subjects: readonly string[], subject: string): boolean {
   return subjects.some((pattern) => patternMatches(pattern, subject.split('.')));
 }
@@ -72,7 +71,7 @@ export function isFaultless({ fields, headers }: DraftFaults): boolean {
   return Object.keys(fields).length === 0 && headers.every((fault) => fault === null);
 }
 
-/** Of a draft without faults. */
+/** The draft must be valid. */
 export function publicationOf(draft: PublishDraft): Publication {
   return {
     subject: draft.subject,
@@ -85,7 +84,7 @@ export function publicationOf(draft: PublishDraft): Publication {
   };
 }
 
-/** Of a draft without faults. */
+/** The draft must be valid. */
 export function publishManyArgsOf(draft: PublishDraft): Omit<PublishManyArgs, 'stream'> {
   const { subject, body } = draft;
   return {
@@ -100,7 +99,7 @@ function linesOf({ headers }: PublishDraft): HeaderLines {
   return headers.map(({ name, value }) => [name.trim(), value] as const);
 }
 
-/** `null`: none was typed; `undefined`: that is none. */
+/** Returns `null` for empty input and `undefined` for invalid input. */
 function sequence(text: string): Count | null | undefined {
   const digits = text.trim();
   if (digits === '') return null;

@@ -2,21 +2,24 @@ import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { DurationMs } from '../../base/time';
 
-/** Name and value, in order; a name may come more than once. */
+/** Ordered name-value pairs; a name may repeat. */
 export type HeaderLines = readonly (readonly [name: string, value: string])[];
 
-/** One message for a stream, with what the server is to check before it takes it. */
+/** A message to publish, with the conditions that the server checks before storing it. */
 export interface Publication {
   readonly subject: string;
   readonly body: Uint8Array;
   readonly headers: HeaderLines;
-  /** One message of an id is kept within the stream's duplicate window; `null`: none. */
+  /** The id for deduplication within the stream's duplicate window; `null`: none. */
   readonly id: string | null;
-  /** Sequence that the stream's last message must have; `null`: any. */
+  /** The stream's expected last sequence; `null`: any. */
   readonly lastSequence: Count | null;
-  /** The same for the last message of the subject; 0: there is none. */
+  /** The subject's expected last sequence; 0: it must have no message. */
   readonly lastSubjectSequence: Count | null;
-  /** Seconds until the message is removed, or never where the stream has a limit of age (2.11+); `null`: as the stream says. */
+  /**
+   * Seconds until the message is removed, or `never` to override the stream's age limit (2.11+); `null`: use the
+   * stream's setting.
+   */
   readonly ttl: number | 'never' | null;
 }
 
@@ -25,61 +28,61 @@ export interface PublishArgs {
   readonly publication: Publication;
 }
 
-/** A stream has the message. A lost acknowledgement is a failure: `outcomeUnknown`. */
+/** The stream stored the message. A lost acknowledgement is a failure: `outcomeUnknown`. */
 export interface PublishAck {
   readonly stream: string;
   readonly sequence: Count;
-  /** It had one of the same id already: this is the sequence of that one. */
+  /** The stream already had a message with this id; `sequence` is that message's. */
   readonly duplicate: boolean;
 }
 
-/** Many publications: `{{n}}` and `{{time}}` stand for the number of the message and the time of its sending. */
+/** A bulk publish. `{{n}}` and `{{time}}` expand to the message's number and send time. */
 export interface PublishManyArgs {
   readonly stream: StreamKey;
   readonly subject: string;
   readonly body: string;
   readonly headers: HeaderLines;
-  /** As `subject`: with a number in it, what is sent twice is kept once. `null`: none. */
+  /** A template like `subject`. If it includes the number, resent messages are deduplicated. `null`: none. */
   readonly id: string | null;
-  /** Number of the first one. */
+  /** The number of the first message. */
   readonly from: number;
   readonly count: number;
-  /** From one to the next; 0: as fast as acknowledgements come. */
+  /** The interval between messages; 0: as fast as acknowledgements arrive. */
   readonly every: DurationMs;
 }
 
-/** How far many publications are. `sent` is the sum of the others and of those on their way. */
+/** The progress of a bulk publish. `sent` is the sum of the other counts and the messages in flight. */
 export interface PublishManyReport {
   readonly kind: 'publishMany';
   readonly count: number;
-  /** Number of the message that comes next. */
+  /** The number of the next message. */
   readonly next: number;
   readonly sent: number;
   readonly stored: number;
-  /** Of those stored: the stream had them already. */
+  /** Stored messages that were duplicates. */
   readonly duplicates: number;
-  /** Not stored, by the server's word or because they reached nobody. */
+  /** Rejected by the server, or had no responders. */
   readonly notStored: number;
-  /** Sent, and never acknowledged: they may be stored or not. */
+  /** Sent but never acknowledged: they may or may not be stored. */
   readonly unknown: number;
   /** The last acknowledgement. */
   readonly last: { readonly stream: string; readonly sequence: Count } | null;
-  /** The last word of the server that said no; `null`: none did. */
+  /** The server's last error; `null` if there was none. */
   readonly refusal: string | null;
 }
 
-/** Messages in one go: a stop button is no help against a slip of the finger. */
+/** Per bulk publish. A stop button is no protection against a typo. */
 export const maxPublishCount = 1_000_000;
 
-/** A header that a message cannot have; `null`: it can. */
+/** Validates a header; `null` if it is valid. */
 export function headerFault(name: string, value: string): 'name' | 'value' | 'reserved' | null {
-  // Printable ASCII without the colon, as the server and the clients read them.
+  // Printable ASCII except the colon, as servers and clients require.
   if (!/^[\x21-\x39\x3b-\x7e]+$/.test(name)) return 'name';
   if (/[\r\n]/.test(value)) return 'value';
   return reservedHeaders.has(name.toLowerCase()) ? 'reserved' : null;
 }
 
-/** Headers with a field of their own on the form. */
+/** Headers that have their own form field. */
 const reservedHeaders: ReadonlySet<string> = new Set(
   [
     'Nats-Msg-Id',
@@ -90,7 +93,10 @@ const reservedHeaders: ReadonlySet<string> = new Set(
   ].map((name) => name.toLowerCase()),
 );
 
-/** The headers that a publication is sent with. It names the stream: one that another stream takes is refused, not stored there. */
+/**
+ * The headers for a publication. They name the expected stream, so that no other stream can store the message.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L635
+ */
 export function publicationHeaders(stream: string, publication: Omit<Publication, 'body' | 'subject'>): HeaderLines {
   const { headers, id, lastSequence, lastSubjectSequence, ttl } = publication;
   const own: readonly (readonly [string, string | null])[] = [
@@ -103,7 +109,7 @@ export function publicationHeaders(stream: string, publication: Omit<Publication
   return [...own.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])), ...headers];
 }
 
-/** A text with its marks filled in. `time` is written as the page writes times to be read by programs. */
+/** Expands a template's placeholders. `time` is in the machine-readable format used elsewhere in the interface. */
 export function fillTemplate(text: string, { n, time }: { readonly n: number; readonly time: string }): string {
   return text.replace(/\{\{(n|time)\}\}/g, (_, mark: string) => (mark === 'n' ? String(n) : time));
 }

@@ -11,9 +11,9 @@ import type { ChunkQueries } from './orphaned-chunks';
 import type { SubjectQueries } from './subjects';
 
 /**
- * What is asked of the inside of one account, beyond the picture of the cluster: name to arguments and value. Answered by
- * `commands/inside`, over the account's own connection or under its prefix. Nothing here changes the configuration of
- * anything: that is a `Command`.
+ * Queries on one account's data, beyond the cluster model: maps each name to its arguments and result. Handled by
+ * `commands/inside`, over the account's own connection or under its prefix. None changes a configuration: that takes a
+ * `Command`.
  */
 export interface AccountQueries
   extends
@@ -29,45 +29,45 @@ export interface AccountQueries
 }
 export type AccountQueryName = keyof AccountQueries;
 
-/** One question, as it travels; `args` are of the type that the table gives them. */
+/** A query as sent to the engine. `args` has the type given in {@link AccountQueries}. */
 export interface AccountQueryRequest {
   readonly name: AccountQueryName;
   readonly args: unknown;
 }
 
-/** A stream's configuration, as its leader tells it now. */
+/** A stream's current configuration, as reported by its leader. */
 export interface StreamConfigResult {
   readonly config: StreamConfig;
-  /** Fields that this console does not know; an update has to send them back. */
+  /** Fields that Conclave does not know; an update must send them back. */
   readonly unknown: readonly UnknownField[];
   readonly stored: StoredData;
 }
 
-/** Why there is no answer. */
+/** Why a query failed. */
 export type AccountQueryFailure =
-  /** The API of the account is not reached from here. */
+  /** The account's API is not reachable from here. */
   | { readonly kind: 'noAccess' }
-  /** Only a connection of the account itself can do this. */
+  /** The query needs the account's own connection. */
   | { readonly kind: 'needsConnection' }
-  /** The connection that it would go over is down. */
+  /** The connection that it needs is down. */
   | { readonly kind: 'notLive' }
-  /** Of a job: the connection was lost while it ran. What arrived before, its report tells. */
+  /** A job lost its connection while running. Its report shows how far it got. */
   | { readonly kind: 'connectionLost' }
-  /** Nobody answered in time: a stream without a leader, or a leader that is silent. */
+  /** Timed out: the stream has no leader, or its leader is not responding. */
   | { readonly kind: 'silent' }
-  /** Sent, and nothing is known of what came of it. */
+  /** The request was sent, but its outcome is unknown. */
   | { readonly kind: 'outcomeUnknown' }
-  /** Of what goes to a stream or consumer itself: nobody is there to take it, and nothing was done. */
+  /** No responders for a request to a stream or consumer; nothing was done. */
   | { readonly kind: 'nobodyListens' }
-  /** The login may not ask this. */
+  /** The user lacks permission. */
   | { readonly kind: 'denied' }
-  /** A name that no subject can hold. */
+  /** A name cannot be used in a subject. */
   | { readonly kind: 'unsendable' }
   /** An object store in another domain listens on the same subjects, and a write would change both. */
   | { readonly kind: 'sharedSubjects' }
-  /** More bytes than the server, or this console, takes in one message. */
+  /** Exceeds the message size limit of the server or of Conclave. */
   | { readonly kind: 'tooLarge'; readonly limitBytes: number }
-  /** The server's error, its text literally. */
+  /** The server's error, verbatim. */
   | { readonly kind: 'refused'; readonly code: number | null; readonly description: string }
   | { readonly kind: 'unreadable' }
   | { readonly kind: 'aborted' };

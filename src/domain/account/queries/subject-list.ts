@@ -1,7 +1,7 @@
 import { add, compare, type Count } from '../../base/count';
 import type { SubjectRow } from './subjects';
 
-/** Subjects in the order of their characters, and how many messages each has: what lies under a token stands together. */
+/** Subjects with their message counts, sorted by character so that those under one token are adjacent. */
 export interface SubjectList {
   readonly subjects: readonly string[];
   readonly counts: readonly Count[];
@@ -12,14 +12,14 @@ export function subjectList(entries: readonly (readonly [subject: string, messag
   return { subjects: sorted.map(([subject]) => subject), counts: sorted.map(([, messages]) => messages) };
 }
 
-/** What is listed under some tokens: one row for each next token. */
+/** The subjects under a prefix, with one row per next token. */
 export interface Branch {
   readonly rows: readonly SubjectRow[];
   readonly subjects: number;
   readonly messages: Count;
 }
 
-/** The next tokens under `under`; the subject that is `under` itself is not among them. */
+/** The next tokens under `under`, excluding the subject `under` itself. */
 export function branchOf({ subjects, counts }: SubjectList, under: string): Branch {
   const prefix = under === '' ? '' : `${under}.`;
   const rows = new Map<string, { own: Count | null; below: number; messages: Count }>();
@@ -46,7 +46,7 @@ export function branchOf({ subjects, counts }: SubjectList, under: string): Bran
   };
 }
 
-/** Whole subjects under `under` that hold the text, in any case. */
+/** The full subjects under `under` that contain the text, ignoring case. */
 export function searchSubjects({ subjects, counts }: SubjectList, under: string, text: string): Branch {
   const prefix = under === '' ? '' : `${under}.`;
   const needle = text.toLowerCase();
@@ -67,7 +67,7 @@ export function sortBranch(branch: Branch, sort: 'name' | 'messages'): Branch {
   return { ...branch, rows: [...branch.rows].sort(sort === 'name' ? byName : byMessages) };
 }
 
-/** Index of the first that is not less. */
+/** The index of the first element that is not less than `text`. */
 function lowerBound(sorted: readonly string[], text: string): number {
   let low = 0;
   let high = sorted.length;

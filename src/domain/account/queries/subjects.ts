@@ -2,54 +2,57 @@ import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 
-/** Questions about the subjects of a stream. */
+/** Queries about a stream's subjects. */
 export interface SubjectQueries {
   readonly subjects: { readonly args: SubjectsRequest; readonly value: SubjectsResult };
 }
 
 export interface SubjectsRequest {
   readonly stream: StreamKey;
-  /** Subject that the server looks for, which may have wildcards; `>` is all. */
+  /** The server-side subject filter, which may have wildcards; `>` matches all. */
   readonly filter: string;
-  /** Tokens before those that are listed, with dots between them; empty: from the first token on. */
+  /** The dot-separated prefix to list under; empty: the top level. */
   readonly under: string;
-  /** Only subjects that hold this text, whole and not by their next token; empty: by the next token. */
+  /** Lists the full subjects that contain this text; empty: group by next token. */
   readonly search: string;
   readonly sort: 'name' | 'messages';
   readonly offset: number;
   readonly limit: number;
-  /** Asked for again when what is known is older than this (ms since 1970, by this browser's clock). */
+  /** Refetch if the cached list is older than this (Unix time in ms, by the browser's clock). */
   readonly notBefore: number;
-  /** At least so many subjects are read, if there are; servers tell 100,000 at a time, and need seconds for each of many pages. */
+  /**
+   * The minimum number of subjects to read, if they exist. Servers return 100,000 per page, and with many pages each
+   * takes seconds.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L435
+   */
   readonly wanted: number;
 }
 
-/** Subjects that are read at most. */
 export const maxSubjects = 1_000_000;
 
 export interface SubjectsResult {
   readonly rows: readonly SubjectRow[];
-  /** Rows in all. */
+  /** The total number of rows. */
   readonly count: number;
-  /** Under these tokens, or of this search. */
+  /** The subjects under the prefix, or matching the search. */
   readonly subjects: number;
   readonly messages: Count;
-  /** Subjects that the server has for the filter; more than `read`: the rest was not asked for yet. */
+  /** The server's subject count for the filter. If it exceeds `read`, the rest has not been requested yet. */
   readonly total: number;
   readonly read: number;
   readonly asOf: LocalMs;
 }
 
-/** A token under the tokens asked for, or a whole subject that was searched. */
+/** A token under the requested prefix, or a full subject in search results. */
 export interface SubjectRow {
-  /** The token, or the whole subject of a search. */
+  /** The token, or the full subject in search results. */
   readonly label: string;
-  /** All tokens up to here. */
+  /** All tokens up to and including this one. */
   readonly path: string;
-  /** Messages of the very subject that ends here; `null`: none does. */
+  /** Messages on the subject that ends here; `null` if there is no such subject. */
   readonly own: Count | null;
-  /** Subjects that begin with this one and go on. */
+  /** The number of longer subjects with this prefix. */
   readonly below: number;
-  /** Messages of it and of all below. */
+  /** Messages on this subject and all below it. */
   readonly messages: Count;
 }

@@ -3,27 +3,27 @@ import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Command, Outcome, Plan, PlanBasis } from '../commands/command';
 
-/** One change that was asked for: written down before it is sent, and again when it is known what came of it. */
+/** One requested action. Recorded before it is sent, and again when its outcome is known. */
 export interface AuditEntry {
-  /** Unique among all pages; sorts by time. */
+  /** Unique across tabs; sorts chronologically. */
   readonly id: string;
   readonly at: LocalMs;
   readonly actor: Actor;
   readonly command: Command;
-  /** As it was to be sent, tokens joined; `null` where it could not be built. */
+  /** The request to be sent, with subject tokens joined; `null` if it could not be built. */
   readonly request: { readonly subject: string; readonly body: string; readonly over?: AccountId } | null;
   readonly before: PlanBasis;
-  /** `null`: nobody knows what came of it. It runs, or the page was closed or its engine lost before that was seen. */
+  /** `null`: the outcome is unknown. The action is still running, or the page was closed or the engine lost first. */
   readonly end: AuditEnd | null;
-  /** What the audit stream of the installation has of it; left out where none is asked. */
+  /** How much of the entry the audit stream has stored; omitted if none is configured. */
   readonly published?: 'failed' | 'intent' | 'whole';
-  /** Recorded before clusters of the same name were told apart: it may be of another one. */
+  /** Recorded before clusters with the same name were distinguished, so it may belong to another one. */
   readonly clusterUncertain?: true;
 }
 
 export interface Actor {
   readonly user: string | null;
-  /** In operator mode, where the servers tell it. */
+  /** In operator mode, if the servers report it. */
   readonly userName?: string;
   readonly account: string | null;
 }
@@ -39,15 +39,15 @@ export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, req
   return { id, at, actor, command, request: sent, before: basis, end: null };
 }
 
-/** Entries kept of one cluster. */
+/** Per cluster. */
 export const maxAuditEntries = 1000;
 
-/** The ids of entries beyond the newest that are kept. */
+/** The ids of all but the newest {@link maxAuditEntries} entries. */
 export function auditIdsToEvict(ids: readonly string[]): readonly string[] {
   return [...ids].sort().slice(0, Math.max(0, ids.length - maxAuditEntries));
 }
 
-/** One line of JSON for each entry, the oldest first. Times as RFC 3339 in UTC. */
+/** One JSON line per entry, oldest first. Times are RFC 3339 in UTC. */
 export function auditLines(entries: readonly AuditEntry[], cluster: string): string {
   return [...entries]
     .sort((a, b) => (a.id < b.id ? -1 : 1))

@@ -1,13 +1,13 @@
 import type { AuditTarget } from '../../session/installation/audit-target';
 import type { Actor, AuditEntry } from './entry';
 
-/** What is needed to write changes down. */
+/** The dependencies for recording actions. */
 export interface AuditLog {
-  /** `null`: in this browser only. */
+  /** `null`: record in this browser only. */
   readonly target: AuditTarget | null;
-  /** Name of the cluster. */
+  /** The cluster's name. */
   readonly cluster: () => string;
   readonly actor: () => Actor;
-  /** In this browser; resolves when it is written, could not be, or takes too long to wait for. */
+  /** Saves the entry in this browser. Resolves on success, failure or timeout. */
   readonly keep: (entry: AuditEntry) => Promise<void>;
 }

@@ -2,8 +2,8 @@ import { plainJson } from '../../../lib/plain-json';
 import type { AuditEntry } from './entry';
 
 /**
- * An entry as the audit stream takes it, twice: the intent before anything is sent, then what came of it. One object of
- * JSON; times as RFC 3339 in UTC. It holds no login, and of the reply no more than the outcome.
+ * An entry as published to the audit stream, twice: the intent before anything is sent, then the outcome. One JSON
+ * object, with times as RFC 3339 in UTC. Contains no credentials, and nothing from the response but the outcome.
  */
 export function auditRecord(entry: AuditEntry, cluster: string): string {
   const { id, at, actor, command, request, before, end } = entry;

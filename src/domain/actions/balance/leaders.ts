@@ -4,14 +4,14 @@ import { isInService } from '../../cluster/model/presence';
 import { isChanging, leaderOf, successors, type ReplicatedAsset } from '../preconditions/group';
 import type { SequenceStep } from './run-steps';
 
-/** One leadership that goes from one member to another, by a step-down in favour of that one. */
+/** A leadership transfer from one peer to another, by a step-down with a preferred leader. */
 export interface LeaderMove {
   readonly stream: StreamModel;
-  /** `null`: of the stream itself. */
+  /** `null`: the stream's own leadership. */
   readonly consumer: ConsumerModel | null;
   readonly from: ServerName;
   readonly to: ServerName;
-  /** Messages a second that are written to the stream; `null`: not known and counted as none, or a consumer's. */
+  /** The stream's write rate in messages per second; `null` for a consumer, or if unknown (counted as zero). */
   readonly rate: number | null;
 }
 
@@ -19,16 +19,16 @@ export interface LeaderMove {
 export interface LeaderLoad {
   readonly streams: number;
   readonly consumers: number;
-  /** Messages a second, of those streams of which it is known. */
+  /** Messages per second, over the streams whose rate is known. */
   readonly rate: number;
 }
 
 export interface LeaderPlan {
-  /** In the order in which they are to be made: streams first, the heaviest in front. */
+  /** In execution order: streams first, busiest first. */
   readonly moves: readonly LeaderMove[];
   readonly before: ReadonlyMap<ServerName, LeaderLoad>;
   readonly after: ReadonlyMap<ServerName, LeaderLoad>;
-  /** Led by the server that is to lead nothing, and nobody can take over now: single copies, what is not healthy or not reached. */
+  /** Streams that stay on the server because no peer can take over now: R1, unhealthy, or in an unreachable account. */
   readonly staying: readonly StreamModel[];
   readonly stayingConsumers: number;
 }
@@ -36,29 +36,29 @@ export interface LeaderPlan {
 export interface LeaderInput {
   readonly servers: readonly ServerModel[];
   readonly streams: readonly StreamModel[];
-  /** Those that were read; leaders of consumers and of their streams are independent of each other. */
+  /** The consumers loaded so far. Consumer leaders are independent of their stream's leader. */
   readonly consumers: readonly ConsumerModel[];
   readonly rateOf: (stream: StreamKey) => number | null;
-  /** Its leader can be asked to step down: the API of its account is reached. */
+  /** Whether the account's API is reachable, so that the leader can be asked to step down. */
   readonly isReached: (stream: StreamModel) => boolean;
 }
 
-/** Moves of one plan: more are planned again from what is seen then. */
+/** Per plan. Further moves are planned afterwards, from fresh data. */
 export const maxLeaderMoves = 200;
 
-/** Also an idle stream costs its leader something: heartbeats, acknowledgements, consumers. In messages a second. */
+/** An idle stream still costs its leader heartbeats, acknowledgements and consumers. In messages per second. */
 const idleWeight = 1;
-/** A difference below this part of what a server leads on average is left as it is. */
+/** Differences below this fraction of the average server load are left alone. */
 const tolerance = 0.05;
 
-/** Leaderships go to other members, so that the server leads none: each to the one that then leads least of its kind. */
+/** Moves all leaders off a server, each to the peer with the lowest load of that kind. */
 export function planLeadersOff(input: LeaderInput, server: ServerName): LeaderPlan {
   const moves = kindsOf(input).flatMap(({ candidates, weights }) =>
     candidates
       .filter(({ from }) => from === server)
       .flatMap((one) => applyMove(weights, one, leastLoaded(one.others, weights))),
   );
-  // What a later plan moves does not stay.
+  // Leaders left for a later plan do not count as staying.
   const leaving = new Set(moves.map(keyOf));
   const isLeft = (key: string, group: ReplicatedAsset) => leaderOf(group) === server && !leaving.has(key);
   return {
@@ -69,8 +69,8 @@ export function planLeadersOff(input: LeaderInput, server: ServerName): LeaderPl
 }
 
 /**
- * Leaderships spread: those of streams by what is written to them, those of consumers by number. Every move takes from the
- * server with more and leaves the other below it.
+ * Balances stream leaders by write rate and consumer leaders by count. Every move goes from a busier server to one that
+ * remains less busy.
  */
 export function planLeaderBalance(input: LeaderInput): LeaderPlan {
   const moves: LeaderMove[] = [];
@@ -87,7 +87,7 @@ export function planLeaderBalance(input: LeaderInput): LeaderPlan {
   return planOf(input, moves);
 }
 
-/** The step-down that makes a move. `steers`: the servers take a preferred one; else they elect whom they like. */
+/** The step-down for a move. Unless `supportsPreferred`, the group elects any peer. */
 export function stepOf({ stream, consumer, from, to }: LeaderMove, supportsPreferred: boolean): SequenceStep {
   const preferred = supportsPreferred ? to : null;
   const command =
@@ -102,11 +102,11 @@ interface MoveCandidate extends Omit<LeaderMove, 'to'> {
   readonly weight: number;
 }
 
-/** What each server leads of one kind. */
+/** Each server's leader load, for either streams or consumers. */
 type Weights = Map<ServerName, number>;
 
 interface CandidateSet {
-  /** The heaviest first; the same order whatever order the rows come in. */
+  /** Heaviest first, independent of the input order. */
   readonly candidates: readonly MoveCandidate[];
   readonly weights: Weights;
 }
@@ -129,7 +129,7 @@ interface Led extends Pick<MoveCandidate, 'stream' | 'consumer' | 'rate' | 'weig
   readonly group: ReplicatedAsset;
 }
 
-/** Only of healthy groups: a step-down in any other one could leave it without a leader. */
+/** Only healthy groups are candidates: a step-down could leave any other without a leader. */
 function kindOf({ servers, isReached }: LeaderInput, all: readonly Led[]): CandidateSet {
   const weights: Weights = new Map();
   for (const { name, presence } of servers) if (isInService(presence)) weights.set(name, 0);
@@ -156,7 +156,7 @@ function bestOf(
     const to = leastLoaded(one.others, weights);
     if (to === null) continue;
     const gap = weightOf(weights, one.from) - weightOf(weights, to);
-    // What the squares of both loads lose together; the heavier server stays the heavier one, or both are even.
+    // The drop in the sum of squared loads. The busier server stays at least as busy as the other.
     const gain = one.weight * (gap - one.weight);
     if (gap - one.weight <= slack || gain <= bestGain) continue;
     best = { one, to };
@@ -165,7 +165,7 @@ function bestOf(
   return best;
 }
 
-/** The move, counted in the weights; none where nobody takes over. */
+/** Applies the move to the weights and returns it; empty if there is no target. */
 function applyMove(weights: Weights, candidate: MoveCandidate, to: ServerName | null): readonly LeaderMove[] {
   if (to === null) return [];
   const { stream, consumer, from, rate, weight } = candidate;

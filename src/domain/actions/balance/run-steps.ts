@@ -3,10 +3,10 @@ import type { ServerName } from '../../base/ids';
 import type { Command, NotVerifiedReason, Outcome, Plan } from '../commands/command';
 import { isTransientRefusal, type RefusalReason } from '../commands/refusal';
 
-/** One of several commands that are made one after the other. */
+/** One command in a sequence. */
 export interface SequenceStep {
   readonly command: Command;
-  /** Who leads before it. When another one does by then, there is nothing left to do. */
+  /** The expected leader. If another server leads by then, the step is skipped. */
   readonly from: ServerName;
 }
 
@@ -14,7 +14,7 @@ export type SequenceStepState =
   | { readonly kind: 'waiting' }
   | { readonly kind: 'running' }
   | { readonly kind: 'verified'; readonly leader: ServerName | null }
-  /** Another server leads already. */
+  /** Another server is already the leader. */
   | { readonly kind: 'skipped' }
   | { readonly kind: 'stopped'; readonly why: StopReason };
 
@@ -22,7 +22,7 @@ export type StopReason =
   | { readonly kind: 'refused'; readonly reason: RefusalReason | 'planChanged' }
   | { readonly kind: 'notVerified'; readonly reason: NotVerifiedReason }
   | { readonly kind: 'failed'; readonly description: string }
-  /** A server that answered when it began does not answer any more. */
+  /** A server that was responding at the start no longer is. */
   | { readonly kind: 'silent'; readonly server: ServerName }
   | { readonly kind: 'called' }
   | { readonly kind: 'engineLost' };
@@ -30,16 +30,16 @@ export type StopReason =
 export interface SequencePort {
   plan(command: Command): Promise<Result<Plan, unknown>>;
   run(plan: Plan): Promise<Result<Outcome, unknown>>;
-  /** Some 500 ms, until there may be something new. */
+  /** Waits about 500 ms for fresh data. */
   pause(): Promise<void>;
-  /** What forbids to go on, whatever the next step is; `null`: nothing. */
+  /** A reason to stop regardless of the next step, or `null`. */
   alarm(): StopReason | null;
 }
 
-/** Looks at a step that is refused for what one slow round may have made so. */
+/** How often to plan a step whose refusal may be due to one slow poll. */
 const maxPlanAttempts = 10;
 
-/** Makes one step after the other, each planned anew, and stops at the first that does not end as planned. */
+/** Runs the steps in order, planning each just before it runs, and stops at the first unexpected outcome. */
 export async function runSteps(
   steps: readonly SequenceStep[],
   port: SequencePort,

@@ -7,13 +7,13 @@ import { isChanging } from '../preconditions/group';
 import type { Blocker } from './checklist';
 
 export interface BlockerOptions {
-  /** Every copy has to be complete, too: before the next server of a restart goes. */
+  /** Also require every replica to be in sync, as before restarting the next server. */
   readonly complete: boolean;
-  /** Streams that move on purpose: what they seem to lack says nothing. */
+  /** Streams that are being moved on purpose, whose apparent problems are ignored. */
   readonly moving?: ReadonlySet<StreamKey>;
 }
 
-/** What does not hold in a domain. Only asked while the link is live: otherwise nothing is known at all. */
+/** Lists a domain's blockers. Call only while the connection is live; nothing is known otherwise. */
 export function blockersOf(cluster: EvacuationCluster, domain: DomainName, wanted: BlockerOptions): readonly Blocker[] {
   const meta = cluster.metas.find((one) => one.domain === domain);
   return [...metaBlockers(meta, wanted), ...streamBlockers(cluster, domain, wanted)];
@@ -38,7 +38,7 @@ function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions)
   ];
 }
 
-/** Its mark is that of the leader's word: heard lately, and its log not behind. */
+/** The mark reflects the leader's view: recently seen, with no Raft log lag. */
 function isPeerReady({ presence, mark }: MetaPeer, complete: boolean): boolean {
   return isInService(presence) && (!complete || mark === 'ok');
 }
@@ -63,7 +63,7 @@ type StreamBlockerKind = 'stopped' | 'notWhole' | 'changing' | 'unread';
 type StreamsByBlocker = Record<StreamBlockerKind, StreamModel[]>;
 
 function blockerKindOf(stream: StreamModel, complete: boolean): StreamBlockerKind | null {
-  // Its servers are too old for it: to restart them with another version is the cure.
+  // Its servers are too old to run it; restarting them with a newer version is the fix.
   if (stream.offline !== null) return null;
   switch (stream.health) {
     case 'noQuorum':

@@ -5,54 +5,54 @@ import type { Quorum } from '../../cluster/raft/quorum';
 import type { EvacuationVerdict } from '../evacuation/evacuation';
 
 /**
- * How far a step of a check-list is. Read from the cluster each time and never remembered, so that a page that comes later
- * finds the same.
+ * The progress of a checklist step. Always derived from the cluster and never stored, so that a page opened later shows
+ * the same.
  */
 export type ChecklistStepState =
   /** The cluster shows its result. */
   | 'done'
-  /** Its turn. */
+  /** Ready to be done. */
   | 'open'
-  /** Begun, here or elsewhere, and not through. */
+  /** In progress, from here or elsewhere. */
   | 'busy'
-  /** Its turn, and something keeps it from being done. */
+  /** Next in line, but blocked. */
   | 'blocked'
-  /** One before it is not done. */
+  /** An earlier step is not done. */
   | 'locked'
-  /** What it would be read from is not known now. */
+  /** The data that it depends on is unavailable. */
   | 'unknown';
 
-/** What does not hold, and has to before a server is touched. */
+/** A condition that must be resolved before a server is touched. */
 export type Blocker =
   | { readonly kind: 'noMetaLeader' }
-  /** As many members of the meta group answer as it needs. */
+  /** The meta group has exactly a quorum of responding peers. */
   | { readonly kind: 'noSpareVote'; readonly quorum: Quorum }
-  /** Members of the meta group that do not answer, or that its leader does not hear. */
+  /** Meta group peers that are not responding, or that the leader has not seen. */
   | { readonly kind: 'silent'; readonly servers: readonly ServerName[] }
-  /** Members in lame duck mode: they answer until they exit. */
+  /** Peers in lame duck mode, which respond until they exit. */
   | { readonly kind: 'leaving'; readonly servers: readonly ServerName[] }
-  /** Servers that find themselves unhealthy, and why the first of them does, in its own words. */
+  /** Servers that report themselves unhealthy, with the first one's reason verbatim. */
   | { readonly kind: 'unhealthy'; readonly servers: readonly ServerName[]; readonly reason: string }
-  /** Votes that the meta group keeps for servers that nobody knows. */
+  /** Meta group peers that match no known server. */
   | { readonly kind: 'ghosts'; readonly count: number }
-  /** Streams without a quorum, or with all of their copies on servers that do not answer. */
+  /** Streams without quorum, or whose replicas are all on servers that are not responding. */
   | { readonly kind: 'stopped'; readonly streams: readonly StreamModel[] }
-  /** Streams without a leader, with a copy that does not answer, or with one that is not complete. */
+  /** Streams without a leader, or with a replica that is not responding or not in sync. */
   | { readonly kind: 'notWhole'; readonly streams: readonly StreamModel[] }
   | { readonly kind: 'changing'; readonly streams: readonly StreamModel[] }
   /** Streams whose state is not known. */
   | { readonly kind: 'unread'; readonly streams: readonly StreamModel[] };
 
-/** A step, with what its sentence is made of. */
+/** A step, with the values for its text. */
 export type ChecklistStep =
-  /** Nothing is broken that the loss of one more server would make worse. */
+  /** No existing problem would be made worse by losing one more server. */
   | { readonly id: 'ready'; readonly state: ChecklistStepState; readonly hindrances: readonly Blocker[] }
   | {
       readonly id: 'leaders';
       readonly state: ChecklistStepState;
-      /** Streams with more than one copy that it leads, and another member could. */
+      /** Replicated streams that the server leads and another peer could take over. */
       readonly streams: number;
-      /** Those that nobody takes over now. */
+      /** Streams that no peer can take over now. */
       readonly staying: number;
       readonly leadsMeta: boolean;
     }
@@ -60,11 +60,11 @@ export type ChecklistStep =
       readonly id: 'copies';
       readonly state: ChecklistStepState;
       readonly verdict: EvacuationVerdict;
-      /** Streams whose copies are on their way. */
+      /** Streams whose replicas are being moved. */
       readonly moving: number;
-      /** Streams that no other server takes. */
+      /** Streams that no other server can take. */
       readonly staying: number;
-      /** It is off, and nobody can say what it held. */
+      /** The server is down, and what it held is unknown. */
       readonly hidden?: true;
     }
   | { readonly id: 'meta'; readonly state: ChecklistStepState }
@@ -72,7 +72,7 @@ export type ChecklistStep =
       readonly id: 'stop';
       readonly state: ChecklistStepState;
       readonly presence: Presence;
-      /** Streams that have their only copy there, and those that take no writes without it. */
+      /** Streams whose only replica is there, and streams that cannot accept writes without it. */
       readonly unreachable: readonly StreamModel[];
       readonly stopping: readonly StreamModel[];
     }
@@ -80,32 +80,32 @@ export type ChecklistStep =
       readonly id: 'start';
       readonly state: ChecklistStepState;
       readonly presence: Presence;
-      /** Others that do not answer either, or leave. */
+      /** Other servers that are not responding or are in lame duck mode. */
       readonly others: readonly ServerName[];
     }
   | { readonly id: 'remove'; readonly state: ChecklistStepState; readonly quorum: Quorum | null }
-  /** Everything is whole again. */
+  /** The cluster is fully healthy again. */
   | {
       readonly id: 'whole';
       readonly state: ChecklistStepState;
       readonly hindrances: readonly Blocker[];
-      /** Before the next server goes: what the others say of themselves. */
+      /** The other servers' self-reported health, checked before the next one stops. */
       readonly selfReported?: SelfReportedHealth;
     };
 
-/** How many servers say that they are healthy, and which have not said whether they are. */
+/** How many servers report themselves healthy, and which have not reported. */
 export interface SelfReportedHealth {
   readonly healthy: number;
   readonly unreported: readonly ServerName[];
-  /** Of the oldest word; `null`: none has come. */
+  /** The time of the oldest report; `null` if there is none. */
   readonly asOf: LocalMs | null;
 }
 
-/** How a server is taken out for good. */
+/** The checklist for decommissioning a server. */
 export interface Decommission {
   readonly server: ServerName;
   readonly domain: DomainName;
-  /** `false`: nobody speaks of such a server, any more or ever. */
+  /** `false`: no server mentions this name, or none does any more. */
   readonly known: boolean;
   readonly steps: readonly ChecklistStep[];
   /** Every step is done. */
@@ -121,18 +121,20 @@ export interface RestartRow {
   readonly state: RestartState;
 }
 
-/** How all servers are restarted, one after the other. */
+/** The checklist for restarting all servers one at a time. */
 export interface RollingRestart {
-  /** In the order in which they are restarted. */
+  /** In restart order. */
   readonly servers: readonly RestartRow[];
-  /** The one whose turn it is; `null`: none, or all are restarted. */
+  /** The server to restart now; `null` before the start and after the last one. */
   readonly current: ServerName | null;
-  /** Of that one; without one only whether everything is whole. */
+  /** The current server's steps; without one, only the health check. */
   readonly steps: readonly ChecklistStep[];
   readonly ended: boolean;
 }
 
-/** What has not been reached stays locked, unless the cluster shows that it is done or under way all the same. */
+/**
+ * Locks the steps after the first unfinished one, unless the cluster shows that they are done or in progress anyway.
+ */
 export function lockLaterSteps(steps: readonly ChecklistStep[]): readonly ChecklistStep[] {
   let isLocked = false;
   return steps.map((step): ChecklistStep => {

@@ -11,8 +11,8 @@ import { lockLaterSteps, type ChecklistStep, type ChecklistStepState, type Decom
 import { leadersStep, stopStep, type IsAccountReachable } from './steps';
 
 /**
- * The order in which a server is taken out for good, and how far it is by what the cluster shows: nothing broken, its
- * leaders away, empty, not leading the meta group, stopped, removed, all whole again.
+ * The decommissioning steps, with progress derived from the cluster: no blockers, leaders moved, evacuated, not the
+ * meta leader, stopped, removed, cluster healthy again.
  */
 export function decommissionChecklist(
   cluster: EvacuationCluster,
@@ -56,7 +56,7 @@ function stepsOf(
   return isKnown ? steps : steps.map((step): ChecklistStep => ({ ...step, state: 'unknown' }));
 }
 
-/** Nobody speaks of the server any more, and it is no member: what that would have taken lies behind. */
+/** The server is no longer mentioned and no longer a peer, so the earlier steps count as done. */
 function stepsAfterRemoval(
   cluster: EvacuationCluster,
   name: ServerName,
@@ -83,7 +83,7 @@ interface DecommissionFacts {
   readonly verdict: EvacuationVerdict;
 }
 
-/** Once it has been stopped or removed it lies behind. */
+/** Counts as done once the server has been stopped or removed. */
 function readyStep({ cluster, server, meta, rows }: DecommissionFacts): ChecklistStep {
   if (!isInService(server.presence) || isRemoved(server.name, meta))
     return { id: 'ready', state: 'done', hindrances: [] };
@@ -92,7 +92,7 @@ function readyStep({ cluster, server, meta, rows }: DecommissionFacts): Checklis
   return { id: 'ready', state: blockers.length === 0 ? 'done' : 'blocked', hindrances: blockers };
 }
 
-/** By its own word while it answers; of one that is off, by the last it said and by what the leaders say. */
+/** Uses the server's own report while it responds; otherwise its last report and those of the leaders. */
 function replicasStep({ cluster, server, rows, verdict }: DecommissionFacts): ChecklistStep {
   const moving = rows.filter(isMoving).length;
   const staying = rows.filter(({ phase }) => phase.kind === 'stays' || phase.kind === 'failed').length;
@@ -116,7 +116,7 @@ function wasEmpty({ totals }: ServerModel): boolean {
   return totals !== null && totals.streams + totals.consumers === 0;
 }
 
-/** May a server that is off hold streams that nobody reports? */
+/** Whether a server that is down may hold streams that no server reports. */
 function isAnyHidden({ streams, accounts }: EvacuationCluster, server: ServerModel): boolean {
   const { name, domain, totals } = server;
   return (
@@ -132,7 +132,10 @@ function metaState({ name, presence }: ServerModel, meta: MetaGroup | undefined)
   return meta.leadership.by === name ? 'open' : 'done';
 }
 
-/** Not while the server runs: one that is removed alive is taken back after five minutes. */
+/**
+ * Not done while the server runs: a live server rejoins five minutes after its removal.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/raft.go#L294
+ */
 function removeState(server: ServerModel, meta: MetaGroup | undefined): ChecklistStepState {
   if (meta?.leadership.kind !== 'led') return 'blocked';
   return isRemoved(server.name, meta) && isConfirmedDown(server.presence) ? 'done' : 'open';
@@ -149,7 +152,7 @@ function isMoving({ phase }: EvacuationRow): boolean {
   return phase.kind === 'moves' || phase.kind === 'fills';
 }
 
-/** No member any more, by the word of the one that leads, which may know its id alone. */
+/** No longer a peer according to the meta leader, which may know it only by its id. */
 function isRemoved(name: ServerName, meta: MetaGroup | undefined): boolean {
   return (
     meta?.leadership.kind === 'led' &&

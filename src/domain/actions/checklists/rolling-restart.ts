@@ -18,8 +18,8 @@ import { selfReportedHealthOf, unhealthyAmong } from './self-reported-health';
 import { leadersStep, stopStep, type IsAccountReachable } from './steps';
 
 /**
- * A restart of all servers of a domain, one after the other. Those that have started since count as restarted: nothing else
- * has to be remembered. `since`: when the newest of them had started before it began; `null`: not begun.
+ * Restarts all servers of a domain one at a time. `since` is the latest server start time before the restart began, or
+ * `null` if it has not begun. Servers started after that count as restarted, so nothing else needs to be stored.
  */
 export function rollingRestart(
   cluster: EvacuationCluster,
@@ -43,7 +43,7 @@ export function rollingRestart(
   };
 }
 
-/** What a restart that begins now is counted from: by the clocks of the servers themselves, whatever this browser's says. */
+/** The `since` for a restart that begins now. Uses the servers' clocks, not the browser's. */
 export function newestStart(cluster: EvacuationCluster, domain: DomainName): ServerMs | null {
   return restartedServers(cluster, domain).reduce<ServerMs | null>(
     (newest, { started }) => (started !== null && (newest === null || started > newest) ? started : newest),
@@ -51,7 +51,7 @@ export function newestStart(cluster: EvacuationCluster, domain: DomainName): Ser
   );
 }
 
-/** The leader of the meta group goes last: it would be elected anew for each server that it outlives. */
+/** The meta leader goes last, to avoid repeated elections. */
 function restartedServers({ servers }: EvacuationCluster, domain: DomainName): readonly ServerModel[] {
   const keys = new Map(servers.map((server) => [server, naturalKey(`${server.cluster ?? ''}\n${server.name}`)]));
   const isLast = ({ metaRole }: ServerModel) => Number(metaRole === 'leader');
@@ -60,13 +60,13 @@ function restartedServers({ servers }: EvacuationCluster, domain: DomainName): r
     .sort((a, b) => isLast(a) - isLast(b) || ((keys.get(a) ?? '') < (keys.get(b) ?? '') ? -1 : 1));
 }
 
-/** One that is off already, or leaves, comes first, whichever it is: two at once is what must not happen. */
+/** A server that is already down or in lame duck mode goes first: two must never be down at once. */
 function currentOf(servers: readonly ServerModel[], since: ServerMs): ServerModel | null {
   const off = servers.find(isDown);
   return off ?? servers.find((server) => !hasRestarted(server, since)) ?? null;
 }
 
-/** Silent, as is one that a page has never heard, or in lame duck mode: its turn ends with its next run. */
+/** Not responding, never seen by this page, or in lame duck mode. Its turn ends when it has restarted. */
 function isDown({ presence }: ServerModel): boolean {
   return isConfirmedDown(presence) || hasAnnouncedShutdown(presence);
 }
@@ -97,14 +97,14 @@ function stepsOf(
   ];
 }
 
-/** What does not pass by itself, or only once somebody has started a server again. */
+/** Blockers that do not clear by themselves, or only when a server is started again. */
 const persistentBlockers: readonly Blocker['kind'][] = ['silent', 'leaving', 'ghosts', 'stopped'];
 
-/** Before the next server goes all of them are there, and everything is complete. */
+/** Before the next server stops, all servers must be up and all replicas in sync. */
 function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: ServerModel | null): ChecklistStep {
   if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', hindrances: [] };
   if (current !== null && isDown(current)) return { id: 'whole', state: 'done', hindrances: [] };
-  // Of the one that goes it does not matter: its next run may be the cure.
+  // Ignore the health of the server being restarted: the restart may fix it.
   const staying = cluster.servers.filter(
     (server) => server.domain === domain && server.name !== current?.name && isInService(server.presence),
   );
@@ -114,7 +114,7 @@ function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: Se
   return { id: 'whole', state, hindrances: blockers, selfReported: selfReportedHealthOf(staying) };
 }
 
-/** Done with its next run, which makes it no longer the one whose turn it is. */
+/** Never shown as done: once the server has restarted, it is no longer the current one. */
 function startStep(current: ServerModel, servers: readonly ServerModel[]): ChecklistStep {
   const others = servers.flatMap((server): readonly ServerName[] =>
     server !== current && isDown(server) ? [server.name] : [],

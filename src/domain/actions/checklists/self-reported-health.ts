@@ -1,7 +1,7 @@
 import type { ServerModel } from '../../cluster/model/cluster-model';
 import type { Blocker, SelfReportedHealth } from './checklist';
 
-/** What servers say of their own health, by the oldest of these words. */
+/** Summarises the servers' self-reported health, as of the oldest report. */
 export function selfReportedHealthOf(servers: readonly ServerModel[]): SelfReportedHealth {
   const reports = servers.flatMap(({ health }) => health ?? []);
   return {
@@ -11,7 +11,7 @@ export function selfReportedHealthOf(servers: readonly ServerModel[]): SelfRepor
   };
 }
 
-/** Those that find themselves unhealthy, with the first reason that one of them gives. */
+/** The servers that report themselves unhealthy, with the first reason given. */
 export function unhealthyAmong(servers: readonly ServerModel[]): readonly Blocker[] {
   const unhealthy = servers.filter(({ health }) => health?.ok === false);
   const reason = unhealthy[0]?.health?.errors[0]?.text ?? '';

@@ -5,14 +5,14 @@ import type { EvacuationCluster } from '../evacuation/evacuation';
 import { leaderOf } from '../preconditions/group';
 import type { ChecklistStep, ChecklistStepState } from './checklist';
 
-/** Whether the leader of a stream can be asked to step down: the API of its account is reached. */
+/** Whether the stream's account API is reachable, so that its leader can be asked to step down. */
 export type IsAccountReachable = (stream: StreamModel) => boolean;
 
 type StepWithId<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
 
 /**
- * Leaders that another member could take over. The rest goes with the server, or is handed over by itself when it is
- * stopped in lame duck mode.
+ * Leaders that another peer could take over. The rest go down with the server, or step down by themselves in lame duck
+ * mode.
  */
 export function leadersStep(
   { servers, streams }: EvacuationCluster,
@@ -34,7 +34,10 @@ export function leadersStep(
   }
 }
 
-/** Only a person can stop a process. It counts as stopped when it said so, or missed two rounds; in lame duck mode not before. */
+/**
+ * The operator must stop the process. It counts as stopped once it announces its shutdown or misses two polls; lame
+ * duck mode is not enough.
+ */
 export function stopStep({ streams }: EvacuationCluster, server: ServerModel): StepWithId<'stop'> {
   const { name, presence } = server;
   const here = streams.filter(({ replicas }) => replicas.some((replica) => replica.server === name));

@@ -1,12 +1,12 @@
 import { consumerPlace, streamPlace, type AccountId, type DomainName } from '../../base/ids';
 import type { Command } from './command';
 
-/** The account whose stream or consumer a command is about; `null`: it is about servers or the meta group. */
+/** The account of the stream or consumer that a command targets; `null` for commands on servers or the meta group. */
 export function accountOf(command: Command): AccountId | null {
   return accountAndDomainOf(command)?.account ?? null;
 }
 
-/** The same with the domain that it is in. */
+/** Like {@link accountOf}, with the domain. */
 export function accountAndDomainOf(
   command: Command,
 ): { readonly account: AccountId; readonly domain: DomainName } | null {

@@ -6,33 +6,33 @@ import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from '.
 import type { Preflight, PreflightResult } from './preflight';
 import type { RefusalReason } from './refusal';
 
-/** What of the session a permit depends on, beside the model. */
+/** The session state that a permit depends on, besides the model. */
 export interface PermitContext {
   readonly readOnly: boolean;
   readonly now: LocalMs;
-  /** Older data permits nothing. */
+  /** Actions are refused if the data is older. */
   readonly maxAge: DurationMs;
-  /** Tokens of the subject under which the API of an account in a domain is reached, such as `ORDERS.$JS.API`. `null`: it is not. */
+  /** The subject prefix of an account's API in a domain, such as `ORDERS.$JS.API`; `null` if it is unreachable. */
   readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
   /** What was asked for this command alone; see {@link Action.preflight}. */
   readonly preflight?: PreflightResult;
 }
 
-/** One kind of command: what it needs, does and leads to. Pure. */
+/** Defines one kind of action: its pre-flight check, plan and verification. Pure. */
 export interface Action<C extends Command> {
   /** How a server accepts the request. */
   readonly reply: ReplyKind;
   /** How long to keep reading for the outcome. Default: as long as an election or a change of peers can take. */
   readonly verifyWithin?: DurationMs;
-  /** Of a group: one such change at a time, and what is read afterwards may take as long as copying does. */
+  /** Only one peer change runs at a time, and verifying it may take as long as replication does. */
   readonly changesPeers: boolean | ((effect: Effect) => boolean);
-  /** Comes to the same whoever leads and wherever the copies are: a change of these calls nothing off. */
+  /** The action does not depend on the leader or the peers, so a change in those does not abort it. */
   readonly isForAnyGroup?: boolean;
-  /** What has to be asked for it before it is planned, and again to see what came of it. Nothing unless told. */
+  /** What to request before planning, and again to verify. Default: nothing. */
   readonly preflight?: (model: ClusterModel, command: C) => Preflight;
-  /** Always a plan: one that is not permitted says why, and as much of the rest as is known. */
+  /** Always returns a plan. A refused one has the reason and whatever else is known. */
   readonly plan: (model: ClusterModel, command: C, context: PermitContext) => Plan;
-  /** Has what was planned come about, by what was read since? */
+  /** Verifies the plan against the data read since. */
   readonly verdict: (model: ClusterModel, plan: Plan, command: C, preflight: PreflightResult) => Verification;
 }
 
@@ -41,7 +41,7 @@ export type ReplyKind = 'success' | 'info' | 'server';
 
 export type Verification =
   | { readonly kind: 'done'; readonly result: VerifiedResult }
-  /** `reason`: what is said if it stays so until the deadline, or at once where waiting would change nothing. */
+  /** `reason`: the outcome if nothing changes by the deadline, or immediately if waiting cannot help. */
   | {
       readonly kind: 'open';
       readonly reason: NotVerifiedReason;
@@ -49,10 +49,10 @@ export type Verification =
       readonly fields?: readonly string[];
     };
 
-/** Two polls of 5 s and the deadline of the second (ms). */
+/** Two 5 s poll intervals plus the second poll's deadline (ms). */
 export const defaultMaxAge: DurationMs = 11_000;
 
-/** What forbids every change; `null`: nothing does. */
+/** Why no action is allowed at all, or `null`. */
 export function commonRefusal(model: ClusterModel, context: PermitContext): RefusalReason | null {
   if (context.readOnly) return 'readOnly';
   if (model.link !== 'live') return 'linkNotLive';
@@ -64,17 +64,20 @@ export function isTooOld(at: LocalMs, { now, maxAge }: PermitContext): boolean {
   return now - at > maxAge;
 }
 
-/** Is every server that answers at least so new? */
+/** Whether every responding server has at least this version. */
 export function allServersSupport(model: ClusterModel, since: Version): boolean {
   return allAtLeast(model.servers.values(), since);
 }
 
-/** Body of a step-down: empty, the only form that every version takes, unless a server is preferred. */
+/** The body of a step-down. Empty unless a server is preferred: that is the only form that every version accepts. */
 export function stepDownBody(preferred: string | null): string {
   return preferred === null ? '' : JSON.stringify({ placement: { preferred } });
 }
 
-/** A command in words that the tool has from 0.5.0 on, and what does the same in older ones; `null`: it has none. */
+/**
+ * A command for CLI 0.5.0 and later, with its equivalent for older versions. `current` is `null` if there is no newer
+ * command.
+ */
 export function cliWithFallback(current: string | null, older: string): Pick<Plan, 'cli' | 'olderCli'> {
   return current === null ? { cli: older } : { cli: current, olderCli: older };
 }

@@ -5,7 +5,7 @@ import type { ConsumerProgress } from '../../config/consumer/info';
 import type { ConfigChange, ConfigProblem, ConfigText } from '../../config/schema/compare-config';
 import type { StreamTotals } from './stream-totals';
 
-/** Wishes about what is inside an account. */
+/** Commands on an account's streams, consumers and messages. */
 export type AssetCommand =
   | {
       readonly kind: 'streamCreate';
@@ -13,25 +13,29 @@ export type AssetCommand =
       readonly domain: DomainName;
       readonly config: ConfigText;
     }
-  /** Makes a stream out of a backup. The data follow the request: only a job sends both. */
+  /** Creates a stream from a backup. The data follows the request, so only a job can send it. */
   | {
       readonly kind: 'streamRestore';
       readonly account: AccountId;
       readonly domain: DomainName;
       readonly config: ConfigText;
-      /** The name that it had. */
+      /** The stream's name in the backup. */
       readonly original: string;
-      /** `state` of `backup.json`, as JSON: it is sent back. */
+      /** `state` from `backup.json`, as JSON, for the request. */
       readonly state: string;
       readonly holding: StreamTotals;
-      /** When it was begun, by a server's clock; `null`: none told. A stream that was made at another time is another one. */
+      /**
+       * The start time by a server's clock; `null` if none was reported. A stream created at another time is not this
+       * restore's.
+       */
       readonly begun?: ServerMs | null;
-      /** When the last message of the backup came; `null`: there is none. */
+      /** The time of the backup's last message; `null` if it has none. */
       readonly newest?: ServerMs | null;
     }
   /**
-   * The whole configuration: what it leaves out goes back to its default. Sealing is one with `sealed: true`. `present`: the
-   * configuration that it was made of. Once another one is there it is refused, as it would take back what somebody changed.
+   * Takes the full configuration: omitted fields revert to their defaults. Sealing is an update with `sealed: true`.
+   * `present`: the configuration that the edit is based on. The update is refused if that has changed, as it would
+   * revert someone else's change.
    */
   | {
       readonly kind: 'streamUpdate';
@@ -42,21 +46,24 @@ export type AssetCommand =
   | {
       readonly kind: 'streamPurge';
       readonly stream: StreamKey;
-      /** A subject, wildcards allowed; `null`: of every subject. */
+      /** A subject, wildcards allowed; `null`: all subjects. */
       readonly filter: string | null;
-      /** Messages before this sequence, which itself stays. Not together with `keep`. */
+      /**
+       * Purge up to, but not including, this sequence. Cannot be combined with `keep`.
+       * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L3726
+       */
       readonly upToSequence: Count | null;
-      /** That many of the newest stay. */
+      /** Keep this many of the newest messages. */
       readonly keep: Count | null;
     }
   | {
       readonly kind: 'messageDelete';
       readonly stream: StreamKey;
       readonly sequence: Count;
-      /** Overwrites its bytes on disk as well. */
+      /** Also overwrites the message on disk. */
       readonly erase: boolean;
     }
-  /** With a name: what has none cannot be read again afterwards. */
+  /** The consumer needs a name, or it could not be verified afterwards. */
   | { readonly kind: 'consumerCreate'; readonly stream: StreamKey; readonly config: ConfigText }
   | {
       readonly kind: 'consumerUpdate';
@@ -67,17 +74,17 @@ export type AssetCommand =
   | { readonly kind: 'consumerDelete'; readonly consumer: ConsumerKey }
   /** `until`: by the servers' clock; `null` resumes (2.11+). */
   | { readonly kind: 'consumerPause'; readonly consumer: ConsumerKey; readonly until: ServerMs | null }
-  /** Delivers again from `sequence` on; `null`: from its ack floor on (2.14+). */
+  /** Redelivers from `sequence`; `null`: from the ack floor (2.14+). */
   | { readonly kind: 'consumerReset'; readonly consumer: ConsumerKey; readonly sequence: Count | null }
-  /** The client that a priority group is pinned to gives way to another one (2.11+). */
+  /** Unpins a priority group's client, so that another can take over (2.11+). */
   | { readonly kind: 'consumerUnpin'; readonly consumer: ConsumerKey; readonly group: string };
 
-/** What will be different, counted. */
+/** What the action will change, in numbers. */
 export type AssetEffect =
   | {
       readonly kind: 'streamComes';
       readonly replicas: number;
-      /** Servers that could take a copy; the meta leader chooses. */
+      /** Servers that could take a replica; the meta leader chooses. */
       readonly candidates: readonly ServerName[];
       readonly problems: readonly ConfigProblem[];
     }
@@ -85,28 +92,28 @@ export type AssetEffect =
       readonly kind: 'streamChanges';
       readonly changes: readonly ConfigChange[];
       readonly problems: readonly ConfigProblem[];
-      /** No more messages, for good. */
+      /** The stream permanently stops accepting messages. */
       readonly seals: boolean;
-      /** Copies are made or dropped. */
+      /** Replicas are added or removed. */
       readonly moves: boolean;
-      /** Messages beyond a tighter limit, deleted at once; `null`: some, or not known how many. */
+      /** Messages that a tighter limit deletes immediately; `null`: an unknown number. */
       readonly messages: Count | null;
     }
   | {
       readonly kind: 'messagesGo';
-      /** `null`: not known. */
+      /** `null` if unknown. */
       readonly messages: Count | null;
-      /** False: at most so many. */
+      /** If false, `messages` is an upper bound. */
       readonly isExact: boolean;
-      /** All that the stream holds, and its sequences. `null`: it was not read. */
+      /** The stream's message count and sequences; `null` if they were not read. */
       readonly before: StreamPosition | null;
-      /** The first message that the filter matches, by sequence; `null`: none, or no filter. */
+      /** The sequence of the first message that matches the filter; `null` without a match or a filter. */
       readonly firstMatching: Count | null;
       readonly consumers: number | null;
     }
   | {
       readonly kind: 'messageGoes';
-      /** `null`: it was not read. */
+      /** `null` if it was not read. */
       readonly message: MessageSummary | null;
     }
   | { readonly kind: 'consumerComes'; readonly problems: readonly ConfigProblem[] }
@@ -117,31 +124,31 @@ export type AssetEffect =
     }
   | {
       readonly kind: 'consumerGoes';
-      /** Delivered and not acknowledged. `null`, here and below: not known. */
+      /** Outstanding acks. Here and below, `null` means unknown. */
       readonly ackPending: Count | null;
       readonly pending: Count | null;
       readonly waiting: Count | null;
       readonly isBound: boolean;
-      /** With it go messages that no other consumer is interested in. */
+      /** Deleting the consumer also deletes messages that no other consumer is interested in. */
       readonly ofInterest: boolean;
     }
   | {
       readonly kind: 'consumerPauses';
-      /** It is paused now, until then. */
+      /** The end of the current pause. */
       readonly pausedUntil: ServerMs | null;
-      /** From now on, by the server's clock; `null`: not known. */
+      /** The pause duration from now, by the server's clock; `null` if unknown. */
       readonly left: DurationMs | null;
       readonly pending: Count | null;
     }
   | {
       readonly kind: 'consumerResets';
-      /** The next sequence that is delivered. */
+      /** The next sequence to be delivered. */
       readonly to: Count | null;
       readonly before: ConsumerProgress | null;
     }
   | { readonly kind: 'consumerUnpins'; readonly client: string | null; readonly since: ServerMs | null };
 
-/** How far a stream is. */
+/** A stream's message count and sequence range. */
 export interface StreamPosition {
   readonly messages: Count;
   readonly firstSeq: Count;
@@ -152,6 +159,6 @@ export interface StreamPosition {
 export interface MessageSummary {
   readonly subject: string;
   readonly time: string;
-  /** Of the body. */
+  /** The size of the body. */
   readonly bytes: number;
 }

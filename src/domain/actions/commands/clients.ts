@@ -1,15 +1,15 @@
 import type { ConnectionFacts } from '../../replies/servers';
 
-/** Clients of one server, and the leaf nodes that are connected with it. */
+/** One server's clients and leaf node connections. */
 export interface ClientList {
-  /** Of the server, also where fewer are listed. */
+  /** The server's total, even if fewer are listed. */
   readonly total: number;
   readonly clients: readonly ConnectionFacts[];
-  /** `cid` of those that are this console's own. */
+  /** The `cid`s of Conclave's own connections. */
   readonly own: readonly number[];
 }
 
-/** A server that binds an account here, with clients of its own. It cannot be asked to leave (`LDM`). */
+/** A leaf node binds an account here and has its own clients. It cannot be asked to reconnect elsewhere (`LDM`). */
 export function isLeafNode({ kind }: ConnectionFacts): boolean {
   return kind === 'Leafnode';
 }

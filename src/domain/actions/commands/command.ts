@@ -15,95 +15,103 @@ import type { ConnectionFacts } from '../../replies/servers';
 import type { AssetCommand, AssetEffect } from './asset-commands';
 import type { RefusalReason } from './refusal';
 
-/** A wish of the operator. Every kind goes through the same pipe: permit, plan, confirm, re-read, send once, verify. */
+/**
+ * An action's parameters, as data. Every kind goes through the same pipeline: permit, plan, confirm, pre-flight check,
+ * send once, verify.
+ */
 export type Command =
   | {
       readonly kind: 'metaStepDown';
       readonly domain: DomainName;
       readonly preferred: ServerName | null;
-      /** Where else the leader is to be, instead of one preferred server. */
+      /** Where the new leader should be, as an alternative to one preferred server. */
       readonly within?: LeaderPlacement;
     }
   | { readonly kind: 'streamStepDown'; readonly stream: StreamKey; readonly preferred: ServerName | null }
   | { readonly kind: 'consumerStepDown'; readonly consumer: ConsumerKey; readonly preferred: ServerName | null }
-  /** Takes a dead copy out of its group; the meta leader puts another one elsewhere. */
+  /** Removes an unresponsive replica from its group; the meta leader places a replacement. */
   | { readonly kind: 'streamPeerRemove'; readonly stream: StreamKey; readonly server: ServerName }
-  /** Copies first, then drops: for copies that live. `tag`: only to a server that has it. */
+  /** Moves a live replica: replicates first, then removes. `tag`: only to a server with this tag. */
   | { readonly kind: 'streamMove'; readonly stream: StreamKey; readonly from: ServerName; readonly tag?: string }
   | { readonly kind: 'streamCancelMove'; readonly stream: StreamKey }
-  /** For good, with its messages and consumers; also of a stream whose servers are all dead. */
+  /** Permanently deletes a stream with its messages and consumers, even if all its servers are down. */
   | { readonly kind: 'streamDelete'; readonly stream: StreamKey }
-  /** More or fewer copies. */
+  /** Changes the replica count. */
   | { readonly kind: 'streamScale'; readonly stream: StreamKey; readonly replicas: number }
-  /** Tells one client to look for another server. */
+  /** Asks one client to reconnect to another server. */
   | { readonly kind: 'clientNudge'; readonly server: ServerName; readonly cid: number }
-  /** Ends the connection of one client. */
+  /** Closes one client's connection. */
   | { readonly kind: 'clientClose'; readonly server: ServerName; readonly cid: number }
-  /** Has a server read its configuration again. */
+  /** Reloads a server's configuration. */
   | { readonly kind: 'serverReload'; readonly server: ServerName }
-  /** Lowers the quorum of a meta group that has lost it to the members that answer. */
+  /** Lowers the quorum of a meta group that has lost it to the number of responding peers. */
   | { readonly kind: 'metaRescue'; readonly domain: DomainName; readonly checks: readonly RescueCheck[] }
-  /** Takes a dead server out of the meta group, for good. */
+  /** Permanently removes a dead server from the meta group. */
   | {
       readonly kind: 'serverRemove';
       readonly domain: DomainName;
       readonly target: PeerTarget;
       readonly givenUp: AcceptedLoss;
     }
-  /** Moves every copy off a server that lives, all at once (2.15). */
+  /** Moves all replicas off a live server at once (2.15). */
   | { readonly kind: 'serverEvacuate'; readonly domain: DomainName; readonly server: ServerName }
   | AssetCommand;
 
-/** Servers take no more copies of one stream (error 10052). */
+/**
+ * Servers reject more replicas (error 10052).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L711
+ */
 export const maxStreamReplicas = 5;
 
-/** What a person has to have seen to before a rescue. */
+/** What the operator must confirm before a rescue. */
 export const rescueChecks = ['off', 'stayOff', 'noneElsewhere'] as const;
 export type RescueCheck = (typeof rescueChecks)[number];
 
-/** A member of a meta group: by name, or a vote kept for a server whose name nobody knows. */
+/** A meta group peer: by server name, or by id if the name is unknown. */
 export type PeerTarget =
   | { readonly kind: 'server'; readonly name: ServerName }
   | { readonly kind: 'peer'; readonly id: PeerId };
 
-/** Some of the servers: those of a cluster, or those with a tag. */
+/** A subset of the servers, by cluster or by tag. */
 export type LeaderPlacement =
   | { readonly kind: 'cluster'; readonly name: ClusterName }
   | { readonly kind: 'tag'; readonly tag: string };
 
-/** What the operator has confirmed to be lost. The plan is refused unless it is just what would be. */
+/** The data loss that the operator has confirmed. The plan is refused unless this matches the actual loss. */
 export interface AcceptedLoss {
-  /** Number of streams with a copy there and none on a server that answers. */
+  /** The number of streams with a replica on the server and none on a responding one. */
   readonly streams: number;
   /** Accounts of which it is not known what streams they have, and {@link unloadedAccountsMarker}. */
   readonly accounts: readonly string[];
 }
 
-/** Stands among the accounts given up for those that no server which answers has loaded: nobody can name them. */
+/** Stands in for accounts that no responding server has loaded, whose names are therefore unknown. */
 export const unloadedAccountsMarker = '*';
 
 export type CommandKind = Command['kind'];
 
-/** May this be done, by what the model knows? Pure; asked again right before sending. */
+/** Whether the model allows an action. Pure; evaluated again just before sending. */
 export type Permit = { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly reason: RefusalReason };
 
-/** What will be different, counted. */
+/** What the action will change, in numbers. */
 export type Effect =
   | {
       readonly kind: 'leaderChanges';
       readonly candidates: readonly ServerName[];
-      /** Of a meta group: clusters and tags that could be asked for, because some and not all who could lead have them. */
+      /**
+       * For a meta group: the clusters and tags that can be requested, because some but not all candidates have them.
+       */
       readonly places?: readonly LeaderPlacement[];
     }
   | {
       readonly kind: 'copyGoes';
       readonly from: ServerName;
       readonly leads: boolean;
-      /** Servers that could take it, the likeliest first; the meta leader chooses. */
+      /** Servers that could take the replica, likeliest first; the meta leader chooses. */
       readonly candidates: readonly ServerName[];
-      /** Of a move: tags that could be asked for. Servers do not take the name of one to go to. */
+      /** For a move: the tags that can be requested. Servers do not accept a target server name. */
       readonly tags?: readonly TagChoice[] | 'versionTooOld';
-      /** What is to be copied. */
+      /** The amount of data to replicate. */
       readonly messages: Count | null;
       readonly bytes: Count | null;
       readonly left: readonly ServerName[];
@@ -111,64 +119,67 @@ export type Effect =
   | { readonly kind: 'changeEnds'; readonly status: string | null }
   | {
       readonly kind: 'streamGoes';
-      /** By the last word of the stream; `null`: not known. */
+      /** From the stream's last report; `null` if unknown. */
       readonly messages: Count | null;
       readonly bytes: Count | null;
       readonly consumers: number | null;
-      /** There may be more consumers: those with one copy are counted by that copy alone. */
+      /** There may be more consumers: an R1 consumer is counted only by the replica that hosts it. */
       readonly moreConsumers?: true;
-      /** Nobody who answers reports it: what it holds is as of long ago, or not known. */
+      /** No responding server reports the stream, so its totals are stale or unknown. */
       readonly unseen: boolean;
     }
   | {
       readonly kind: 'quorumLowers';
-      /** Name of the whole, as it has to be typed. */
+      /** The deployment name, which the operator must type. */
       readonly cluster: string;
       readonly survivors: readonly ServerName[];
       readonly missing: readonly ServerName[];
       readonly before: GroupSize;
-      /** Votes needed afterwards, for five minutes. */
+      /** The quorum afterwards, for five minutes. */
       readonly need: number;
-      /** How long there has been no leader (ms); `null`: not known. */
+      /** How long there has been no leader (ms); `null` if unknown. */
       readonly leaderless: DurationMs | null;
     }
   | { readonly kind: 'clientGoes'; readonly server: ServerName; readonly client: ConnectionFacts | null }
-  /** `digest`: of the text that is loaded now; `null`: not told (before 2.11). */
+  /** `digest`: of the currently loaded configuration; `null` before 2.11. */
   | { readonly kind: 'configReloads'; readonly server: ServerName; readonly digest: string | null }
-  /** Every copy goes elsewhere. */
+  /** Every replica moves to another server. */
   | { readonly kind: 'serverEmpties'; readonly server: ServerName; readonly streams: number }
   | {
       readonly kind: 'replicasChange';
       readonly from: number;
       readonly to: number;
-      /** Copies and answering ones needed, before and after. */
+      /** Group size and quorum, before and after. */
       readonly before: GroupSize;
       readonly after: GroupSize;
       readonly present: readonly ServerName[];
-      /** Servers that could take a new copy, the likeliest first; the meta leader chooses. None where copies go. */
+      /** Servers that could take a new replica, likeliest first; the meta leader chooses. Empty when scaling down. */
       readonly candidates: readonly ServerName[];
-      /** What each new copy is made of. */
+      /** The amount of data for each new replica. */
       readonly messages: Count | null;
       readonly bytes: Count | null;
     }
   | {
       readonly kind: 'serverGoes';
       readonly target: PeerTarget;
-      /** Streams with a copy there, or nobody knows where, and none on a server that answers: they are made anew, empty. */
+      /**
+       * Streams with a replica on the server, or at an unknown location, and none on a responding server. They are
+       * recreated empty.
+       */
       readonly lost: readonly LostStream[];
-      /** Streams that lose one of several copies, which is made anew where a server fits. */
+      /** Streams that lose one of several replicas, which is rebuilt on a suitable server. */
       readonly rebuilt: number;
-      /** Those of them for which no server fits: they stay short. */
+      /** Those of them without a suitable server, which stay under-replicated. */
       readonly short: number;
       /** Accounts of which it is not known what streams they have, and {@link unloadedAccountsMarker}. */
       readonly unknownAccounts: readonly string[];
-      /** Members and votes needed, before and after. */
+      /** Group size and quorum, before and after. */
       readonly before: GroupSize;
       readonly after: GroupSize;
     }
   | AssetEffect;
 
-/** A tag, and who of those that could take a copy has it. */
+/** A tag, and the candidate servers that have it. */
 export interface TagChoice {
   readonly tag: string;
   readonly servers: readonly ServerName[];
@@ -177,7 +188,7 @@ export interface TagChoice {
 export interface LostStream {
   readonly account: string;
   readonly name: StreamName;
-  /** Where it is nobody knows: it may be there. */
+  /** The stream's location is unknown, so it may be on this server. */
   readonly unplaced?: true;
 }
 
@@ -186,12 +197,12 @@ export interface GroupSize {
   readonly need: number;
 }
 
-/** What the plan rests on: sending is aborted when it has moved. */
+/** The state that a plan depends on. The action is aborted if it changes. */
 export interface PlanBasis {
   readonly leader: ServerName | null;
   /** Sorted. */
   readonly members: readonly ServerName[];
-  /** What was asked for this command alone, as text: for an update the configuration as it was. */
+  /** The pre-flight result as text; for an update, the previous configuration. */
   readonly asked?: string;
 }
 
@@ -201,73 +212,73 @@ export interface Plan {
   readonly permit: Permit;
   readonly basis: PlanBasis;
   readonly effect: Effect;
-  /** Request as it will be sent; `null` where it cannot be built. */
+  /** The request to send; `null` if it cannot be built. */
   readonly request: ChangeRequest | null;
-  /** The same as a `nats` command line. */
+  /** The equivalent `nats` command. */
   readonly cli: string;
-  /** The same for a tool before 0.5.0, where that has other words. */
+  /** The command for CLI versions before 0.5.0, if it differs. */
   readonly olderCli?: string;
   readonly madeAt: LocalMs;
 }
 
 export interface ChangeRequest {
-  /** Tokens, each checked when the subject is built. */
+  /** Tokens, each validated when the subject is built. */
   readonly subject: readonly string[];
   readonly body: string;
-  /** The account whose own connection it goes over; left out: that of the login. */
+  /** The account whose connection to use. Default: the signed-in user's connection. */
   readonly over?: AccountId;
 }
 
-/** What was found by reading again. An accepted request is not an outcome. */
+/** The result of verification. An accepted request alone is not an outcome. */
 export type Outcome =
   | ({ readonly kind: 'verified'; readonly result: VerifiedResult; readonly tookMs: number } & Rescued)
   | ({
       readonly kind: 'notVerified';
       readonly reason: NotVerifiedReason;
-      /** In which it is not as asked for, in the servers' names. */
+      /** The fields that differ from the request, by wire name. */
       readonly fields?: readonly string[];
     } & Rescued)
   | ({ readonly kind: 'failed'; readonly code: number | null; readonly description: string } & Rescued)
   | { readonly kind: 'aborted'; readonly reason: 'planChanged' | RefusalReason };
 
 interface Rescued {
-  /** Of a rescue alone, which every member decides on by itself: what each of them said. */
+  /** Only for a rescue, which each peer decides on separately: their responses. */
   readonly rescue?: readonly RescueAnswer[];
 }
 
 interface RescueAnswer {
   readonly server: ServerName;
-  /** Why it refused, in its own words; `null`: it lowered its quorum. */
+  /** The server's reason for rejecting it; `null` if it lowered its quorum. */
   readonly refused: string | null;
 }
 
-/** What reading after the request has to show. */
+/** What verification must find after the request. */
 export type VerifiedResult =
   | { readonly kind: 'leads'; readonly leader: ServerName }
-  /** All configured copies are there and complete, without the one that went. */
+  /** All configured replicas exist and are in sync, and the removed one is gone. */
   | { readonly kind: 'copies'; readonly members: readonly ServerName[] }
   | { readonly kind: 'settled' }
   /** The account has no such stream. */
   | { readonly kind: 'deleted' }
   | { readonly kind: 'clientGone'; readonly cid: number }
-  /** Whether the text is another one than before; `null`: the version does not tell. */
+  /** Whether the configuration changed; `null` if this version does not report it. */
   | { readonly kind: 'reloaded'; readonly changed: boolean | null }
-  /** By its own word it holds no copy any more. */
+  /** The server reports no more replicas. */
   | { readonly kind: 'emptied'; readonly server: ServerName }
-  /** The meta leader no longer lists it. */
+  /** The meta leader no longer lists the server. */
   | { readonly kind: 'removed'; readonly of: number }
-  /** It is there, and told with every field as asked for. */
+  /** The asset exists, and every field is reported as requested. */
   | { readonly kind: 'configured' }
-  /** The same, and it holds what the backup does. */
+  /** Like `configured`, and the stream has the backup's contents. */
   | { readonly kind: 'restored'; readonly messages: Count }
-  /** What was to go is gone; so many are left. */
+  /** The messages are purged; `left` remain. */
   | { readonly kind: 'purged'; readonly left: Count }
   | { readonly kind: 'messageGone' }
-  /** The stream has no such consumer, or (`isBack`) another one that was made under its name since. */
+  /** The consumer is gone or (`isBack`) has since been recreated under the same name. */
   | { readonly kind: 'consumerDeleted'; readonly isBack: boolean }
-  /** `until` is `null`: it delivers. */
+  /** `until` is `null` after resuming. */
   | { readonly kind: 'paused'; readonly until: ServerMs | null }
-  /** Deliveries are counted anew. */
+  /** The delivery count has restarted. */
   | { readonly kind: 'reset'; readonly next: Count }
   /** The group is pinned to another client, or to none (`null`). */
   | { readonly kind: 'unpinned'; readonly client: string | null };
@@ -277,24 +288,24 @@ export type NotVerifiedReason =
   | 'connectionLost'
   | 'leaderless'
   | 'otherLeader'
-  /** The new copy is on a server without the tag that was asked for. */
+  /** The new replica is on a server without the requested tag. */
   | 'elsewhere'
-  /** The client was told to go elsewhere, and has not gone. */
+  /** The client was asked to reconnect elsewhere but has not. */
   | 'stillConnected'
-  /** It goes on: copying takes as long as it takes. */
+  /** Still in progress: replication can take any amount of time. */
   | 'running'
-  /** It was called off while it ran. */
+  /** Cancelled while running. */
   | 'calledOff'
-  /** Up to 2.10 a removal is answered with an error and done all the same. */
+  /** Up to 2.10, a removal can return an error and still take effect. */
   | 'refusedYetChanged'
-  /** What was asked for is there, and something else is different, too. */
+  /** The requested change was made, but something else changed too. */
   | 'otherChange'
-  /** It is there, but not as asked for: older servers drop fields that they do not know without a word. */
+  /** The asset exists but differs from the request: older servers silently drop unknown fields. */
   | 'fieldsDropped'
-  /** A restored stream holds less than its backup. */
+  /** A restored stream contains less than its backup. */
   | 'holdsLess';
 
-/** The only way by which anything changes the cluster. Implemented in `commands/`, absent from read-only builds. */
+/** The only way to change the cluster. Implemented in `commands/` and absent from read-only builds. */
 export interface CommandPort {
   plan(command: Command): Promise<Plan>;
   run(plan: Plan, signal: AbortSignal): Promise<Result<Outcome, RefusalReason>>;

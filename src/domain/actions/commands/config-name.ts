@@ -1,4 +1,4 @@
-/** The name within a configuration; empty where it has none. Integers may be rounded here: they are not looked at. */
+/** Extracts the name from a configuration; empty if it has none. Rounded integers do not matter here. */
 export function nameInConfig(config: string, ...fields: readonly string[]): string {
   try {
     const value: unknown = JSON.parse(config);

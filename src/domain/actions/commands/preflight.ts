@@ -6,12 +6,12 @@ import type { ConfigComparison, ConfigText } from '../../config/schema/compare-c
 import type { ConnectionFacts } from '../../replies/servers';
 import type { MessageSummary, StreamPosition } from './asset-commands';
 
-/** What has to be asked for one command alone, because no poll brings it. */
+/** A request made for a single command, for data that no poll provides. */
 export type Preflight =
   | { readonly kind: 'nothing' }
   /**
-   * `STREAM.INFO`: an update sends the whole configuration, and a field that it lacks falls back to its default. A stream
-   * without a leader does not answer; of one that is not there the meta leader says so.
+   * `STREAM.INFO`: an update must send the full configuration, since omitted fields revert to their defaults. A
+   * leaderless stream does not respond; the meta leader responds for one that does not exist.
    */
   | {
       readonly kind: 'streamConfig';
@@ -21,29 +21,31 @@ export type Preflight =
     }
   /** VARZ: when the configuration was loaded. */
   | { readonly kind: 'serverConfig'; readonly server: ServerId }
-  /** CONNZ of one connection. */
+  /** CONNZ for one connection. */
   | { readonly kind: 'client'; readonly server: ServerId; readonly cid: number }
   | AssetPreflight;
 
-/** Of streams and consumers: answered by what is loaded with the first of them, since it knows every field. */
+/**
+ * Pre-flight checks on streams and consumers. Their handler knows every field, so it is loaded lazily, on first use.
+ */
 export type AssetPreflight =
-  /** The stream of that name, held against a configuration that is asked for. */
+  /** Compares the named stream with a requested configuration. */
   | { readonly kind: 'streamAgainst'; readonly stream: StreamKey; readonly config: ConfigText }
   | { readonly kind: 'consumerAgainst'; readonly consumer: ConsumerKey; readonly config: ConfigText }
-  /** `start`: and which message is the first for one that starts at a time. */
+  /** `start`: also find the first message of a consumer that has a start time. */
   | { readonly kind: 'consumer'; readonly consumer: ConsumerKey; readonly start?: true }
-  /** How far it is, and how many messages match; `filter` is `null`: all. */
+  /** The stream's position and how many messages match; a `null` filter matches all. */
   | { readonly kind: 'streamContent'; readonly stream: StreamKey; readonly filter: string | null }
   | { readonly kind: 'message'; readonly stream: StreamKey; readonly sequence: Count };
 
-/** What the answer was; `nothing` also where none came. */
+/** The response to a {@link Preflight}; also `nothing` if none arrived. */
 export type PreflightResult =
   | { readonly kind: 'nothing' }
   | {
       readonly kind: 'streamConfig';
       /** `num_replicas`. */
       readonly replicas: number;
-      /** Every other field, as JSON, integers exact; without metadata that servers write themselves. */
+      /** All other fields as JSON with exact integers, without server-managed metadata. */
       readonly rest: string;
     }
   /** `STREAM.INFO`: the account has no such stream (10059). */
@@ -51,42 +53,42 @@ export type PreflightResult =
   | {
       readonly kind: 'serverConfig';
       readonly loadedAt: ServerMs | null;
-      /** From 2.11 on; else `null`. */
+      /** `null` before 2.11. */
       readonly digest: string | null;
     }
   | {
       readonly kind: 'client';
       /** `null`: no such connection. */
       readonly client: ConnectionFacts | null;
-      /** It is one of this console's own. */
+      /** The connection is one of Conclave's own. */
       readonly own: boolean;
     }
-  /** `content`: `null` where nothing of that name is there. */
+  /** `content`: `null` if the stream does not exist. */
   | { readonly kind: 'streamAgainst'; readonly comparison: ConfigComparison; readonly content?: StreamContent | null }
   | { readonly kind: 'consumerAgainst'; readonly comparison: ConfigComparison; readonly facts: ConsumerFacts | null }
-  /** `first`: the first message since its start time; `null`: none is so late. */
+  /** `first`: the first message at or after its start time; `null` if there is none. */
   | { readonly kind: 'consumer'; readonly facts: ConsumerFacts; readonly first?: Count | null }
   /** `CONSUMER.INFO`: the stream has no such consumer (10014). */
   | { readonly kind: 'consumerGone' }
   | { readonly kind: 'streamContent'; readonly content: StreamContent }
-  /** `message`: `null` where there is none at that sequence. */
+  /** `message`: `null` if there is none at that sequence. */
   | { readonly kind: 'message'; readonly content: StreamContent; readonly message: MessageSummary | null };
 
-/** A stream as its leader tells it now, in what deleting messages depends on. */
+/** The stream state that matters for deleting messages, as currently reported by the leader. */
 export interface StreamContent extends StreamPosition {
-  /** As told: another stream of the same name is another one. */
+  /** As reported; distinguishes streams with the same name. */
   readonly created: string;
-  /** When its last message came, by the server's clock; `null`: none has. */
+  /** The time of the last message, by the server's clock; `null` if there has been none. */
   readonly lastTime?: ServerMs | null;
   readonly sealed: boolean;
   readonly denyDelete: boolean;
   readonly denyPurge: boolean;
-  /** Sequences between the first and the last without a message. */
+  /** The number of sequences between the first and the last that have no message. */
   readonly deleted: Count;
   readonly consumers: number;
-  /** Messages that match the filter; `null`: more subjects than are counted. Without a filter all. */
+  /** Messages that match the filter, or all without one; `null` if there are too many subjects to count. */
   readonly matching: Count | null;
-  /** Sequence of the first of them; `null`: there is none, or it was not read. */
+  /** The sequence of the first match; `null` if there is none or it was not read. */
   readonly firstMatching: Count | null;
 }
 

@@ -1,4 +1,4 @@
-/** Why something is not done. Each has a sentence of its own. */
+/** Why an action is refused. Each reason has its own message. */
 export type RefusalReason =
   | 'readOnly'
   | 'linkNotLive'
@@ -8,94 +8,97 @@ export type RefusalReason =
   | 'leaderSilent'
   | 'noOtherMember'
   | 'versionTooOld'
-  /** The API of the account is not reached from here. */
+  /** The account's API is not reachable from here. */
   | 'noAccess'
-  /** Nobody who answers reports it. */
+  /** No responding server reports the asset. */
   | 'notReported'
   | 'oneCopy'
-  /** The wanted leader is no member that answers and is complete. */
+  /** The preferred leader is not a responding, in-sync peer. */
   | 'preferredUnfit'
-  /** No member that could lead is there. */
+  /** The requested cluster or tag has no peer that could lead. */
   | 'nobodyThere'
-  /** As many members answer as are needed: an election could fail. */
+  /** Exactly a quorum of peers respond, so an election could fail. */
   | 'noSpareVote'
-  /** `cluster.desired` is there, or more copies than configured: a change is under way. */
+  /** A peer change is in progress: `cluster.desired` is set, or there are more replicas than configured. */
   | 'changing'
   | 'notChanging'
-  /** It has no leader, and the copies that a cancellation would keep may not be there. */
+  /** The stream has no leader, and the replicas that a cancellation would keep may be unavailable. */
   | 'returnUncertain'
   | 'notACopy'
-  /** A copy that answers is moved, not removed. */
+  /** A responding replica must be moved, not removed. */
   | 'copyAnswers'
-  /** A copy that does not answer is removed, not moved. */
+  /** An unresponsive replica must be removed, not moved. */
   | 'copySilent'
   | 'othersIncomplete'
-  /** No other server could take the copy. */
+  /** No other server could take the replica. */
   | 'noRoomElsewhere'
-  /** Fewer servers could take a copy than are wanted. */
+  /** Too few servers could take the requested replicas. */
   | 'tooFewServers'
-  /** As many copies as there are, or a number that no stream has. */
+  /** The replica count is unchanged or out of range. */
   | 'sameReplicas'
   /** The configuration was not read. */
   | 'configUnread'
   | 'serverSilent'
-  /** A meta leader is there: nothing is to be rescued. */
+  /** The meta group has a leader, so it needs no rescue. */
   | 'hasLeader'
-  /** Members enough for an election answer. */
+  /** Enough peers respond for an election. */
   | 'quorumThere'
-  /** It has been without a leader for less than ten minutes. */
+  /** The group has been leaderless for less than ten minutes. */
   | 'tooSoon'
-  /** Not everything that a person has to see to is confirmed. */
+  /** The operator has not confirmed every rescue check. */
   | 'notFenced'
-  /** Connections of the server were not read. */
+  /** The server's connections were not read. */
   | 'clientUnread'
   | 'clientGone'
-  /** This console's own connection is never ended from here. */
+  /** Conclave never closes its own connection. */
   | 'ownConnection'
   | 'notAMember'
-  /** Only a server that does not answer is removed. */
+  /** Only a server that is not responding can be removed. */
   | 'serverAnswers'
-  /** It is silent here, and its leader hears it: it runs. */
+  /** The server does not respond to Conclave, but its leader sees it, so it is running. */
   | 'heardElsewhere'
-  /** Fewer members answer than are needed, now or after the removal. */
+  /** Fewer than a quorum of peers respond, now or after the removal. */
   | 'noQuorum'
-  /** Streams have a copy there and none on a server that answers, and have not been given up. */
+  /** Streams have a replica on the server and none on a responding one, and their loss is not confirmed. */
   | 'streamsLost'
-  /** Some streams fit on no other server: they would lose the copy, or stay. */
+  /** Some streams fit on no other server: they would lose the replica or stay. */
   | 'streamsStay'
-  /** What streams an account has is not known, and it has not been given up. */
+  /** An account's streams are unknown, and their possible loss is not confirmed. */
   | 'streamsUnknown'
-  /** It is part of a whole that was called off. */
+  /** The action is part of a sequence that was cancelled. */
   | 'calledOff'
-  /** It would be lost by a crash after the move, and is the only one; see `movedKeptSince`. */
+  /** A crash after the move could lose the only replica; see `durableMoveSince`. */
   | 'onlyCopyAtRisk'
-  /** A server has not run long enough yet. */
+  /** A server started too recently. */
   | 'serverYoung'
-  /** Another change of this cluster is not verified yet, in this page or another one of this browser. */
+  /** Another action on this cluster is not verified yet, in this tab or another one of this browser. */
   | 'anotherRunning'
-  /** The login may not publish there: it was told so, or was refused. */
+  /** The user may not publish to the subject, according to the reported permissions or a violation. */
   | 'notPermitted'
-  /** The connection of the account, over which it would be sent, is down. */
+  /** The account connection that the request needs is down. */
   | 'accountNotLive'
-  /** The audit stream did not take the intent, and the installation requires it. */
+  /** The audit stream did not store the intent, which this installation requires. */
   | 'auditNotTaken'
-  /** A name that no subject can hold. */
+  /** A name cannot be used in a subject. */
   | 'unsendable'
-  /** Something of that name is there already. */
+  /** An asset with that name already exists. */
   | 'nameInUse'
-  /** A name is needed to read again what came of it. */
+  /** A name is required to verify the result. */
   | 'nameMissing'
-  /** A server would refuse the configuration, or it is none; the effect names the fields. */
+  /** The configuration is malformed, or a server would reject it; the effect lists the fields. */
   | 'configInvalid'
-  /** It is as asked for already. */
+  /** The current state already matches the request. */
   | 'unchanged'
-  /** Somebody changed the configuration that this one was made of. */
+  /** The configuration that this edit is based on has changed. */
   | 'changedMeanwhile'
-  /** Nothing is added to a sealed stream, or taken from it. */
+  /** A sealed stream allows no additions or deletions. */
   | 'sealed'
   | 'deleteDenied'
   | 'purgeDenied'
-  /** Up to a sequence, or all but some: not both. */
+  /**
+   * A purge takes either a sequence or a number to keep, not both.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L3726
+   */
   | 'twoPurgeLimits'
   | 'filterInvalid'
   /** Beyond the last message. */
@@ -104,17 +107,17 @@ export type RefusalReason =
   | 'messageGone'
   | 'messageUnread'
   | 'consumerGone'
-  /** It has no leader, or the leader does not answer. */
+  /** The consumer has no leader, or its leader does not respond. */
   | 'consumerUnread'
-  /** Made by the servers for themselves. */
+  /** Created by the servers for internal use. */
   | 'systemMade'
-  /** Paused until a moment that has passed by the server's clock. */
+  /** The end of the pause is in the past, by the server's clock. */
   | 'untilPassed'
   | 'notPinned'
-  /** Its deliver policy lets it begin at no other sequence. */
+  /** The deliver policy does not allow starting at that sequence. */
   | 'resetNotAllowed';
 
-/** What one slow round makes of things that are well: it may be over with the next. */
+/** Refusals that one slow poll can cause in a healthy cluster, and that the next may clear. */
 const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'linkNotLive',
   'dataTooOld',
@@ -132,7 +135,7 @@ const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'consumerUnread',
 ]);
 
-/** Whether to look again soon is worth it. */
+/** Whether it is worth retrying shortly. */
 export function isTransientRefusal(reason: RefusalReason): boolean {
   return transientReasons.has(reason);
 }

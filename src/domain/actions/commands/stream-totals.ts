@@ -1,6 +1,6 @@
 import { compare, type Count } from '../../base/count';
 
-/** What a stream holds: by `state` in `backup.json`, or by its leader's word. */
+/** A stream's totals, from `state` in `backup.json` or as reported by its leader. */
 export interface StreamTotals {
   readonly messages: Count;
   readonly bytes: Count;
@@ -9,7 +9,10 @@ export interface StreamTotals {
   readonly consumers: number;
 }
 
-/** Is all there that was to come back? More may be: the servers go on taking messages while they copy, and afterwards. */
+/**
+ * Whether everything expected was restored. There may be more: servers keep accepting messages during and after a
+ * backup.
+ */
 export function containsAll(found: Omit<StreamTotals, 'bytes'>, expected: Omit<StreamTotals, 'bytes'>): boolean {
   return (
     compare(found.messages, expected.messages) >= 0 &&
@@ -18,7 +21,7 @@ export function containsAll(found: Omit<StreamTotals, 'bytes'>, expected: Omit<S
   );
 }
 
-/** Can it be a part of what was to come back, and nothing else? */
+/** Whether `found` could be a subset of what was to be restored. */
 export function isPartOf(found: Omit<StreamTotals, 'bytes'>, expected: Omit<StreamTotals, 'bytes'>): boolean {
   return (
     compare(found.messages, expected.messages) <= 0 &&

@@ -1,6 +1,6 @@
 /**
- * Errors of a reload name the file with its path on the host, which is nobody's business here. What begins a word with a
- * slash (or a drive) and has at least one folder is left with its last part.
+ * Strips host paths from reload errors, which should not expose them. A word that starts with a slash or a drive and
+ * contains a directory is reduced to its last segment.
  */
 export function withoutPaths(text: string): string {
   return text.replace(/(?<=^|[\s"'`(=[])(?:[A-Za-z]:)?[\\/](?:[^\s"'`()[\]\\/]*[\\/])+/g, '…/');

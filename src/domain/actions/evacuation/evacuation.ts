@@ -10,7 +10,7 @@ import type {
 import type { DesiredFacts } from '../../replies/raft';
 import type { Outcome } from '../commands/command';
 
-/** The rows that an evacuation is planned from; a page has them as well as the engine. */
+/** The rows that an evacuation is planned from. Available to pages as well as the engine. */
 export interface EvacuationCluster {
   readonly link: ClusterModel['link'];
   readonly servers: readonly ServerModel[];
@@ -19,27 +19,27 @@ export interface EvacuationCluster {
   readonly accounts: readonly AccountModel[];
 }
 
-/** Why no other server takes the copy. */
+/** Why no other server can take a replica. */
 export type StayReason =
-  /** Every server of its cluster holds a copy already. */
+  /** Every server in its cluster already has a replica. */
   | { readonly kind: 'everywhere' }
-  /** Its placement asks for tags that no other server has. */
+  /** The placement requires tags that no other server has. */
   | { readonly kind: 'tags'; readonly tags: readonly string[] }
-  /** Copies must differ in a tag, and no other value of it is left. */
+  /** Replicas must differ in a unique tag, and no unused value is left. */
   | { readonly kind: 'uniqueTag' }
   | { readonly kind: 'noRoom' }
-  /** It is the only one, and these servers could lose it after a move. */
+  /** It is the only replica, and this server version could lose it after a move. */
   | { readonly kind: 'onlyCopyAtRisk' }
-  /** For more than one of these reasons, or others. */
+  /** Several of these reasons, or another one. */
   | { readonly kind: 'noneFits' };
 
-/** Why its turn cannot come yet. */
+/** Why a replica cannot be moved yet. */
 export type WaitReason = 'turn' | 'noLeader' | 'changing' | 'incomplete' | 'unread';
 
-/** How far the new copy is, by its own store. */
+/** The new replica's progress, from its own store. */
 export interface CatchUpProgress {
   readonly server: ServerName;
-  /** 0 to 1; `null`: it has not said. */
+  /** 0 to 1; `null` if not reported. */
   readonly share: number | null;
   readonly left: DurationMs | null;
 }
@@ -47,9 +47,9 @@ export interface CatchUpProgress {
 export type EvacuationPhase =
   | { readonly kind: 'waits'; readonly why: WaitReason }
   | { readonly kind: 'stays'; readonly why: StayReason }
-  /** Asked for, and the copy is still there. `desired`: what the leader is at (2.15). */
+  /** The move is requested, and the old replica still exists. `desired`: the leader's progress (2.15). */
   | { readonly kind: 'moves'; readonly desired: DesiredFacts | null; readonly filling: CatchUpProgress | null }
-  /** The copy is gone from the server, and the new one is not complete: up to 2.10 it goes first. */
+  /** The old replica is gone and the new one is still catching up: up to 2.10 the old one is removed first. */
   | { readonly kind: 'fills'; readonly filling: CatchUpProgress | null }
   | { readonly kind: 'gone' }
   | { readonly kind: 'failed'; readonly outcome: Outcome };
@@ -58,99 +58,102 @@ export type EvacuationPhase =
 export interface EvacuationRow {
   readonly stream: StreamModel;
   readonly phase: EvacuationPhase;
-  /** It leads there. */
+  /** The server is the stream's leader. */
   readonly leads: boolean;
-  /** Servers that could take the copy, the likeliest first, with what goes before it taken into account. */
+  /** Servers that could take the replica, likeliest first, allowing for the moves before it. */
   readonly candidates: readonly ServerName[];
 }
 
-/** What keeps a server from being stopped without loss. */
+/** Whether a server can be stopped without loss, and what prevents it. */
 export type EvacuationVerdict =
   | { readonly kind: 'safe' }
-  /** It does not answer, or has not said what it holds. */
+  /** The server is not responding, or has not reported its contents. */
   | { readonly kind: 'notKnown' }
   | {
       readonly kind: 'left';
       readonly replicas: number;
-      /** Of these, the only ones of their stream. */
+      /** Those that are their stream's only replica. */
       readonly singleReplicas: number;
       readonly leads: number;
-      /** Copies of consumers, by the server's own count. */
+      /** Consumer replicas, by the server's own count. */
       readonly consumers: number;
       readonly leadsMeta: boolean;
-      /** New copies elsewhere that are not complete. */
+      /** New replicas on other servers that are still catching up. */
       readonly filling: number;
     };
 
-/** An evacuation as it stands. */
+/** The current state of an evacuation. */
 export interface Evacuation {
   readonly rows: readonly EvacuationRow[];
   readonly verdict: EvacuationVerdict;
 }
 
-/** What stops an evacuation by itself, and does not let one begin. */
+/** A condition that stops an evacuation automatically, or keeps it from starting. */
 export type EvacuationAlarm =
   | { readonly kind: 'linkNotLive' }
   | { readonly kind: 'noMetaLeader' }
-  /** As many members of the meta group answer as it needs. */
+  /** The meta group has exactly a quorum of responding peers. */
   | { readonly kind: 'noSpareVote' }
   | { readonly kind: 'serverSilent'; readonly server: ServerName }
-  /** A member of the meta group that no server can name. */
+  /** The meta group has a peer of unknown name. */
   | { readonly kind: 'memberUnknown' }
-  /** A stream has lost its quorum, or all of its copies. */
+  /** A stream has lost quorum or all its replicas. */
   | { readonly kind: 'streamStopped'; readonly stream: StreamKey }
   | { readonly kind: 'moveFailed'; readonly stream: StreamKey }
-  /** The server was asked to give up the leadership of the meta group, and leads it still, or again. */
+  /** The server was asked to step down as meta leader, but is still or again the leader. */
   | { readonly kind: 'leadsMetaStill' }
-  /** What is asked for once, for the whole server, came to nothing. */
+  /** The single request for the whole server failed. */
   | { readonly kind: 'requestFailed'; readonly outcome: Outcome };
 
-/** `allAtOnce`: one request for the whole server (2.15), where every stream has a server to go to. */
+/** `allAtOnce`: one request for the whole server (2.15), if every stream has a target. */
 export type EvacuationPace = 'paced' | 'allAtOnce';
 
 export type EvacuationRunState =
   | { readonly kind: 'running' }
-  /** Nothing more is begun; what was begun goes on. */
+  /** No new moves start; running ones continue. */
   | { readonly kind: 'paused' }
   | { readonly kind: 'stopped'; readonly alarm: EvacuationAlarm }
-  /** What runs is taken back. */
+  /** Running moves are being cancelled. */
   | { readonly kind: 'cancelling' }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'ended' };
 
-/** What only the engine that drives an evacuation remembers of it. The rest is in the model, also for a page that comes later. */
+/**
+ * The state that only the engine running an evacuation keeps. Everything else is in the model, so a page opened later
+ * has it too.
+ */
 export interface EvacuationRun {
   readonly server: ServerName;
   readonly domain: DomainName;
   readonly pace: EvacuationPace;
   readonly state: EvacuationRunState;
   readonly startedAt: LocalMs;
-  /** Streams that had a copy there since it began. */
+  /** Streams that have had a replica on the server since the start. */
   readonly streams: readonly StreamKey[];
-  /** Those of which a request is under way. */
+  /** Streams with a request in flight. */
   readonly sent: readonly StreamKey[];
   readonly failed: readonly { readonly stream: StreamKey; readonly outcome: Outcome }[];
-  /** Meta step-downs asked for. */
+  /** The number of meta step-downs requested. */
   readonly stepDowns: number;
   /** The request for the whole server was sent. */
   readonly askedAll: boolean;
 }
 
 export type EvacuationRequest =
-  /** Begins, or goes on after a pause or an alarm. */
+  /** Starts, or resumes after a pause or an alarm. */
   | { readonly kind: 'start'; readonly server: ServerName; readonly domain: DomainName; readonly pace: EvacuationPace }
   | { readonly kind: 'pause' }
-  /** Takes back what runs, also what an earlier page began. */
+  /** Cancels running moves, including those started by an earlier page. */
   | { readonly kind: 'cancel'; readonly server: ServerName; readonly domain: DomainName };
 
-/** Why an evacuation does not begin. */
+/** Why an evacuation does not start. */
 export type EvacuationRefusal =
   | EvacuationAlarm
   | { readonly kind: 'readOnly' }
-  /** A change of members runs, in this page or another one of this browser. */
+  /** A peer change is running, in this tab or another one of this browser. */
   | { readonly kind: 'anotherRunning' };
 
-/** The rows of a model. */
+/** Extracts the rows from a model. */
 export function evacuationClusterOf({ link, servers, metas, streams, accounts }: ClusterModel): EvacuationCluster {
   return {
     link,

@@ -4,9 +4,9 @@ import { isConfirmedDown, isInService } from '../../cluster/model/presence';
 import { isChanging } from '../preconditions/group';
 import type { Evacuation, EvacuationAlarm, EvacuationCluster, EvacuationRun } from './evacuation';
 
-/** Streams whose members change at the same time. */
+/** Streams whose peers may change at the same time. */
 export const maxConcurrentMoves = 2;
-/** Whoever steps down may be elected again; more than this is no accident. */
+/** A leader that steps down may be re-elected, but more often than this is no coincidence. */
 const maxStepDowns = 3;
 
 export type EvacuationStep =
@@ -15,11 +15,11 @@ export type EvacuationStep =
   | { readonly kind: 'moveAll' }
   | { readonly kind: 'stepDown' }
   | { readonly kind: 'wait' }
-  /** Nothing more is begun, and for good if it stays so: most of what one slow round looks like is over with the next. */
+  /** Start nothing more, and stop for good if the alarm persists: most effects of one slow poll clear with the next. */
   | { readonly kind: 'stop'; readonly alarm: EvacuationAlarm }
   | { readonly kind: 'end' };
 
-/** What to do now. Depends on the model and on what was begun alone, so that it is the same after every pause. */
+/** Decides the next step. Depends only on the model and on what has been started, so a pause does not change it. */
 export function nextStep(cluster: EvacuationCluster, { rows }: Evacuation, run: EvacuationRun): EvacuationStep {
   const moving = rows
     .filter(({ phase }) => phase.kind === 'moves' || phase.kind === 'fills')
@@ -45,8 +45,8 @@ export function nextStep(cluster: EvacuationCluster, { rows }: Evacuation, run: 
 }
 
 /**
- * What forbids to change any members of a cluster. `moving`: those whose members change are between two groups, and what
- * they seem to lack says nothing.
+ * Finds a condition that forbids all peer changes. `moving`: streams in the middle of a move, whose apparent problems
+ * are ignored.
  */
 export function alarmIn(
   cluster: EvacuationCluster,
@@ -67,7 +67,7 @@ export function alarmIn(
   return stopped ? { kind: 'streamStopped', stream: stopped.key } : null;
 }
 
-/** For the moment nothing is begun: an election, or a server that missed one round, or leaves. */
+/** Start nothing for now: an election is running, or a server missed one poll or is in lame duck mode. */
 function isUnstable(cluster: EvacuationCluster, domain: DomainName): boolean {
   const meta = metaOf(cluster, domain);
   if (meta?.leadership.kind !== 'led') return true;
@@ -78,7 +78,7 @@ function metaOf({ metas }: EvacuationCluster, domain: DomainName): MetaGroup | u
   return metas.find((meta) => meta.domain === domain);
 }
 
-/** By name: while nobody leads, no server has a role. */
+/** Matches by name: without a leader, no server has a meta role. */
 function metaServersOf({ servers }: EvacuationCluster, { peers }: MetaGroup): readonly ServerModel[] {
   const names = new Set(peers.map(({ server }) => server));
   return servers.filter(({ name }) => names.has(name));

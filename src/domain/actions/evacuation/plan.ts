@@ -16,7 +16,9 @@ import type {
 import { ReplicaPlacer } from './replica-placer';
 import { evacuationVerdict } from './verdict';
 
-/** What an evacuation of a server is, or how far it is: one row for each stream with a copy there, or that had one when it began. */
+/**
+ * The plan or progress of a server's evacuation: one row per stream that has a replica there, or had one at the start.
+ */
 export function evacuation(
   cluster: EvacuationCluster,
   server: ServerName,
@@ -56,7 +58,7 @@ function rowHere(
     };
     return { stream, leads, candidates: [], phase };
   }
-  // Where it is to go is in its row already.
+  // The row already shows the target.
   if (isChanging(stream)) return { stream, leads, candidates: [], phase: { kind: 'waits', why: 'changing' } };
   if (isSingleReplicaAtRisk(stream, keepsMoved))
     return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: 'onlyCopyAtRisk' } } };
@@ -69,8 +71,8 @@ function rowHere(
 }
 
 /**
- * A change is under way that takes the copy off the server: announced (2.15), or seen by more copies than configured. What
- * other change that may be, older servers do not tell.
+ * Whether a running change moves the replica off the server: announced (2.15), or inferred from more replicas than
+ * configured. Older servers do not report what kind of change it is.
  */
 export function isMovingOff(stream: StreamModel, server: ServerName): boolean {
   const { desired } = stream.group;
@@ -78,7 +80,7 @@ export function isMovingOff(stream: StreamModel, server: ServerName): boolean {
   return desired === null || desired.replicas.length === 0 || !desired.replicas.includes(server);
 }
 
-/** Only what is well is touched (`turn`): one copy at a time is what a stream can spare. */
+/** Only healthy streams are moved (`turn`): a stream can spare one replica at a time. */
 export function readinessOf(stream: StreamModel): WaitReason {
   if (stream.source !== 'reported' || stream.config === null) return 'unread';
   if (stream.group.leadership.kind !== 'led') return 'noLeader';
@@ -92,7 +94,7 @@ function phaseGone(stream: StreamModel): EvacuationPhase {
   return { kind: 'fills', filling: catchUpProgressOf(stream, null) };
 }
 
-/** On a busy stream a copy is always a little behind: less than a second of writes is no matter. */
+/** On a busy stream a replica always lags slightly; less than a second of writes is ignored. */
 function isCaughtUp(replica: ReplicaModel): boolean {
   return (
     isInSync(replica) ||
@@ -100,7 +102,7 @@ function isCaughtUp(replica: ReplicaModel): boolean {
   );
 }
 
-/** The copy that is furthest behind, beside the one that goes. */
+/** The progress of the replica furthest behind, excluding the one being removed. */
 function catchUpProgressOf(stream: StreamModel, without: ServerName | null): CatchUpProgress | null {
   let least: CatchUpProgress | null = null;
   for (const { server, store, role, state } of stream.replicas) {

@@ -13,7 +13,7 @@ import { candidatesFor } from '../../cluster/placement/explain';
 import { placementRow } from '../../cluster/placement/row';
 import type { StayReason } from './evacuation';
 
-/** Where the copies of a server could go, asked one after the other: each takes room from those that come after it. */
+/** Finds new servers for a server's replicas, one by one. Each placement reduces the capacity left for later ones. */
 export class ReplicaPlacer {
   readonly #from: ServerName;
   readonly #servers: Map<ServerName, ServerModel>;
@@ -26,7 +26,7 @@ export class ReplicaPlacer {
     this.#context = { ...context, servers: this.#servers };
   }
 
-  /** Servers that could take it, the likeliest first, which is counted as taken. */
+  /** Returns the servers that could take the replica, likeliest first, and reserves capacity on the first. */
   place(stream: StreamModel): readonly ServerName[] {
     const row = placementRow(stream, nothing);
     const others = { ...row, cells: row.cells.filter(({ server }) => server !== this.#from) };
@@ -40,7 +40,7 @@ export class ReplicaPlacer {
     return found;
   }
 
-  /** Why nobody takes it. */
+  /** Why no server can take the replica. */
   stay(stream: StreamModel): StayReason {
     const constraints = constraintsOf(stream, this.#context);
     const holders = stream.replicas.flatMap(({ server }) => (server === null ? [] : [server]));
@@ -62,7 +62,10 @@ export class ReplicaPlacer {
       : { kind };
   }
 
-  /** Servers check the room only where a stream has `max_bytes`: what is there needs it all the same. */
+  /**
+   * Servers check capacity only for streams with `max_bytes`, but existing data needs the space regardless.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8019
+   */
   #holds(name: ServerName, storage: ReturnType<typeof constraintsOf>['storage'], bytes: Count): boolean {
     const server = this.#servers.get(name);
     const free = server === undefined ? null : freeBytes(server, storage);

@@ -2,8 +2,8 @@ import type { ServerName } from '../../base/ids';
 import type { EvacuationCluster, EvacuationRow, EvacuationVerdict } from './evacuation';
 
 /**
- * May the server be stopped without loss? Only by its own word: no copies of streams and consumers (its totals), and by the
- * meta leader's, that another one leads.
+ * A server is safe to stop only if its own totals show no stream or consumer replicas, and the meta leader is another
+ * server.
  */
 export function evacuationVerdict(
   { link, servers }: Pick<EvacuationCluster, 'link' | 'servers'>,

@@ -5,7 +5,7 @@ import { isTooOld, type PermitContext, type Verification } from '../commands/act
 import type { PlanBasis, VerifiedResult } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 
-/** The Raft group of a stream or a consumer. */
+/** A stream or consumer with its Raft group. */
 export interface ReplicatedAsset {
   readonly group: RaftGroup;
   readonly replicas: readonly ReplicaModel[];
@@ -27,7 +27,9 @@ export function sameBasis(a: PlanBasis, b: PlanBasis): boolean {
   return a.leader === b.leader && a.members.join('\n') === b.members.join('\n') && a.asked === b.asked;
 }
 
-/** Followers that answer and stay, that the leader hears, and that hold the data: who of them is elected will serve at once. */
+/**
+ * Followers that are in service, seen by the leader, and have the data: any of them can serve as soon as it is elected.
+ */
 export function successors({ replicas }: ReplicatedAsset): readonly ServerName[] {
   return replicas.flatMap(({ server, role, presence, contact, store }) => {
     if (server === null || role !== 'follower' || !isInService(presence)) return [];
@@ -36,7 +38,7 @@ export function successors({ replicas }: ReplicatedAsset): readonly ServerName[]
   });
 }
 
-/** What forbids any change of a group; `null`: nothing does. */
+/** Why a group cannot be changed at all, or `null`. */
 export function groupRefusal(
   model: ClusterModel,
   { group }: ReplicatedAsset,
@@ -49,7 +51,7 @@ export function groupRefusal(
   return presence === 'silent' || presence === 'neverHeard' ? 'leaderSilent' : 'noLeader';
 }
 
-/** May the leader of this group be asked to step down, by the group alone? */
+/** Why the group's state does not allow its leader to step down, or `null`. */
 export function stepDownRefusal(group: ReplicatedAsset, preferred: ServerName | null): RefusalReason | null {
   const { have, need, of } = group.group.quorum;
   if (of < 2) return 'oneCopy';
@@ -59,7 +61,7 @@ export function stepDownRefusal(group: ReplicatedAsset, preferred: ServerName | 
   return have !== null && (have > need || have === of) ? null : 'noSpareVote';
 }
 
-/** Has another leader come? */
+/** Checks that there is a new leader. */
 export function verifyStepDown(
   group: ReplicatedAsset | undefined,
   basis: PlanBasis,
@@ -72,17 +74,22 @@ export function verifyStepDown(
   return { kind: 'done', result: { kind: 'leads', leader } };
 }
 
-/** A change of the members is under way: announced (2.15), or seen by more copies than configured (older). */
+/** Whether a peer change is in progress: announced (2.15), or inferred from more replicas than configured (older). */
 export function isChanging({ group, replicas, configuredReplicas }: StreamModel): boolean {
   return group.desired !== null || (configuredReplicas !== null && replicas.length > configuredReplicas);
 }
 
-/** Could a crash of the server to which it moves lose the stream? `keepsMoved`: all servers know `movedKeptSince`. */
+/**
+ * Whether a crash of the target server could lose a moved stream. `keepsMoved`: all servers are at least
+ * `durableMoveSince`.
+ */
 export function isSingleReplicaAtRisk({ replicas }: StreamModel, keepsMoved: boolean): boolean {
   return replicas.length < 2 && !keepsMoved;
 }
 
-/** Copies are gone for good, as after a removal that no server could make up for (up to 2.10), and a leader has what is left. */
+/**
+ * Replicas are permanently missing, as after a removal without a replacement (up to 2.10), and the rest have a leader.
+ */
 export function isUnderReplicated({ group, replicas, configuredReplicas }: StreamModel): boolean {
   return (
     group.leadership.kind === 'led' &&
@@ -92,7 +99,7 @@ export function isUnderReplicated({ group, replicas, configuredReplicas }: Strea
   );
 }
 
-/** Is `gone` out of the group, and are all configured copies there, answering and complete? */
+/** Checks that `gone` has left the group and that all configured replicas exist, respond and are in sync. */
 export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName): Verification {
   if (!stream) return { kind: 'open', reason: 'timeout' };
   const members = peersOf(stream);
@@ -104,12 +111,12 @@ export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName
     const result: VerifiedResult = { kind: 'copies', members };
     return { kind: 'done', result };
   }
-  // Up to 2.10 a move can end without a leader; it is cancelled then.
+  // Up to 2.10 a move can end without a leader; it is then cancelled.
   if (isChanging(stream) && leaderOf(stream) === null) return { kind: 'open', reason: 'leaderless' };
   return { kind: 'open', reason: isChanging(stream) || !members.includes(gone) ? 'running' : 'timeout' };
 }
 
-/** A copy that answers, stays, and lacks nothing that its leader has. The leader's own "current" says nothing of that. */
+/** The replica is in service and has everything that its leader has. The `current` flag does not guarantee that. */
 export function isInSync({ presence, store }: ReplicaModel): boolean {
   return isInService(presence) && (store.kind === 'leader' || store.kind === 'complete');
 }

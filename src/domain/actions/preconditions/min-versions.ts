@@ -1,31 +1,42 @@
 import type { Version } from '../../base/version';
 
-/** The first version whose step-downs take a preferred server; older ones refuse it with another reason, or ignore it. */
+/**
+ * The first version whose step-downs accept a preferred server; older ones reject it with an unrelated error or ignore
+ * it.
+ */
 export const preferredSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
 
-/** The first version with RELOAD, KICK and LDM of one server; older ones leave them unanswered. */
+/** The first version with RELOAD, KICK and LDM for one server; older ones do not respond. */
 export const serverCallsSince: Version = { major: 2, minor: 10, patch: 0, pre: '' };
 
 /** The first version with META.RESCUE. */
 export const rescueSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 
-/** The first version that evacuates servers and single copies; 2.10 answers with an error, 2.9 not at all. */
+/**
+ * The first version that evacuates servers and individual replicas; 2.10 returns an error, and 2.9 does not respond.
+ */
 export const evacuateSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 
-/** The first version with CONSUMER.PAUSE and priority groups, to be unpinned; older ones leave both unanswered. */
+/** The first version with CONSUMER.PAUSE and with unpinning priority groups; older ones respond to neither. */
 export const pauseSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
 
 /** The first version with CONSUMER.RESET. */
 export const resetSince: Version = { major: 2, minor: 14, patch: 0, pre: '' };
 
-/** The first version that moves a copy with tags of the move alone; older ones add them to the stream's own in memory. */
+/**
+ * The first version that applies a move's tags to that move only; older ones add them to the stream's placement in
+ * memory.
+ */
 export const moveTagsSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
 
 /**
- * Below it (seen from 2.9.10 to 2.10.7) a server that crashes within two minutes of taking a copy that moved, before its meta
- * group has stored a snapshot, starts again with that copy empty. Copies made by scaling are kept.
+ * Before this version (seen from 2.9.10 to 2.10.7), a moved replica comes back empty if its server crashes within two
+ * minutes, before the meta group stores a snapshot. Replicas added by scaling are not affected.
  */
 export const durableMoveSince: Version = { major: 2, minor: 10, patch: 9, pre: '' };
 
-/** A backup is an archive of messages, and a restore makes its consumers before it takes them. */
+/**
+ * From this version on, a backup is an archive of messages, and a restore creates the consumers before it reads the
+ * messages.
+ */
 export const consumersFirstSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };

@@ -25,7 +25,7 @@ import { consumerStepDown, streamStepDown } from './stream-step-down';
 type CommandOf<Kind extends CommandKind> = Extract<Command, { readonly kind: Kind }>;
 type Actions = { readonly [Kind in CommandKind]: Action<CommandOf<Kind>> };
 
-/** What each kind of command needs, does and leads to. */
+/** The definition of each kind of action. */
 const actions: Actions = {
   metaStepDown,
   streamStepDown,
@@ -54,7 +54,7 @@ const actions: Actions = {
   consumerUnpin,
 };
 
-/** What would happen, by what is known now. */
+/** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
   const plan = planOf(model, command.kind, command, context);
   const place = accountAndDomainOf(command);
@@ -64,7 +64,7 @@ export function planCommand(model: ClusterModel, command: Command, context: Perm
   return { ...plan, cli: withDomainOption(place.domain, cli), ...older };
 }
 
-/** Has it come about, by what was read after the request? */
+/** Verifies a plan against the data read after the request. */
 export function verdictOf(
   model: ClusterModel,
   plan: Plan,
@@ -73,12 +73,15 @@ export function verdictOf(
   return verdictOn(model, plan, plan.command.kind, plan.command, preflight);
 }
 
-/** What has to be asked for this command alone. */
+/** The pre-flight request for a command. */
 export function preflightOf(model: ClusterModel, command: Command): Preflight {
   return preflightFor(model, command.kind, command);
 }
 
-/** Whether it changes the members of a group: one such change at a time. `effect`: of its plan, which tells for some. */
+/**
+ * Whether the command changes a group's peers; only one such change runs at a time. For some commands this depends on
+ * the plan's `effect`.
+ */
 export function changesPeers({ kind }: Command, effect: Effect | null = null): boolean {
   const { changesPeers: changes } = actions[kind];
   return typeof changes === 'boolean' ? changes : effect !== null && changes(effect);
@@ -98,12 +101,12 @@ export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
   return actions[command.kind].verifyWithin ?? (changesPeers(command, effect) ? replicationDeadline : electionDeadline);
 }
 
-/** Whether what a plan rests on is still so, by one that was made of it later. */
+/** Whether a plan's basis is unchanged in a later plan for the same command. */
 export function isPlanStillValid({ command, basis }: Plan, later: Plan): boolean {
   return actions[command.kind].isForAnyGroup ? basis.asked === later.basis.asked : sameBasis(basis, later.basis);
 }
 
-// Kind and command are told apart, so that the compiler sees that an action gets a command of its own kind.
+// Kind and command are separate parameters, so that the compiler can match each action to its command type.
 function planOf<Kind extends CommandKind>(
   model: ClusterModel,
   kind: Kind,

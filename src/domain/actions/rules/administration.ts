@@ -3,7 +3,7 @@ import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { standaloneServers } from '../../cluster/model/standalone-servers';
 import type { RefusalReason } from '../commands/refusal';
 
-/** What keeps configurations in a domain from being changed; `null`: nothing does. Its meta leader changes them, or a single server its own. */
+/** Why configurations in a domain cannot be changed, or `null`. Changes need a meta leader or a standalone server. */
 export function administrationRefusal(model: ClusterModel, domain: DomainName): RefusalReason | null {
   const meta = model.metas.get(domain);
   if (meta !== undefined) return meta.leadership.kind === 'led' ? null : 'noMetaLeader';

@@ -6,18 +6,18 @@ import type { RefusalReason } from '../commands/refusal';
 import { groupRefusal } from '../preconditions/group';
 import { administrationRefusal } from './administration';
 
-/** What a plan about the inside of an account is made of. */
+/** The parts of a plan for a stream or consumer. */
 export interface AssetParts {
   readonly reason: RefusalReason | null;
   readonly basis: PlanBasis;
   readonly effect: Effect;
-  /** Tokens behind the prefix of the account's API; `null`: it cannot be built. */
+  /** The tokens after the account's API prefix; `null` if the request cannot be built. */
   readonly request: { readonly tokens: readonly string[]; readonly body: string } | null;
   readonly cli: string;
   readonly olderCli?: string;
 }
 
-/** The plan of a command about `stream`, or about what is in it. */
+/** Builds the plan for a command on `stream` or its contents. */
 export function assetPlan(command: Command, stream: StreamKey, context: PermitContext, parts: AssetParts): Plan {
   const { reason, basis, effect, request, ...tool } = parts;
   const { account, domain } = streamPlace(stream);
@@ -34,7 +34,7 @@ export function assetPlan(command: Command, stream: StreamKey, context: PermitCo
   };
 }
 
-/** What forbids every change of a stream or in it; `null`: nothing does. */
+/** Why a stream and its contents cannot be changed at all, or `null`. */
 export function streamRefusal(model: ClusterModel, key: StreamKey, context: PermitContext): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common !== null) return common;
@@ -44,19 +44,19 @@ export function streamRefusal(model: ClusterModel, key: StreamKey, context: Perm
   return groupRefusal(model, stream, context);
 }
 
-/** The same, where the meta leader has a part in it: configurations are its to change. */
+/** Like {@link streamRefusal}, for configuration changes, which also need the meta leader. */
 export function configRefusal(model: ClusterModel, key: StreamKey, context: PermitContext): RefusalReason | null {
   const reason = streamRefusal(model, key, context);
   if (reason !== null) return reason;
   return administrationRefusal(model, streamPlace(key).domain);
 }
 
-/** Streams in which the servers keep sessions and retained messages of MQTT clients: nothing is taken out of them here. */
+/** Streams in which servers store MQTT sessions and retained messages. Conclave never deletes from them. */
 export function isSystemMade(key: StreamKey): boolean {
   return streamPlace(key).name.startsWith('$MQTT_');
 }
 
-/** The members of a JSON object that are there; numbers exact. */
+/** Serialises the non-null properties as a JSON object, with exact numbers. */
 export function jsonBody(members: Readonly<Record<string, string | number | bigint | boolean | null>>): string {
   const written = Object.entries(members).flatMap(([name, value]) =>
     value === null ? [] : [`"${name}":${typeof value === 'string' ? JSON.stringify(value) : String(value)}`],

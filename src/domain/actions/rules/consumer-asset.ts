@@ -14,7 +14,7 @@ import type { PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { configRefusal } from './asset';
 
-/** Where a consumer is. */
+/** The parts that identify a consumer. */
 export interface ConsumerAddress {
   readonly stream: StreamKey;
   readonly streamName: StreamName;
@@ -26,22 +26,25 @@ export function consumerAddress(key: ConsumerKey): ConsumerAddress {
   return { stream, streamName: streamPlace(stream).name, name };
 }
 
-/** What its leader told of it; `null`: nothing. */
+/** The consumer's state as reported by its leader, or `null`. */
 export function factsIn(preflight: PreflightResult | undefined): ConsumerFacts | null {
   return preflight?.kind === 'consumer' || preflight?.kind === 'consumerAgainst' ? preflight.facts : null;
 }
 
-/** By its own leader's word, which need not be the stream's. `more`: what else has to be as it was. */
+/**
+ * Uses the report of the consumer's leader, which may differ from the stream's. `more`: other values that must not
+ * change.
+ */
 export function consumerBasis(facts: ConsumerFacts | null, ...more: readonly string[]): PlanBasis {
   return { leader: facts?.leader ?? null, members: [], asked: [facts?.created ?? '', ...more].join('\n') };
 }
 
-/** Is it that very consumer? One that was made anew under its name is another. */
+/** False for a consumer that was recreated under the same name. */
 export function isSameConsumer(facts: ConsumerFacts, { asked }: PlanBasis): boolean {
   return asked?.split('\n')[0] === facts.created;
 }
 
-/** What forbids every change of a consumer; `null`: nothing does. One that could not be read may still be changed. */
+/** Why a consumer cannot be changed at all, or `null`. One that could not be read may still be changed. */
 export function consumerRefusal(
   model: ClusterModel,
   { stream }: ConsumerAddress,

@@ -14,7 +14,7 @@ import { currentConfigText, isOutdated, verifyConfig } from './stream-config';
 type ConsumerCreateCommand = Extract<Command, { kind: 'consumerCreate' }>;
 type ConsumerUpdateCommand = Extract<Command, { kind: 'consumerUpdate' }>;
 
-/** Makes a consumer, with a name by which it can be found again. */
+/** Creates a consumer. It needs a name, so that it can be verified. */
 export const consumerCreate: Action<ConsumerCreateCommand> = {
   reply: 'info',
   changesPeers: false,
@@ -37,7 +37,7 @@ export const consumerCreate: Action<ConsumerCreateCommand> = {
   verdict: (_model, { basis }, _command, preflight) => verifyConfig(preflight, basis.asked),
 };
 
-/** Gives a consumer a whole configuration. What it has delivered stays as it is. */
+/** Replaces a consumer's configuration. Its delivery state is unchanged. */
 export const consumerUpdate: Action<ConsumerUpdateCommand> = {
   reply: 'info',
   changesPeers: false,

@@ -26,7 +26,7 @@ type Unpin = Extract<Command, { kind: 'consumerUnpin' }>;
 
 const open: Verification = { kind: 'open', reason: 'timeout' };
 
-/** Deletes a consumer, also one that does not answer. A client that is told to make it when it is missing makes it anew. */
+/** Deletes a consumer, even an unresponsive one. A client configured to create it when missing will recreate it. */
 export const consumerDelete: Action<Delete> = {
   reply: 'success',
   changesPeers: false,
@@ -53,12 +53,15 @@ export const consumerDelete: Action<Delete> = {
   verdict: (_model, { basis }, _command, preflight): Verification => {
     if (preflight.kind === 'consumerGone' || preflight.kind === 'streamGone') return deleted(false);
     const facts = factsIn(preflight);
-    // Without its creation it cannot be told from one that was made anew.
+    // Without its creation time, it cannot be distinguished from a recreated one.
     return facts !== null && basis.asked !== '' && !isSameConsumer(facts, basis) ? deleted(true) : open;
   },
 };
 
-/** Delivers nothing until a moment, or delivers again at once. What clients have, they may still acknowledge. */
+/**
+ * Pauses delivery until a given time, or resumes it. Clients can still acknowledge messages that they have.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L5194
+ */
 export const consumerPause: Action<Pause> = {
   reply: 'info',
   changesPeers: false,
@@ -91,7 +94,7 @@ export const consumerPause: Action<Pause> = {
   },
 };
 
-/** Delivers again from another sequence on: what was delivered and acknowledged since is forgotten. */
+/** Restarts delivery from another sequence, discarding the deliveries and acknowledgements since. */
 export const consumerReset: Action<Reset> = {
   reply: 'info',
   changesPeers: false,
@@ -117,7 +120,7 @@ export const consumerReset: Action<Reset> = {
     if (now === null || !isSameConsumer(now, basis) || effect.kind !== 'consumerResets') return open;
     const { before, to } = effect;
     if (before === null || to === null) return open;
-    // Nothing else than a reset counts deliveries anew, or goes back. One that had delivered nothing begins further on.
+    // Only a reset lowers these counters. A consumer that had delivered nothing moves forward instead.
     const wasReset =
       compare(now.delivered.consumerSeq, before.delivered.consumerSeq) < 0 ||
       compare(now.ackFloor.consumerSeq, before.ackFloor.consumerSeq) < 0 ||
@@ -128,7 +131,10 @@ export const consumerReset: Action<Reset> = {
   },
 };
 
-/** The client that a priority group is pinned to gives way: the next that asks is pinned instead. */
+/**
+ * Unpins a priority group's client; the next client to pull is pinned instead.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L3497
+ */
 export const consumerUnpin: Action<Unpin> = {
   reply: 'info',
   changesPeers: false,
@@ -151,7 +157,7 @@ export const consumerUnpin: Action<Unpin> = {
     const facts = factsIn(preflight);
     const group = groupIn(facts, command.group);
     if (facts === null || !isSameConsumer(facts, basis) || effect.kind !== 'consumerUnpins') return open;
-    // Each pin has an identity of its own, also where the same client gets it again.
+    // Each pin has a new id, even if the same client gets it again.
     const client = group?.client ?? null;
     return client === effect.client ? open : { kind: 'done', result: { kind: 'unpinned', client } };
   },
@@ -174,12 +180,12 @@ function cliOf(
   return natsCommand(`consumer ${call}`, [streamName, name, ...more], [...options, '--force']);
 }
 
-/** As the tool reads a moment: in UTC, to the second; never earlier. */
+/** Formats a time for the CLI: in UTC, rounded up to the second. */
 function cliTime(at: ServerMs): string {
   return new Date(Math.ceil(at / 1000) * 1000).toISOString().slice(0, 19).replace('T', ' ');
 }
 
-/** What older servers do not know is not sent; what is not read is not judged. */
+/** Refuses if the servers are too old or the consumer was not read; otherwise calls `judge`. */
 function refusalSince(
   model: ClusterModel,
   at: ConsumerAddress,
@@ -205,7 +211,7 @@ function resetRefusal(
   facts: ConsumerFacts,
   preflight: PreflightResult | undefined,
 ): RefusalReason | null {
-  // From its ack floor on: only what is not acknowledged comes again.
+  // A reset to the ack floor redelivers only unacknowledged messages.
   if (sequence === null) return facts.ackPending === 0 ? 'unchanged' : null;
   if (sequence < 1) return 'sequenceInvalid';
   const least = minResetSequence(facts, preflight);
@@ -215,7 +221,7 @@ function resetRefusal(
 }
 
 /**
- * The lowest sequence that a consumer may be reset to; `null`: none.
+ * The lowest sequence that a consumer may be reset to; `null` if there is none.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/consumer.go#L2973-L2996
  */
 function minResetSequence(
@@ -232,8 +238,8 @@ function targetOf({ sequence }: Reset, { ackFloor }: ConsumerFacts) {
 }
 
 /**
- * Now and then (3 of 500 on 2.15.1) deliveries that were under way are stored over those that a reset had set to nothing,
- * and stay until a client gets more. Nothing is pending then, though nothing was acknowledged: no client can do that.
+ * Occasionally (3 of 500 on 2.15.1) in-flight deliveries overwrite the counters that a reset cleared, until a client
+ * fetches more. There are then no outstanding acks although nothing was acknowledged, which no client can cause.
  */
 function isOverwritten(now: ConsumerFacts, before: ConsumerProgress): boolean {
   const isFloorBelow = compare(now.ackFloor.consumerSeq, now.delivered.consumerSeq) < 0;

@@ -11,16 +11,16 @@ import { rescueSince } from '../preconditions/min-versions';
 
 type MetaRescueCommand = Extract<Command, { kind: 'metaRescue' }>;
 
-/** A group without a leader may find one by itself, or its servers return: a rescue is the last resort (ms). */
+/** A rescue is the last resort: a leaderless group may recover by itself, or its servers may return (ms). */
 export const rescueAfter: DurationMs = 600_000;
 
 /**
- * Lowers the quorum of a meta group that lost it to the members that answer, so that they elect a leader among them
- * (2.15). It ends after five minutes, by when the dead ones have to be removed. If one of the missing ones lives
- * somewhere, out of sight, there are two groups then, and each of them decides.
+ * Lowers the quorum of a meta group that has lost it to the number of responding peers, so that they can elect a leader
+ * (2.15). It lasts five minutes, in which the dead peers must be removed. If a missing peer is still running out of
+ * sight, the result is a split brain.
  *
- * The vote of a member with an empty log counts only while a rescue goes on. So a majority that answers may need one, too:
- * then the quorum stays as it is.
+ * A peer with an empty log can vote only during a rescue. So even a responding majority may need one; the quorum then
+ * stays unchanged.
  */
 export const metaRescue: Action<MetaRescueCommand> = {
   reply: 'info',
@@ -36,7 +36,7 @@ export const metaRescue: Action<MetaRescueCommand> = {
     return {
       command,
       permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
-      // Who answers is what the number in the request rests on.
+      // The quorum in the request depends on which peers respond.
       basis: { leader: null, members: survivors },
       effect: {
         kind: 'quorumLowers',
@@ -48,7 +48,7 @@ export const metaRescue: Action<MetaRescueCommand> = {
         leaderless: leaderlessFor(meta, context),
       },
       request: have === 0 ? null : { subject, body },
-      // It asks for the number of votes.
+      // The CLI prompts for the quorum.
       ...cliWithFallback(
         natsCommand('server cluster rescue', [], domainOptions(command.domain)),
         natsRequest(subject, body, ['--replies=0']),
@@ -86,7 +86,7 @@ function leaderlessFor(meta: MetaGroup | undefined, { now }: PermitContext): Dur
   return now - meta.leadership.since;
 }
 
-/** Members that answer and stay, and the others that have a name. */
+/** The peers that are in service, and the other named peers. */
 function split(meta: MetaGroup | undefined): readonly [readonly ServerName[], readonly ServerName[]] {
   const answering: ServerName[] = [];
   const others: ServerName[] = [];
@@ -95,7 +95,7 @@ function split(meta: MetaGroup | undefined): readonly [readonly ServerName[], re
   return [answering.sort(), others.sort()];
 }
 
-/** Leaf nodes with a domain of their own are reached through it. */
+/** Leaf nodes with their own domain are addressed through that domain. */
 function rescueSubject(domain: DomainName): readonly string[] {
   return ['$JS', ...(domain === '' ? [] : [domain]), 'API', 'META', 'RESCUE'];
 }

@@ -17,10 +17,13 @@ import { preferredSince } from '../preconditions/min-versions';
 
 type MetaStepDownCommand = Extract<Command, { kind: 'metaStepDown' }>;
 
-/** The empty body and that of a cluster work from 2.9 on; any other ends or is refused by some version below 2.11. */
+/** An empty body and a cluster placement work from 2.9 on; other bodies are not safe to send before 2.11. */
 const since: Version = { major: 2, minor: 9, patch: 0, pre: '' };
 
-/** The leader of a meta group gives up, and its members elect another one. */
+/**
+ * The meta leader steps down, and its peers elect another.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2958
+ */
 export const metaStepDown: Action<MetaStepDownCommand> = {
   reply: 'success',
   changesPeers: false,
@@ -36,7 +39,7 @@ export const metaStepDown: Action<MetaStepDownCommand> = {
   },
 };
 
-/** May the leader of this meta group be asked to step down? */
+/** Whether this meta group's leader may be asked to step down. */
 export function permitMetaStepDown(model: ClusterModel, command: MetaStepDownCommand, context: PermitContext): Permit {
   const reason = refusal(model, command, context);
   return reason === null ? { kind: 'allowed' } : { kind: 'refused', reason };
@@ -48,7 +51,7 @@ function planMetaStepDown(model: ClusterModel, command: MetaStepDownCommand, con
   return {
     command,
     permit: permitMetaStepDown(model, command, context),
-    // Members come and go without mattering here: the leader alone is acted upon.
+    // Peer changes do not matter here: the action targets only the leader.
     basis: { leader, members: [] },
     effect: effectOf(model, meta, command),
     request: { subject: stepDownSubject(command.domain), body: bodyOf(command) },
@@ -79,7 +82,7 @@ function isLeaderNotResponding(model: ClusterModel, { leadership }: MetaGroup): 
   return presence === 'silent' || presence === 'neverHeard';
 }
 
-/** Members that answer and stay, and that the leader hears: an election among others would have no winner. */
+/** Peers that are in service and seen by the leader; no others could win an election. */
 function candidates(model: ClusterModel, { peers, leadership }: MetaGroup): readonly ServerName[] {
   return peers.flatMap(({ server, contact }) => {
     if (server === null || (leadership.kind === 'led' && leadership.by === server)) return [];
@@ -103,7 +106,7 @@ function isWithin(model: ClusterModel, name: ServerName, within: LeaderPlacement
   return within.kind === 'cluster' ? server?.cluster === within.name : (server?.tags.includes(within.tag) ?? false);
 }
 
-/** Clusters first. What all of them have says nothing; tags are taken from 2.11 on only. */
+/** Clusters first. Omits anything that all candidates share; tags are supported only from 2.11 on. */
 function placesOf(model: ClusterModel, others: readonly ServerName[]): readonly LeaderPlacement[] {
   const servers = others.flatMap((name) => model.servers.get(name) ?? []);
   const clusters = [...new Set(servers.flatMap(({ cluster }) => (cluster === null ? [] : [cluster])))].sort();
@@ -120,7 +123,7 @@ function bodyOf({ preferred, within }: MetaStepDownCommand): string {
   return JSON.stringify({ placement: within.kind === 'cluster' ? { cluster: within.name } : { tags: [within.tag] } });
 }
 
-/** Leaf nodes with a domain of their own are reached through it. */
+/** Leaf nodes with their own domain are addressed through that domain. */
 function stepDownSubject(domain: DomainName): readonly string[] {
   return ['$JS', ...(domain === '' ? [] : [domain]), 'API', 'META', 'LEADER', 'STEPDOWN'];
 }

@@ -18,8 +18,9 @@ type ClientClose = Extract<Command, { kind: 'clientClose' }>;
 type ServerReload = Extract<Command, { kind: 'serverReload' }>;
 
 /**
- * Tells one client that its server is about to go, so that it may look for another one. Many libraries only note it: what
- * came of it is whether the client went.
+ * Tells one client that its server is shutting down, so that it can reconnect elsewhere. Many libraries only log this,
+ * so verification checks whether the client left.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L63
  */
 export const clientNudge: Action<ClientNudge> = {
   reply: 'server',
@@ -31,7 +32,10 @@ export const clientNudge: Action<ClientNudge> = {
   verdict: (_model, { basis }, command, preflight) => clientVerdict(basis, command, preflight, 'stillConnected'),
 };
 
-/** Ends one connection of a client at once. Clients usually connect again, here or elsewhere. */
+/**
+ * Closes one client connection immediately. Clients usually reconnect, here or elsewhere.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L62
+ */
 export const clientClose: Action<ClientClose> = {
   reply: 'server',
   changesPeers: false,
@@ -40,7 +44,10 @@ export const clientClose: Action<ClientClose> = {
   verdict: (_model, { basis }, command, preflight) => clientVerdict(basis, command, preflight, 'timeout'),
 };
 
-/** The server reads its configuration file again. On an error it goes on with the old one. */
+/**
+ * Reloads the server's configuration file. On an error the server keeps the old configuration.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L70
+ */
 export const serverReload: Action<ServerReload> = {
   reply: 'server',
   changesPeers: false,
@@ -69,7 +76,7 @@ export const serverReload: Action<ServerReload> = {
   },
 };
 
-/** The moment of the load changes with each one, the digest (from 2.11 on) with the text only. */
+/** The load time changes on every reload; the digest (2.11+) only if the text did. */
 function reloadText({ loadedAt, digest }: Extract<PreflightResult, { kind: 'serverConfig' }>): string {
   return `${String(loadedAt)} ${digest ?? ''}`;
 }
@@ -114,7 +121,7 @@ function clientVerdict(
   return gone ? { kind: 'done', result: { kind: 'clientGone', cid } } : { kind: 'open', reason: still };
 }
 
-/** Ids of clients begin anew with each run of a server. */
+/** Client ids start over when a server restarts. */
 function clientText(preflight: PreflightResult): string {
   return preflight.kind === 'client' && preflight.client !== null
     ? `${String(preflight.client.cid)} ${String(preflight.client.started)}`
@@ -136,7 +143,7 @@ function partsOf({ now }: PermitContext, reason: RefusalReason | null) {
   };
 }
 
-/** By the id of its present run: a server that was started again meanwhile is another one. */
+/** Addresses the server's current run by id, so that the request cannot reach it after a restart. */
 function requestOf(model: ClusterModel, name: ServerName, call: string, body: string): Pick<Plan, 'request' | 'cli'> {
   const id = idOf(model, name);
   if (id === null) return { request: null, cli: '' };

@@ -19,8 +19,9 @@ import { evacuateSince } from '../preconditions/min-versions';
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
 
 /**
- * Moves all copies off a living server with one request. The server itself asks for nothing: where no other server fits, it
- * drops copies (R3 to 2, R5 of five to 4) and leaves those that tags pin (2.15.1). So: only if every stream has a place to go.
+ * Moves all replicas off a live server with one request. The server has no safeguards: if no other server fits, it
+ * drops replicas (R3 to 2, R5 on five servers to 4) and leaves those pinned by tags (2.15.1). So this is allowed only
+ * if every stream has a target.
  */
 export const serverEvacuate: Action<ServerEvacuate> = {
   reply: 'success',
@@ -67,7 +68,7 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   if (alarmIn(evacuationClusterOf(model), domain, new Set()) !== null) return 'othersIncomplete';
   for (const stream of model.streams.values()) if (stream.domain === domain && isChanging(stream)) return 'changing';
   const phases = rowsOf(model, command).map(({ phase }) => phase);
-  // It holds more than was read.
+  // The server has more streams than have been loaded.
   if (server.totals === null || server.totals.streams > phases.length) return 'dataTooOld';
   if (phases.some(({ kind }) => kind === 'stays')) return 'streamsStay';
   if (phases.some((phase) => phase.kind === 'waits' && phase.why === 'unread')) return 'dataTooOld';

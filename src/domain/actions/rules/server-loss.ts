@@ -5,22 +5,22 @@ import { peerIdOf } from '../../cluster/raft/peer-id';
 import type { LostStream } from '../commands/command';
 import { replacementCandidates } from './stream-replicas';
 
-/** A member by what is known of it: its name, its id, or both. */
+/** A peer's name, id or both, as far as they are known. */
 export type PeerIdentity = Pick<MetaPeer, 'server' | 'peer'>;
 
-/** What its streams lose with a member of a meta group. */
+/** The effect on streams of removing a meta group peer. */
 export interface ServerLoss {
-  /** With a copy there, or nobody knows where, and none on a server that answers that has all that is known of any. */
+  /** Streams with a replica there, or at an unknown location, and no responding replica that has all known data. */
   readonly lost: readonly LostStream[];
-  /** Those that lose one of several copies. */
+  /** Streams that lose one of several replicas. */
   readonly rebuilt: number;
-  /** Of these: those that no other server could take. */
+  /** Those of them for which no other server could take the replica. */
   readonly short: number;
 }
 
 /**
- * By what the leaders of streams say, by what is remembered, and by the lists of the accounts: a copy that nobody reports may
- * be there all the same. Of copies that are all dead each removal replaces one by an empty one, and after the second those may
+ * Uses the stream leaders' reports, the inventory and the accounts' stream lists: an unreported replica may still be
+ * there. If all replicas are dead, each removal replaces one with an empty one, and after the second the empty ones may
  * be the majority.
  */
 export function serverLoss(model: ClusterModel, domain: DomainName, identity: PeerIdentity): ServerLoss {
@@ -44,16 +44,16 @@ export function isOn(replica: ReplicaModel, { server, peer }: PeerIdentity): boo
   return (server !== null && replica.server === server) || (peer !== null && replica.peer === peer);
 }
 
-/** A removal changes only streams that have a copy there, or are to get one. */
+/** A removal affects only streams that have a replica on the server or are about to get one. */
 export function involves({ replicas, group }: StreamModel, identity: PeerIdentity): boolean {
   const isWanted = identity.server !== null && group.desired?.replicas.includes(identity.server) === true;
   return isWanted || replicas.some((replica) => isOn(replica, identity));
 }
 
 /**
- * A leader was elected by a majority, and has what the group has. Without one a copy that answers may be empty, or have been
- * catching up when the others died: once they are removed, what it has is all there is. It has to have as much as any other;
- * but for those on servers that were removed before, which are emptied if they return.
+ * A leader was elected by a majority, so it has the group's data. Without one, a responding replica may be empty or may
+ * have been catching up when the others died, and its data is all that remains after their removal. So it must have at
+ * least as much as any other, except those on servers removed earlier, which are wiped if they return.
  */
 function survives(stream: StreamModel, identity: PeerIdentity, peers: readonly PeerIdentity[]): boolean {
   const withData = stream.replicas.filter((replica) => !isOn(replica, identity) && hasData(replica));
@@ -62,24 +62,24 @@ function survives(stream: StreamModel, identity: PeerIdentity, peers: readonly P
   return withData.some((replica) => others.every((other) => hasAllOf(replica, other)));
 }
 
-/** Some servers may know a member by its id alone, and others by its name. */
+/** Some servers may know a peer only by id, and others by name. */
 function isAmong(peers: readonly PeerIdentity[], { server, peer }: ReplicaModel): boolean {
   const id = peer ?? (server === null ? null : peerIdOf(server));
   return peers.some((one) => (server !== null && one.server === server) || (id !== null && one.peer === id));
 }
 
-/** A server that answers without naming the copy has none. */
+/** A server that responds without reporting the replica does not have it. */
 function hasData({ presence, role, state }: ReplicaModel): boolean {
   return presence.kind === 'answering' && role !== 'pending' && state !== null;
 }
 
-/** How much a copy has that was never read nobody knows, unless its server answers without naming it. */
+/** The contents of a replica that was never reported are unknown, unless its server responds without it. */
 function hasAllOf({ state }: ReplicaModel, other: ReplicaModel): boolean {
   if (other.state === null) return other.presence.kind === 'answering';
   return state !== null && compare(state.lastSeq, other.state.lastSeq) >= 0;
 }
 
-/** Where some of its copies are nobody knows. */
+/** Whether the location of some replicas is unknown. */
 export function hasUnlocatedReplicas({ source, replicas, configuredReplicas }: StreamModel): boolean {
   return source === 'named' || replicas.length < (configuredReplicas ?? 1);
 }

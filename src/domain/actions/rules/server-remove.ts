@@ -20,9 +20,10 @@ import { mayHoldUnloaded } from './unloaded-accounts';
 type ServerRemove = Extract<Command, { kind: 'serverRemove' }>;
 
 /**
- * Takes a member out of the meta group. Of a server that lives it would switch JetStream off and leave its data out of
- * reach; of a dead one, replicated streams get a new copy elsewhere and streams with their only copy there are made anew,
- * empty (measured on 2.10.27 and 2.15.1). So: only dead ones, and only with what is lost confirmed.
+ * Removes a peer from the meta group. On a live server this would disable JetStream and strand its data. For a dead
+ * one, replicated streams get a new replica elsewhere and its R1 streams are recreated empty (measured on 2.10.27 and
+ * 2.15.1). So this is allowed only for dead servers, with the loss confirmed.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2437
  */
 export const serverRemove: Action<ServerRemove> = {
   reply: 'success',
@@ -117,7 +118,10 @@ function peerNamesIn(meta: MetaGroup | undefined): readonly ServerName[] {
   return (meta?.peers ?? []).flatMap(({ server }) => (server === null ? [] : [server])).sort();
 }
 
-/** As the leader knows it: one that has only its id refuses the name, with error 10044. */
+/**
+ * Identifies the peer as the leader knows it: a leader that has only the id rejects the name with error 10044.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2514
+ */
 function requestTarget(peer: MetaPeer | undefined, target: PeerTarget): PeerTarget {
   return peer?.byId && peer.peer !== null ? { kind: 'peer', id: peer.peer } : target;
 }
@@ -126,7 +130,7 @@ function bodyOf(target: PeerTarget): string {
   return JSON.stringify(target.kind === 'server' ? { peer: target.name } : { peer_id: target.id });
 }
 
-/** Leaf nodes with a domain of their own are reached through it. */
+/** Leaf nodes with their own domain are addressed through that domain. */
 function removeSubject(domain: DomainName): readonly string[] {
   return ['$JS', ...(domain === '' ? [] : [domain]), 'API', 'SERVER', 'REMOVE'];
 }

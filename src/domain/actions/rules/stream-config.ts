@@ -21,7 +21,7 @@ import { replicasRefusal } from './stream-scale';
 type StreamCreateCommand = Extract<Command, { kind: 'streamCreate' }>;
 type StreamUpdateCommand = Extract<Command, { kind: 'streamUpdate' }>;
 
-/** Makes a stream. What is asked for is held against all that is known beforehand; the server has the last word. */
+/** Creates a stream. The request is validated against everything known beforehand, but the server decides. */
 export const streamCreate: Action<StreamCreateCommand> = {
   reply: 'info',
   changesPeers: false,
@@ -39,8 +39,9 @@ export const streamCreate: Action<StreamCreateCommand> = {
 };
 
 /**
- * Gives a stream a whole configuration. One that changes the number of copies is a change of members, with what that needs;
- * it is done when the copies are.
+ * Replaces a stream's configuration. Changing the replica count is a peer change with the same preconditions, and is
+ * done when the replicas are in sync.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8369
  */
 export const streamUpdate: Action<StreamUpdateCommand> = {
   reply: 'info',
@@ -73,19 +74,19 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
   },
 };
 
-/** Is what is there another configuration than the one that the command was made of? */
+/** Whether the current configuration differs from the one that the command is based on. */
 export function isOutdated(basedOn: string | undefined, comparison: ConfigComparison): boolean {
   return basedOn !== undefined && basedOn !== comparison.present;
 }
 
-/** What was there, as one text: it and nothing else is to be there when the request is sent. */
+/** The current configuration and creation time as one string, which must be unchanged when the request is sent. */
 export function currentConfigText(comparison: ConfigComparison | null): string {
   return comparison === null || comparison.present === null ? '' : `${comparison.created}\n${comparison.present}`;
 }
 
 /**
- * Is it there as asked for? An older server takes the request and drops the fields that it does not know: then what is
- * there is another than before, and yet not that, and waiting changes nothing.
+ * Checks that the configuration is as requested. An older server accepts the request but drops unknown fields; the
+ * result then differs from both the old and the requested configuration, and waiting will not help.
  */
 export function verifyConfig(preflight: PreflightResult, before: string | undefined): Verification {
   if (preflight.kind !== 'streamAgainst' && preflight.kind !== 'consumerAgainst')
@@ -98,14 +99,14 @@ export function verifyConfig(preflight: PreflightResult, before: string | undefi
     : { kind: 'open', reason: 'fieldsDropped', isSettled: true, fields: comparison.differing };
 }
 
-/** A stream that is to come, out of a wizard or a backup. */
+/** A stream to be created, from a wizard or a backup. */
 type NewStream = Pick<StreamCreateCommand, 'account' | 'domain' | 'config'>;
 
 export function newStreamKey({ domain, account, config }: NewStream): StreamKey {
   return streamKey(domain, account, streamName(nameInConfig(config, 'name')));
 }
 
-/** What making it rests on, and what it comes to. */
+/** The refusal, basis and effect of creating a stream. */
 export function newStreamParts(
   model: ClusterModel,
   command: NewStream,
@@ -129,12 +130,12 @@ export function newStreamParts(
   };
 }
 
-/** What the configuration was held against. */
+/** The comparison from the pre-flight check. */
 export function comparisonIn({ preflight = noPreflightResult }: PermitContext): ConfigComparison | null {
   return preflight.kind === 'streamAgainst' ? preflight.comparison : null;
 }
 
-/** What forbids to make a stream of a configuration; `null`: nothing that is known. */
+/** Why the stream cannot be created; `null` if no reason is known. */
 function createRefusal(
   model: ClusterModel,
   { account, domain }: NewStream,

@@ -14,7 +14,10 @@ type PurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 type MessageDelete = Extract<Command, { kind: 'messageDelete' }>;
 type MessagesGo = Extract<Effect, { kind: 'messagesGo' }>;
 
-/** Deletes many messages at once: all, those of some subjects, those before a sequence, or all but the newest. */
+/**
+ * Deletes messages in bulk: all, by subject, before a sequence, or all but the newest.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L3640
+ */
 export const streamPurge: Action<PurgeCommand> = {
   reply: 'success',
   changesPeers: false,
@@ -54,7 +57,10 @@ export const streamPurge: Action<PurgeCommand> = {
   },
 };
 
-/** Deletes one message; with `erase` its bytes on disk are overwritten, too. */
+/**
+ * Deletes one message; `erase` also overwrites it on disk.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L3212
+ */
 export const messageDelete: Action<MessageDelete> = {
   reply: 'success',
   changesPeers: false,
@@ -71,7 +77,7 @@ export const messageDelete: Action<MessageDelete> = {
       basis: basisIn(model, command.stream, found && messageIdentity(found)),
       effect: { kind: 'messageGoes', message: found?.message ?? null },
       request: { tokens, body },
-      // The tool knows the erasing form only.
+      // The CLI supports only deletion with erasing.
       cli: erase
         ? natsCommand('stream rmm', [name, String(sequence)], ['--force'])
         : natsRequest(['$JS', ...(domain === '' ? [] : [domain]), 'API', ...tokens], body),
@@ -85,7 +91,7 @@ export const messageDelete: Action<MessageDelete> = {
   },
 };
 
-/** Leaves no message, of whatever subject. */
+/** Whether the purge removes every message on every subject. */
 function isFullPurge({ filter, upToSequence, keep }: PurgeCommand): boolean {
   return filter === null && upToSequence === null && keep === null;
 }
@@ -98,7 +104,7 @@ function messageIdentity({ content, message }: Extract<PreflightResult, { kind: 
   return `${content.created}\n${message?.time ?? ''}\n${message?.subject ?? ''}`;
 }
 
-/** How far the stream is moves on with every message: only another stream of that name is another basis. */
+/** The stream's position changes with every message, so only recreating the stream changes the basis. */
 function basisIn(model: ClusterModel, key: PurgeCommand['stream'], asked: string | null | undefined) {
   const stream = model.streams.get(key);
   return { ...(stream ? basisOf(stream) : { leader: null, members: [] }), asked: asked ?? '' };
@@ -140,7 +146,7 @@ function deleteRefusal(
   return preflight.content.denyDelete ? 'deleteDenied' : null;
 }
 
-/** Counted by the stream's own word: gaps between its messages make some numbers "at most". */
+/** Counts from the stream's own report. Gaps between its messages make some counts upper bounds. */
 function purgeEffect(command: PurgeCommand, content: StreamContent | null): MessagesGo {
   const kind = 'messagesGo';
   if (content === null)
@@ -162,7 +168,7 @@ function counted(
   return { messages: compare(span, all) < 0 ? span : all, isExact };
 }
 
-/** Is what was to go gone? Messages go on arriving meanwhile, and none of those counts. */
+/** Whether the targeted messages are gone. Messages that arrived in the meantime do not count. */
 function isPurged(
   { filter, upToSequence, keep }: PurgeCommand,
   before: NonNullable<MessagesGo['before']>,

@@ -11,8 +11,8 @@ import { administrationRefusal } from './administration';
 type StreamDelete = Extract<Command, { kind: 'streamDelete' }>;
 
 /**
- * Deletes a stream for good. Of one whose servers are all dead the request runs into its deadline and is carried out all
- * the same (2.10, 2.15): only reading tells.
+ * Permanently deletes a stream. If all its servers are dead, the request times out but still takes effect (2.10, 2.15),
+ * which only verification shows.
  */
 export const streamDelete: Action<StreamDelete> = {
   reply: 'success',
@@ -30,7 +30,7 @@ export const streamDelete: Action<StreamDelete> = {
     return {
       command,
       permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
-      // Another one of the same name is not the one that was to go.
+      // A recreated stream with the same name must not be deleted.
       basis: { ...(stream ? basisOf(stream) : { leader: null, members: [] }), asked: String(stream?.created ?? '') },
       effect: effectOf(stream),
       request: prefix === null ? null : { subject: [...prefix, 'STREAM', 'DELETE', name], body: '' },

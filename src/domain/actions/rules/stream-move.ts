@@ -17,9 +17,10 @@ import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './s
 type Move = Extract<Command, { kind: 'streamMove' }>;
 
 /**
- * Moves a copy that lives: it is copied first and dropped then. Through the API of its account where that is reached and
- * the servers know the request (2.15); else by the system account's own, which the meta leader answers for every account.
- * Neither takes the name of a server to go to; the latter takes tags that the new server must have, for this move alone.
+ * Moves a live replica: replicates first, then removes. Uses the account's API if it is reachable and the servers
+ * support the request (2.15); otherwise the system account's API, which the meta leader serves for every account.
+ * Neither accepts a target server; the latter accepts tags that the new server must have, for this move only.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2568
  */
 export const streamMove: Action<Move> = {
   reply: 'info',
@@ -60,7 +61,7 @@ function requestOf(
   return [accountSubject('MOVE', stream), JSON.stringify(body)];
 }
 
-/** Nothing more is asked than what the account itself may ask for, where servers know that. */
+/** Whether the account's own API can express the move, and the servers support it. */
 function isPlain(model: ClusterModel, { tag }: Move): boolean {
   return tag === undefined && allServersSupport(model, evacuateSince);
 }
@@ -73,7 +74,7 @@ function effectOf(model: ClusterModel, stream: StreamModel | undefined, { from, 
 
 type ReplicaRemovalEffect = Extract<Effect, { kind: 'copyGoes' }>;
 
-/** Tags that some of the servers have and others lack: what all of them have chooses nobody. */
+/** Tags that only some candidates have; one that all have would not narrow the choice. */
 function tagsOf(
   model: ClusterModel,
   stream: StreamModel | undefined,
@@ -88,8 +89,8 @@ function tagsOf(
 }
 
 /**
- * Below 2.11 the meta leader adds the tags to the stream's own placement in its memory, and leaves them there when it then
- * refuses: only for streams that have none.
+ * Before 2.11 the meta leader adds the tags to the stream's placement in memory, and keeps them even if it rejects the
+ * move. So only streams without a placement may use tags there.
  */
 function takesTags(model: ClusterModel, { config }: StreamModel): boolean {
   if (allServersSupport(model, moveTagsSince)) return true;
@@ -114,7 +115,7 @@ function refusal(
   return effect.candidates.length > 0 ? null : 'noRoomElsewhere';
 }
 
-/** Servers keep tags in lower case. */
+/** Servers store tags in lower case. */
 function has(model: ClusterModel, name: ServerName, tag: string): boolean {
   return model.servers.get(name)?.tags.some((own) => own.toLowerCase() === tag.toLowerCase()) ?? false;
 }

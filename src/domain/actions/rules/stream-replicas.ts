@@ -18,8 +18,9 @@ type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
 type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;
 
 /**
- * Takes a dead copy out of a group. Never a single one: the stream would be made anew, empty. Never without a server that
- * could take its place: up to 2.10 the leader answers that with error 10075 and removes the copy all the same.
+ * Removes a dead replica from a group. Never the only one: the stream would be recreated empty. Never without a
+ * replacement server: up to 2.10 the leader then returns error 10075 but removes the replica anyway.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2427
  */
 export const streamPeerRemove: Action<PeerRemove> = {
   reply: 'success',
@@ -38,7 +39,10 @@ export const streamPeerRemove: Action<PeerRemove> = {
   verdict: (model, _plan, { stream, server }) => verifyReplicas(model.streams.get(stream), server),
 };
 
-/** Ends the change of members that is under way; from 2.15 on also one of the replicas or the retention. */
+/**
+ * Cancels the running peer change; from 2.15 on, also a change of replica count or retention.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2729
+ */
 export const streamCancelMove: Action<CancelMove> = {
   reply: 'info',
   changesPeers: true,
@@ -50,7 +54,7 @@ export const streamCancelMove: Action<CancelMove> = {
       ...planOf(model, command, context, cancelRefusal(model, command, context)),
       effect: { kind: 'changeEnds', status },
       request: stream ? { subject, body: '{}' } : null,
-      // The tool asks as the account itself, which servers take from 2.15 on.
+      // The CLI sends this as the account itself, which servers accept from 2.15 on.
       ...cliWithFallback(
         stream && allServersSupport(model, evacuateSince)
           ? natsCommand('stream cluster cancel-move', [stream.name])
@@ -70,7 +74,7 @@ export const streamCancelMove: Action<CancelMove> = {
 
 type PeerChangeCommand = PeerRemove | CancelMove | Extract<Command, { kind: 'streamMove' }>;
 
-/** What all of them have alike. */
+/** The plan fields common to all peer changes. */
 export function planOf(
   model: ClusterModel,
   command: PeerChangeCommand,
@@ -97,7 +101,7 @@ function peerRemoveRefusal(model: ClusterModel, command: PeerRemove, context: Pe
   const replica = stream.replicas.find(({ server }) => server === command.server);
   if (!replica) return 'notACopy';
   if (!isNotResponding(replica.presence)) return 'copyAnswers';
-  // One slow round is no death.
+  // One slow poll does not mean that the server is dead.
   if (!isConfirmedDown(replica.presence)) return 'dataTooOld';
   if (isSeenByLeader(replica, stream.asOf)) return 'heardElsewhere';
   if (!stream.replicas.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';
@@ -115,9 +119,9 @@ function cancelRefusal(model: ClusterModel, command: CancelMove, context: Permit
 }
 
 /**
- * A change that lost its leader, up to 2.10 as soon as the new server of an only copy dies, is ended by the meta leader all
- * the same: it gives the stream back to the copies that had it, and drops the new ones. Which those are no server tells: new
- * copies are behind. Whoever may be among those that stay must leave a quorum that answers.
+ * The meta leader can cancel a change that lost its leader (up to 2.10, as soon as an R1 stream's new server dies): it
+ * returns the stream to the original replicas and drops the new ones. Servers do not report which are which, but new
+ * replicas lag. Any set that might remain must have a responding quorum.
  */
 function revertsToQuorum(model: ClusterModel, { replicas, configuredReplicas }: StreamModel): boolean {
   if (configuredReplicas === null) return false;
@@ -130,7 +134,10 @@ function revertsToQuorum(model: ClusterModel, { replicas, configuredReplicas }: 
   return configuredReplicas - notResponding >= quorumOf(configuredReplicas);
 }
 
-/** Last sequence; 0 for a server that said what it holds before it fell silent, and this not among it. `null`: not known. */
+/**
+ * The replica's last sequence; 0 if its server reported its contents without it before it stopped responding; `null` if
+ * unknown.
+ */
 function lastKnown(model: ClusterModel, { server, presence, state }: ReplicaModel): Count | null {
   if (state !== null) return state.lastSeq;
   const wasSeen = presence.kind === 'answering' || presence.kind === 'silent';
@@ -138,7 +145,7 @@ function lastKnown(model: ClusterModel, { server, presence, state }: ReplicaMode
   return wasSeen && totals != null ? 0 : null;
 }
 
-/** Members are changed by the meta leader, and the stream's own leader must be there to go along. */
+/** The meta leader changes the peers, and the stream's own leader must be present to apply the change. */
 export function changeRefusal(
   model: ClusterModel,
   stream: StreamModel | undefined,
@@ -159,7 +166,7 @@ function metaRefusal(
   return model.metas.get(stream.domain)?.leadership.kind === 'led' ? null : 'noMetaLeader';
 }
 
-/** What the group is without the copy on `from`, and who could take it. */
+/** The group without the replica on `from`, and the servers that could take it. */
 export function replicaRemovalEffect(
   model: ClusterModel,
   stream: StreamModel | undefined,
@@ -177,8 +184,8 @@ export function replicaRemovalEffect(
 }
 
 /**
- * Servers that could take the copy that `without` holds, or (`null`) one more, by the rules of placement. The meta leader's
- * choice may differ.
+ * Servers that the placement rules allow to take the replica on `without`, or an extra one if that is `null`. The meta
+ * leader may choose differently.
  */
 export function replacementCandidates(
   model: ClusterModel,
@@ -189,13 +196,13 @@ export function replacementCandidates(
   const row = placementRow(stream, new Set());
   const others = { ...row, cells: row.cells.filter(({ server }) => server !== without) };
   const constraints = constraintsOf(stream, context);
-  // From 2.15 on a lost copy is replaced whatever the limit of HA assets says (`remapStreamAssignment`).
+  // From 2.15 on, a lost replica is replaced regardless of the HA asset limit (`remapStreamAssignment`).
   const isLost = stream.replicas.some(({ server, presence }) => server === without && isNotResponding(presence));
   const effective = isLost ? { ...constraints, isHaAsset: false } : constraints;
   return candidatesFor(others, effective, context).filter((name) => name !== without);
 }
 
-/** Only in the domain that has no name: through another one it was not tried. */
+/** Tested only in the unnamed domain, not through another one. */
 export function accountSubject(what: 'MOVE' | 'CANCEL_MOVE', stream: StreamModel | undefined): readonly string[] {
   const domain = stream === undefined || stream.domain === '' ? ['$JS', 'API'] : ['$JS', stream.domain, 'API'];
   return [...domain, 'ACCOUNT', 'STREAM', what, stream?.account ?? '', stream?.name ?? ''];

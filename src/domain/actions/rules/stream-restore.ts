@@ -13,7 +13,10 @@ import { comparisonIn, newStreamKey, newStreamParts, verifyConfig } from './stre
 
 type StreamRestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
-/** Makes a stream out of a backup, with what making one needs: nothing of that name is ever replaced. */
+/**
+ * Creates a stream from a backup, with the same preconditions as any creation. Never replaces an existing stream.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L3793
+ */
 export const streamRestore: Action<StreamRestoreCommand> = {
   reply: 'info',
   verifyWithin: 30_000,
@@ -47,8 +50,9 @@ export const streamRestore: Action<StreamRestoreCommand> = {
 };
 
 /**
- * A server looks for consumers that nobody has assigned once, 30 s after it has found its place in the meta group, and deletes
- * them. From 2.15 on those of a restore are there from its first piece on, and are assigned after the last.
+ * A server deletes unassigned consumers once, 30 s after it has joined the meta group. From 2.15 on, a restore's
+ * consumers exist from the first chunk but are assigned only after the last.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L1891
  */
 function isAnyRecentlyStarted(
   { servers }: ClusterModel,
@@ -65,10 +69,10 @@ function isAnyRecentlyStarted(
   );
 }
 
-/** Of a start, its place in the meta group, and the look for what nobody assigned (ms). */
+/** Covers startup, joining the meta group, and the check for unassigned assets (ms). */
 const orphanCheckDelay: DurationMs = 45_000;
 
-/** The `nats` tool restores under the same name alone, out of a folder. */
+/** The `nats` CLI restores only from a folder and under the original name. */
 function cliOf(
   { config, original }: StreamRestoreCommand,
   comparison: ConfigComparison | null,
@@ -79,7 +83,7 @@ function cliOf(
   return cliWithFallback(restore('backup restore stream'), restore('stream restore'));
 }
 
-/** A sealed stream comes back sealed: servers take that of a restore alone. */
+/** A sealed stream is restored sealed, which servers allow only for a restore. */
 function restorable(comparison: ConfigComparison | null): ConfigComparison | null {
   return (
     comparison && { ...comparison, problems: comparison.problems.filter(({ rule }) => rule !== 'sealedAtCreation') }

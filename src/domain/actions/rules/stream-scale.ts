@@ -11,8 +11,9 @@ import { changeRefusal, replacementCandidates } from './stream-replicas';
 type Scale = Extract<Command, { kind: 'streamScale' }>;
 
 /**
- * Changes the number of copies. The whole configuration goes back as it was read, with this one field changed: a field that an
- * update lacks falls back to its default. Which copies go is the servers' choice: they try to keep the leader's.
+ * Changes the replica count. Sends the full configuration back with only this field changed, since omitted fields
+ * revert to their defaults. The servers choose which replicas to remove, and try to keep the leader's.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8369
  */
 export const streamScale: Action<Scale> = {
   reply: 'info',
@@ -59,14 +60,14 @@ export const streamScale: Action<Scale> = {
       return { kind: 'open', reason: 'timeout' };
     if (stream.configuredReplicas !== replicas || !copied || stream.group.desired !== null)
       return { kind: 'open', reason: 'running' };
-    // Compared without the number, which is to differ.
+    // Compare everything but the replica count, which is meant to differ.
     return basis.asked === undefined || basis.asked.endsWith(restOf(preflight.rest))
       ? { kind: 'done', result: { kind: 'copies', members } }
       : { kind: 'open', reason: 'otherChange' };
   },
 };
 
-/** `rest` has fields: a stream has a name. */
+/** `rest` is never an empty object: a stream has a name. */
 function configText(replicas: number, rest: string): string {
   return `{"num_replicas":${String(replicas)}${restOf(rest)}`;
 }
@@ -91,7 +92,7 @@ function refusal(
   return replicasRefusal(model, stream, stream.configuredReplicas, replicas);
 }
 
-/** What forbids another number of copies, by the copies that there are; `null`: nothing does. */
+/** Why the existing replicas do not allow another replica count, or `null`. */
 export function replicasRefusal(
   model: ClusterModel,
   stream: StreamModel,
@@ -102,11 +103,12 @@ export function replicasRefusal(
     if (!stream.replicas.every(isInSync)) return 'othersIncomplete';
     return unplaceableReplicas(model, stream, to) > 0 ? 'tooFewServers' : null;
   }
-  // Before 2.15 the servers may keep a copy that lacks messages. One alone is the leader's, which is complete by definition.
+  // Before 2.15 the servers may keep a lagging replica. Scaling to one keeps the leader's, which is in sync by
+  // definition.
   return to === 1 || stream.replicas.every(isInSync) ? null : 'othersIncomplete';
 }
 
-/** Copies for which no server is known that could take one. Of servers that are alike in the unique tag, one takes one. */
+/** The number of replicas for which no server is known. Servers with the same unique tag take only one between them. */
 function unplaceableReplicas(model: ClusterModel, stream: StreamModel, replicas: number): number {
   const context = placementContext([...model.servers.values()]);
   const { uniqueTag } = constraintsOf(stream, context);

@@ -18,7 +18,10 @@ import { preferredSince } from '../preconditions/min-versions';
 type StreamStepDown = Extract<Command, { kind: 'streamStepDown' }>;
 type ConsumerStepDown = Extract<Command, { kind: 'consumerStepDown' }>;
 
-/** The leader of a stream gives up, and its members elect another one. */
+/**
+ * A stream's leader steps down, and its peers elect another.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2084
+ */
 export const streamStepDown: Action<StreamStepDown> = {
   reply: 'success',
   changesPeers: false,
@@ -34,7 +37,10 @@ export const streamStepDown: Action<StreamStepDown> = {
   verdict: (model, { basis }, { stream, preferred }) => verifyStepDown(model.streams.get(stream), basis, preferred),
 };
 
-/** The leader of a consumer gives up. Consumer and stream leaders are independent of each other. */
+/**
+ * A consumer's leader steps down. Consumer and stream leaders are independent of each other.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2200
+ */
 export const consumerStepDown: Action<ConsumerStepDown> = {
   reply: 'success',
   changesPeers: false,
@@ -55,7 +61,7 @@ export const consumerStepDown: Action<ConsumerStepDown> = {
 interface StepDownTarget {
   readonly stream: StreamModel | undefined;
   readonly group: ReplicatedAsset | undefined;
-  /** Behind the prefix of the account's API. */
+  /** The tokens after the account's API prefix. */
   readonly tokens: readonly string[];
   readonly cli: readonly [string, ...string[]];
 }

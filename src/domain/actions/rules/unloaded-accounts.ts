@@ -4,9 +4,9 @@ import { isPublicKey } from '../../session/access/account-route';
 import { isOn, type PeerIdentity } from './server-loss';
 
 /**
- * May it hold streams of accounts that nobody names? In operator mode a server loads an account when a client of it comes, and
- * those that have a directory on its disk (2.15): one whose clients and copies were all on a dead server is not heard of. What
- * that server said last tells whether it held more than is known.
+ * Whether a server may hold streams of accounts that no server lists. In operator mode a server loads an account when
+ * one of its clients connects, or if it has a directory on disk (2.15). So an account whose clients and replicas were
+ * all on a dead server is invisible. That server's last totals show whether it held more than is known.
  */
 export function mayHoldUnloaded(
   { accounts, streams }: { readonly accounts: Iterable<AccountModel>; readonly streams: Iterable<StreamModel> },

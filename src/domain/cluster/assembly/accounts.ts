@@ -8,7 +8,7 @@ import { isAccountLoading } from './load-progress';
 import type { AssemblyContext } from './server-snapshots';
 import type { StreamBlock } from './streams';
 
-/** Accounts that any server, the inventory or an access probe named. */
+/** All accounts named by a server, the inventory or an access probe. */
 export function assembleAccounts(
   context: AssemblyContext,
   blocks: Iterable<StreamBlock>,
@@ -46,8 +46,8 @@ function knowledgeOf(
 }
 
 /**
- * Every stream is known when every JetStream server answers, or when the account itself listed its streams after the
- * last of the silent servers was heard. What was seen before a server fell silent does not prove it.
+ * All streams are known if every JetStream server responds, or if the account listed its streams after the unresponsive
+ * servers were last seen. An earlier listing proves nothing.
  */
 function isComplete(context: AssemblyContext, account: AccountFacts | undefined, outage: Outage): boolean {
   if (!context.live || outage === 'unknown') return false;

@@ -18,12 +18,12 @@ import { assembleServers } from './servers';
 import { assembleBlocks, streamsOf, type StreamBlock } from './streams';
 import { summarise } from './summarise';
 
-/** Blocks of a model already assembled: only to save work, the result is the same without. */
+/** The blocks of each assembled model. Only a cache: results are the same without it. */
 const blocksOf = new WeakMap<ClusterModel, ReadonlyMap<BlockKey, StreamBlock>>();
 
 /**
- * The picture that the facts give at `now`. Pure; `previous` only keeps the identity of what did not change and the
- * moment when a group lost its leader. `findings` are taken over from `previous`: see `advance` in `picture.ts`.
+ * Builds the model from the facts at `now`. Pure; `previous` only preserves the identity of unchanged objects and the
+ * time when a group lost its leader. `findings` are copied from `previous`: see `advanceModel` in `model-state.ts`.
  */
 export function assemble(
   facts: ClusterFacts,
@@ -69,12 +69,12 @@ export function assemble(
   return model;
 }
 
-/** The streams of a model by domain and account, as they were assembled. */
+/** A model's streams, grouped by domain and account. */
 export function blocksIn(model: ClusterModel): ReadonlyMap<BlockKey, StreamBlock> {
   return blocksOf.get(model) ?? new Map<BlockKey, StreamBlock>();
 }
 
-/** The same model with other findings; keeps the saved work. */
+/** The same model with different findings, keeping its cached blocks. */
 export function withFindings(model: ClusterModel, findings: ClusterModel['findings']): ClusterModel {
   if (findings === model.findings) return model;
   const next = { ...model, findings };
@@ -101,8 +101,8 @@ function namedPeers(members: Views): ReadonlyMap<ServerName, DomainName> {
 }
 
 /**
- * JetStream servers that do not answer and that a leader's list, received after they were last heard, does not name:
- * removed from the cluster. A vote kept for a dead server (a ghost peer) is named, and stays.
+ * JetStream servers that were removed from the cluster: not responding, and absent from a leader's peer list received
+ * after they were last seen. A dead server that is still a peer (a ghost peer) is listed, and stays.
  */
 function removedServers({ facts, snapshots }: AssemblyContext, members: Views): ReadonlySet<ServerName> {
   const removed = new Set<ServerName>();

@@ -3,9 +3,9 @@ import type { ConsumerCount, ReplicaModel } from '../model/cluster-model';
 import type { StreamRecord } from './stream-record';
 
 /**
- * How many consumers a stream has. Placement replies tell how many live with each copy, not which: a consumer with as
- * many copies as its stream is counted by all of them, one with a single copy by one. Their names, which come with the
- * configuration, settle it. A silent copy counts as it did.
+ * Counts a stream's consumers. Placement replies give a count per replica but no names: a fully replicated consumer is
+ * counted by every replica, an R1 consumer by one. The names, which arrive with the configuration, resolve this. An
+ * unresponsive replica keeps its last count.
  */
 export function consumerCount(
   records: readonly StreamRecord[],

@@ -30,7 +30,7 @@ import { samePresence, type StreamBlock } from './streams';
 interface ConsumerRecord {
   readonly snapshot: ServerSnapshot;
   readonly at: LocalMs;
-  /** The same by its own clock. */
+  /** `at` by the server's own clock. */
   readonly time: ServerMs;
   readonly detail: ReportedConsumer;
 }
@@ -38,7 +38,7 @@ interface ConsumerRecord {
 type Blocks = ReadonlyMap<BlockKey, StreamBlock>;
 type Consumers = ReadonlyMap<ConsumerKey, ConsumerModel>;
 
-/** Consumers of the streams whose details were asked for; the previous map where no row changed. */
+/** The consumers of the streams whose details were polled. Returns the previous map if no row changed. */
 export function assembleConsumers(
   context: AssemblyContext,
   blocks: Blocks,
@@ -60,7 +60,7 @@ export function assembleConsumers(
 
 type ByStream = ReadonlyMap<StreamName, readonly ConsumerModel[]>;
 
-/** Consumers of blocks already assembled: what has the same inputs has the same rows. */
+/** Consumer rows per assembled block: the same inputs give the same rows. */
 const cache = new WeakMap<StreamBlock, ByStream>();
 
 function consumersOf(
@@ -98,7 +98,7 @@ function consumerRows(
   });
 }
 
-/** Are the consumers of these copies still those of the same replies? */
+/** Whether these replicas' consumers still come from the same replies. */
 function sameConsumers(before: readonly StreamRecord[] | undefined, records: readonly StreamRecord[]): boolean {
   return before?.length === records.length && records.every((record, index) => sameReply(before[index], record));
 }
@@ -113,8 +113,8 @@ function sameReply(before: StreamRecord | undefined, record: StreamRecord): bool
 }
 
 /**
- * A server leaves out the consumers of a copy that has none, as if it had not been asked for them. That the last one is gone
- * is told by the count alone, in a later reply than the one that named it.
+ * A server omits the consumers of a replica that has none, as if they had not been requested. Only the count in a later
+ * reply shows that the last one is gone.
  */
 function isEmptied({ stamp, source, detail }: StreamRecord): boolean {
   const kept = source.kept.get(detail.name)?.consumers;
@@ -152,7 +152,7 @@ function consumerRow(
   previous: ConsumerModel | undefined,
 ): ConsumerModel {
   const reportedConfig = records.find(({ detail }) => detail.config)?.detail.config ?? null;
-  // Replicas 0: as many copies as the stream.
+  // `replicas: 0` inherits the stream's count.
   const configured = reportedConfig ? reportedConfig.replicas || stream.configuredReplicas : null;
   const claims = records.filter(({ snapshot, detail }) => claimsLeadership(snapshot.name, detail.group, configured));
   const claim = strongestClaim(claims.filter(({ snapshot }) => snapshot.answering).map(claimOf));
@@ -256,7 +256,7 @@ function consumerReplica(
     presence,
     contact,
     log,
-    // A consumer has positions, no messages of its own.
+    // A consumer has positions, but no messages of its own.
     store: isLeader ? { kind: 'leader' } : { kind: 'unknown' },
     mark: isLeader ? 'ok' : logFollowerMark(presence, contact, log, row),
     state: null,
@@ -283,7 +283,7 @@ function markOf(
     case 'noQuorum':
       return 'crit';
     case 'unknown':
-      // Every copy on servers that are known not to answer: nobody can use it.
+      // Unavailable if every replica is on a server that is known not to respond.
       return replicas.every(({ server, presence }) => isLost(context, server, presence)) ? 'crit' : 'unknown';
   }
 }

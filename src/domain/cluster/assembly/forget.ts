@@ -4,14 +4,20 @@ import { uptime } from '../../replies/statsz';
 import { latestResponses } from '../facts/listing';
 import type { AssemblyContext } from './server-snapshots';
 
-/** A server that starts lists its streams late (measured: 3.8 s for 3,300): before this its silence on one says nothing. */
+/**
+ * A starting server lists its streams late (measured: 3.8 s for 3,300). Until this has passed, a stream's absence means
+ * nothing.
+ */
 export const startupGracePeriod: DurationMs = 60_000;
-/** The leader announces a deletion before its followers have applied it: for this long they may still report the stream (ms). */
+/**
+ * The leader announces a deletion before its followers apply it, so they may report the stream for this much longer
+ * (ms).
+ */
 const deletionDelay: DurationMs = 3000;
 
-/** What is asked of the members of the meta group, by domain. */
+/** A domain's meta group peers. */
 export interface MembershipView {
-  /** `null`: no leader's list is known. */
+  /** `null`: no leader's peer list is known. */
   readonly names: ReadonlySet<ServerName> | null;
   /** When that list was received. */
   readonly at: LocalMs | null;
@@ -24,19 +30,19 @@ export interface ForgetCandidate {
   readonly holders: readonly ServerName[];
   readonly created: ServerMs | null;
   readonly lastSeen: LocalMs;
-  /** `STREAM.NAMES` speaks of one domain only. */
+  /** `STREAM.NAMES` covers only one domain. */
   readonly namesApply: boolean;
 }
 
 /**
- * May a stream that nobody who answers reports be let go? Only when it was deleted, or its account lists its streams
- * without it, or every last known holder that is still a member answered twice without it.
+ * Whether to drop a stream that no responding server reports. Only if it was deleted, its account's stream list omits
+ * it, or every last known holder that is still a peer responded twice without it.
  */
 export function isForgotten(stream: ForgetCandidate, members: MembershipView, context: AssemblyContext): boolean {
   return isDeleted(stream, context) || isUnlisted(stream, context) || isAbsentFromHolders(stream, members, context);
 }
 
-/** A stream that was created after the deletion is another one, and is shown from its first report. */
+/** A stream created after the deletion is a different one, and is shown from its first report. */
 export function isDeleted(
   { domain, account, name, created, lastSeen }: ForgetCandidate,
   { facts }: AssemblyContext,

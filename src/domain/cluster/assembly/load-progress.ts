@@ -3,7 +3,7 @@ import { currentListing } from '../facts/listing';
 import type { LoadProgress } from '../model/summary';
 import type { AssemblyContext } from './server-snapshots';
 
-/** Does a server that answers have this account, and has not told its streams yet? */
+/** Whether a responding server has this account but has not reported its streams yet. */
 export function isAccountLoading({ snapshots }: AssemblyContext, account: AccountId): boolean {
   return [...snapshots.values()].some(
     ({ answering, facts }) =>
@@ -11,7 +11,7 @@ export function isAccountLoading({ snapshots }: AssemblyContext, account: Accoun
   );
 }
 
-/** Of the streams, in copies: of an account that is still to be read nothing else is known. */
+/** Stream loading progress, in replicas: nothing else is known about an account that is not loaded yet. */
 export function loadProgressOf({ snapshots }: AssemblyContext): LoadProgress {
   let read = 0;
   let of = 0;

@@ -11,13 +11,13 @@ import { lastingLogStatus, logStatus } from '../raft/replica-status';
 import { nameOf, type PeerNames } from './peer-names';
 import { lastSeenOf, presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
 
-/** What one server says of its meta group. */
+/** One server's report on its meta group. */
 export interface MetaRecord extends LeaderClaim {
   readonly snapshot: ServerSnapshot;
   readonly meta: MetaFacts;
 }
 
-/** The records of one domain: leaf nodes with a domain of their own have a meta group of their own. */
+/** Groups the records by domain: leaf nodes with their own domain have their own meta group. */
 export function metaRecords(context: AssemblyContext): ReadonlyMap<DomainName, readonly MetaRecord[]> {
   const byDomain = new Map<DomainName, MetaRecord[]>();
   for (const snapshot of context.snapshots.values()) {
@@ -30,12 +30,12 @@ export function metaRecords(context: AssemblyContext): ReadonlyMap<DomainName, r
   return byDomain;
 }
 
-/** The record of the latest leader known, whether it still answers or not: the best list of members there is. */
+/** The latest known leader's record, even if it no longer responds: the best available peer list. */
 export function latestLeaderRecord(records: readonly MetaRecord[]): MetaRecord | null {
   return strongestClaim(records.filter(claimsItself));
 }
 
-/** Names of the members, as far as anybody named them. */
+/** The peer names that any server has reported. */
 export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNames): ReadonlySet<ServerName> {
   const leader = latestLeaderRecord(records);
   const names = new Set<ServerName>();
@@ -51,14 +51,14 @@ export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNam
   return names;
 }
 
-/** Is there a vote of a server that nobody can name? It may hold anything, and does not answer. */
+/** Whether there is a peer of unknown name. It is not responding and may hold anything. */
 export function hasUnnamedPeer(records: readonly MetaRecord[], peerNames: PeerNames): boolean {
   return authoritativeRecords(records).some(({ meta }) =>
     meta.replicas?.some((row) => nameOf(row, peerNames) === null),
   );
 }
 
-/** Whose list of members counts: the latest leader's, or without one that of everybody. */
+/** The records whose peer lists count: the latest leader's, or all of them if there is none. */
 function authoritativeRecords(records: readonly MetaRecord[]): readonly MetaRecord[] {
   const leader = latestLeaderRecord(records);
   return leader ? [leader] : records.filter(({ meta }) => meta.replicas !== null || meta.leader !== null);
@@ -84,7 +84,8 @@ export function assembleMeta(
     previous: previous?.leadership,
   });
   const extra = source?.snapshot.facts?.jszMeta?.value ?? null;
-  // Without a quorum a server may go on naming itself leader for 10 to 20 s: nobody leads by that.
+  // A server that has lost quorum may claim leadership for another 10 to 20 s; ignore that claim.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/raft.go#L291
   const peers = peersOf(context, leadership.kind === 'led' ? claim : null, names, peerNames, previous);
   const quorum = withoutLameDucks(votes, peers);
   const fresh: MetaGroup = {
@@ -108,11 +109,11 @@ function quorumFor(
   records: readonly MetaRecord[],
 ): Quorum {
   const of = source && source.meta.size > 0 ? source.meta.size : names.size;
-  // 2.15 says it, in JSZ only; 0 would be no vote count.
+  // Reported from 2.15 on, only in JSZ; 0 means not reported.
   const reportedQuorum = source?.meta.quorumNeeded ?? source?.snapshot.facts?.jszMeta?.value?.quorumNeeded ?? 0;
   const need = reportedQuorum > 0 ? reportedQuorum : quorumOf(of);
   const have = records.filter((record) => isResponding(record) && names.has(record.server)).length;
-  // After a new connection members are heard one after the other: till then too few say nothing.
+  // After a reconnect, peers are seen one by one; until then a low count means nothing.
   const isPartial = have < need && [...names].some((name) => presenceIn(context, name).kind === 'unknown');
   return { have: context.live && records.some(isResponding) && !isPartial ? have : null, need, of };
 }
@@ -165,8 +166,8 @@ function followerPeer(
 }
 
 /**
- * When the group lost its leader; at the earliest when the link came back, since somebody may have led unseen. A rescue rests
- * on it.
+ * When the group lost its leader, but no earlier than the last reconnect, since there may have been a leader in
+ * between. A rescue depends on this.
  */
 function lostAt(context: AssemblyContext, last: ServerName | null, fallback: LocalMs): LocalMs {
   const lost = lastSeenOf(context, last) ?? fallback;

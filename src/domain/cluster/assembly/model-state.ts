@@ -6,7 +6,7 @@ import { remember } from '../inventory/remember';
 import type { ClusterModel } from '../model/cluster-model';
 import { assemble, blocksIn, withFindings } from './assemble';
 
-/** All that is carried from one assembly to the next. */
+/** The state carried from one assembly to the next. */
 export interface ModelState {
   /** `null` before the first assembly. */
   readonly model: ClusterModel | null;
@@ -22,7 +22,7 @@ export function initialModelState(inventory: Inventory): ModelState {
   return { model: null, inventory, diagnosis: noDiagnosis };
 }
 
-/** The next picture: model, findings and inventory by the facts at `now`. */
+/** Computes the next model, findings and inventory from the facts at `now`. */
 export function advanceModel(state: ModelState, facts: ClusterFacts, now: LocalMs): AssembledModelState {
   const assembled = assemble(facts, state.inventory, state.model, now);
   const diagnosis = diagnose(state.diagnosis, assembled);

@@ -10,16 +10,17 @@ export interface NameOnlyInput {
   readonly account: AccountId;
   readonly accountName: string;
   readonly name: StreamName;
-  /** When `STREAM.NAMES` was answered. */
+  /** When the `STREAM.NAMES` response arrived. */
   readonly namedAt: LocalMs;
-  /** Why it is not run. */
+  /** Why the servers do not run the stream. */
   readonly offline: string | null;
   readonly previous: StreamModel | undefined;
 }
 
 /**
- * A stream that only its account's `STREAM.NAMES` tells of. Unreachable once everybody who answers was asked since and
- * somebody is silent, and then until somebody reports it, however often it is named again; `null` (deleted since) when nobody is.
+ * The row for a stream known only from `STREAM.NAMES`. Once all responding servers have been polled since, it is
+ * unavailable if some server is not responding, and stays so until a server reports it, even if it is listed again. If
+ * all servers respond it was deleted: returns `null`.
  */
 export function nameOnlyRow(context: AssemblyContext, input: NameOnlyInput): StreamModel | null {
   const { key, domain, account, accountName, name, namedAt, offline, previous } = input;

@@ -1,8 +1,8 @@
 import type { ReportedStream } from '../../replies/jsz';
 
 /**
- * Is a name all that the server has to say? Without clustering it lists what it does not run like an empty stream; with it, not
- * at all.
+ * Whether the server reports only the stream's name. A standalone server lists a stream that it does not run as an
+ * empty one; a clustered server omits it.
  */
 export function isNameOnly({ group, state }: Pick<ReportedStream, 'group' | 'state'>): boolean {
   return (group?.cluster ?? null) === null && state.lastSeq === 0;

@@ -5,8 +5,8 @@ import { peerIdOf } from '../raft/peer-id';
 export type PeerNames = ReadonlyMap<PeerId, ServerName>;
 
 /**
- * Whose the members of the meta groups are. Servers that were started after another one died know it by its id alone: whoever
- * once had both settles that, and so does any known name of which the id is the hash.
+ * Maps meta peer ids to server names. Servers started after a peer died know only its id. That is resolved by any
+ * server that knows both, or by any known name that hashes to the id.
  */
 export function peerNamesOf(metas: readonly MetaFacts[], known: () => Iterable<ServerName>): PeerNames {
   const names = new Map<PeerId, ServerName>();
@@ -23,7 +23,7 @@ export function nameOf({ name, peer }: PeerFacts, names: PeerNames): ServerName 
   return name ?? names.get(peer) ?? null;
 }
 
-/** The same group with the names that its server does not know. */
+/** Fills in the peer names that the reporting server does not know. */
 export function withNames(group: GroupFacts | null, names: PeerNames): GroupFacts | null {
   if (!group?.replicas.some(({ name }) => name === null)) return group;
   return { ...group, replicas: group.replicas.map((row) => ({ ...row, name: nameOf(row, names) })) };

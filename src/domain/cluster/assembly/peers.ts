@@ -2,15 +2,15 @@ import type { PeerId, ServerName } from '../../base/ids';
 import type { GroupFacts, PeerFacts } from '../../replies/raft';
 import type { RememberedStream } from '../inventory/inventory';
 
-/** Who belongs to a Raft group, and by whose word. */
+/** The peers of a Raft group. */
 export interface GroupPeers {
-  /** Sorted; pending ones included. */
+  /** Sorted; includes pending peers. */
   readonly names: readonly ServerName[];
-  /** Rows of the leader's record; empty without a leader. */
+  /** The rows of the leader's record; empty without a leader. */
   readonly rows: readonly PeerFacts[];
-  /** Rows of peers whose name nobody knows. */
+  /** The rows of peers whose name is unknown. */
   readonly nameless: readonly PeerFacts[];
-  /** Votes. */
+  /** The number of voting peers. */
   readonly of: number;
 }
 
@@ -21,9 +21,9 @@ export interface GroupRecord {
 }
 
 /**
- * By the leader's record; without a leader by the configured number of copies and by everybody who is named by those
- * who answer (by nobody's flags: followers' rows are noise); for what nobody reports by what is remembered. More names than
- * configured copies are a change of members that lost its leader (up to 2.10): all of them vote.
+ * Uses the leader's record. Without a leader, uses the configured replica count and every peer named by a responding
+ * server (ignoring flags: followers' rows are noise). For an unreported stream, uses the inventory. More names than
+ * configured replicas mean a peer change that lost its leader (up to 2.10); all of them vote.
  */
 export function groupPeersOf(
   records: readonly GroupRecord[],
@@ -62,7 +62,7 @@ function byOthers(
   const listed = new Set([...believed.map(({ server }) => server), ...rows.flatMap(({ name }) => name ?? [])]);
   const nameless = [...new Set(rows.flatMap(({ name, peer }) => (name === null ? [peer] : [])))].map(unnamedPeerRow);
   const least = listed.size + nameless.length;
-  // Who was their leader may have left the group since.
+  // Their former leader may have left the group since.
   const names = new Set([...listed, ...believed.flatMap(({ group }) => group?.leader ?? [])]);
   if (names.size + nameless.length < (configured ?? 1)) for (const name of remembered) names.add(name);
   const of = Math.max(1, configured ?? names.size + nameless.length, least);

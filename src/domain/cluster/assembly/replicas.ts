@@ -11,15 +11,15 @@ import { rowOf, type GroupPeers } from './peers';
 import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
 import type { StreamRecord } from './stream-record';
 
-/** One member of a stream's group, before it becomes a row. */
+/** One peer of a stream's group, before it becomes a {@link ReplicaModel}. */
 interface ReplicaPeer {
   readonly server: ServerName | null;
   readonly peer: PeerId | null;
-  /** The leader's row for it. */
+  /** The leader's row for this peer. */
   readonly row: PeerFacts | null;
 }
 
-/** All copies of a stream, by server name; members without a name come last. */
+/** All replicas of a stream, sorted by server name, with unnamed peers last. */
 export function replicasOf(
   context: AssemblyContext,
   records: readonly StreamRecord[],
@@ -57,7 +57,7 @@ function replicaModel(
     role: roleOf(groupPeer, leads, leader, single),
     presence,
     contact,
-    // What a complete copy lacks of the log is on its way.
+    // If the stream data is in sync, the missing log entries are just in flight.
     log: log.kind === 'behind' && store.kind !== 'complete' ? { ...log, lasting: true } : log,
     store,
     mark: markOf(presence, contact, store, groupPeer, record, leader),
@@ -110,14 +110,14 @@ function markOf(
   if (!leader) return record ? 'busy' : 'unknown';
   const mark = followerMark(presence, contact, groupPeer.row);
   if (mark !== 'ok') return mark;
-  // It answers, but has not said for a whole round where it is: nobody says that it is complete.
+  // The server responds but has not reported its position for a whole poll, so it cannot count as in sync.
   if (!record || store.kind === 'unknown' || store.kind === 'atMost') return 'unknown';
   return store.kind === 'behind' ? 'busy' : 'ok';
 }
 
 /**
- * Does this member take part? Its server must answer, and it must report the copy itself. One that reports none counts
- * only if it was not asked yet, or if the leader hears its copy right now.
+ * A peer counts if its server responds and reports the replica. Without a report it counts only if it has not been
+ * polled yet, or if the leader has just seen it.
  */
 export function countsTowardQuorum(
   snapshot: ServerSnapshot | undefined,

@@ -3,7 +3,7 @@ import type { RequestKind } from '../../replies/observation';
 import type { RoundModel } from '../model/cluster-model';
 import type { AssemblyContext } from './server-snapshots';
 
-/** The latest round of each request, with who stayed silent. An interrupted round says nothing of anybody. */
+/** The latest poll of each request, with the servers that did not respond. An interrupted poll lists none. */
 export function assembleRounds(
   context: AssemblyContext,
   previous: ReadonlyMap<RequestKind, RoundModel> | undefined,

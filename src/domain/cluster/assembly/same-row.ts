@@ -6,19 +6,22 @@ import { presenceClass } from '../model/presence';
 import type { ContactStatus, LogStatus } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
 
-/** By so much (ms) `asOf` of a row may lag behind the latest reply while nothing else changes, at least and at most. */
+/** The bounds on how far (ms) a row's `asOf` may trail the latest reply while nothing else changes. */
 export const asOfSlack = { least: 10_000, most: 60_000 } as const;
 
 /**
- * How far `asOf` may lag, by the time between two polls. It is never newer than the reply that the row shows, and a row
- * that lags was confirmed by every poll since: its values are those of the latest reply. Less than two polls would make
- * each of 10,000 quiet streams another row with each poll. Who decides by age asks the rounds, not the rows.
+ * How far `asOf` may trail, given the poll interval. It is never newer than the reply shown, and a trailing row was
+ * confirmed by every poll since, so its values are current. Less than two intervals would replace each of 10,000 idle
+ * rows on every poll. To judge freshness, use the polls, not the rows.
  */
 export function slackFor(gap: DurationMs): DurationMs {
   return Math.min(asOfSlack.most, Math.max(asOfSlack.least, 2 * gap));
 }
 
-/** Does the known row say what the fresh one says? Ages within one contact class and `asOf` within `slack` are no change. */
+/**
+ * Whether the known row is equivalent to the fresh one. Ignores ages within one contact status and `asOf` within
+ * `slack`.
+ */
 export function sameStream(a: StreamModel, b: StreamModel, slack: DurationMs): boolean {
   return (
     a.health === b.health &&
@@ -69,7 +72,7 @@ function sameContact(a: ContactStatus, b: ContactStatus): boolean {
   return a.kind === b.kind;
 }
 
-/** May what is known keep its earlier moment? Never a later one: a row is not newer than what it was made of. */
+/** Whether the known row may keep its earlier time. Never a later one: a row is not newer than its data. */
 export function sameAsOf(known: LocalMs | null, fresh: LocalMs | null, slack: DurationMs): boolean {
   if (known === null || fresh === null) return known === fresh;
   return fresh >= known && fresh - known <= slack;
@@ -79,7 +82,7 @@ function sameConsumers(a: StreamModel['consumers'], b: StreamModel['consumers'])
   return a === b || (a !== null && b !== null && a.count === b.count && a.complete === b.complete);
 }
 
-// Field by field where it runs for every copy of every stream: three times as fast as a generic walk.
+// Compares field by field because it runs for every replica of every stream: three times as fast as `deepEqual`.
 
 export function sameState(a: StreamState | null, b: StreamState | null): boolean {
   if (a === b || a === null || b === null) return a === b;

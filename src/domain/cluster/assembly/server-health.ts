@@ -3,12 +3,12 @@ import type { HealthError } from '../../replies/servers';
 import type { ServerHealth } from '../model/cluster-model';
 import type { ServerSnapshot } from './server-snapshots';
 
-/** Servers are asked every 30 s at least: an older word (ms) says nothing of now. */
+/** Servers are polled at least every 30 s, so an older report (ms) is stale. */
 const maxReportAge: DurationMs = 90_000;
-/** Reasons that are kept of a server: one that has just started gives one for each of its streams. */
+/** Per server. One that has just started reports an error for each of its streams. */
 const maxErrors = 50;
 
-/** What the present run of a server that answers says of its own health. `before`: what was known of it. */
+/** The self-reported health of a responding server's current run. `before`: the previous value. */
 export function serverHealthOf(
   { facts, answering }: ServerSnapshot,
   before: ServerHealth | null,
@@ -28,7 +28,7 @@ export function serverHealthOf(
   };
 }
 
-/** Servers give them in random order. */
+/** Servers return the errors in random order. */
 function byName(a: HealthError, b: HealthError): number {
   return nameOf(a) < nameOf(b) ? -1 : 1;
 }

@@ -16,31 +16,34 @@ import { peerIdOf } from '../raft/peer-id';
 import type { Quorum } from '../raft/quorum';
 import type { PeerNames } from './peer-names';
 
-/** A server as the assembly sees it. */
+/** The state of one server during an assembly. */
 export interface ServerSnapshot {
   readonly name: ServerName;
   readonly domain: DomainName;
-  /** `null`: only named by others. */
+  /** `null`: the server is only mentioned by others. */
   readonly facts: ServerFacts | null;
   readonly presence: Presence;
   readonly answering: boolean;
   readonly lastSeen: LocalMs | null;
-  /** Same text: same meaning for every row that shows this server. */
+  /** Equal signatures mean no change for any row that shows this server. */
   readonly signature: string;
 }
 
-/** What all parts of one assembly share. */
+/** The state shared by all steps of one assembly. */
 export interface AssemblyContext {
   readonly facts: ClusterFacts;
   readonly now: LocalMs;
   readonly live: boolean;
   readonly rounds: readonly PollRound[];
-  /** Known servers, by name, in the order of their names. */
+  /** Known servers, sorted by name. */
   readonly snapshots: ReadonlyMap<ServerName, ServerSnapshot>;
   readonly peerNames: PeerNames;
-  /** Domains whose meta group keeps the vote of a server that nobody can name: it does not answer, and may hold anything. */
+  /** Domains whose meta group has a peer of unknown name. It is not responding and may hold anything. */
   readonly domainsWithUnnamedPeers: ReadonlySet<DomainName>;
-  /** Silent here, while the meta leader hears them: they run, and may lead and store what nobody else reports. */
+  /**
+   * Servers that do not respond to Conclave but are seen by the meta leader. They are running, and may lead or store
+   * what no other server reports.
+   */
   readonly partitioned: ReadonlySet<ServerName>;
 }
 
@@ -65,16 +68,16 @@ export function snapshotServers(facts: ClusterFacts, now: LocalMs): AssemblyCont
   };
 }
 
-/** What the meta groups tell of servers. */
+/** What the meta groups report about servers. */
 export interface Membership {
-  /** Members, whoever named them. */
+  /** Peers named by any server. */
   readonly named: ReadonlyMap<ServerName, DomainName>;
-  /** Those that left the cluster for good. */
+  /** Servers that were permanently removed from the cluster. */
   readonly removed: ReadonlySet<ServerName>;
   readonly domainsWithUnnamedPeers: ReadonlySet<DomainName>;
 }
 
-/** Adds servers that only others name, and drops those that left. */
+/** Adds servers that are only mentioned by others, and drops removed ones. */
 export function withMetaPeers(
   context: AssemblyContext,
   { named, removed, domainsWithUnnamedPeers }: Membership,
@@ -93,17 +96,17 @@ export function withMetaPeers(
   };
 }
 
-/** Is it known that nobody can use what this server has? */
+/** Whether this server's data is known to be unavailable to all clients. */
 export function isLost({ partitioned }: AssemblyContext, name: ServerName | null, presence: Presence): boolean {
   return isNotResponding(presence) && (name === null || !partitioned.has(name));
 }
 
-/** Is there a member that runs, but whose own word does not come through? It may lead. */
+/** Whether a peer is running but its responses do not reach Conclave. It may be the leader. */
 export function hasPartitionedPeer({ partitioned }: AssemblyContext, peers: readonly (ServerName | null)[]): boolean {
   return partitioned.size > 0 && peers.some((name) => name !== null && partitioned.has(name));
 }
 
-/** Too few votes are no lost quorum while one of those members may have another. */
+/** Too few responding peers do not prove that quorum is lost while a partitioned peer may still vote. */
 export function allowForPartition(
   quorum: Quorum,
   context: AssemblyContext,
@@ -118,7 +121,7 @@ export function presenceIn(context: AssemblyContext, name: ServerName | null): P
   return known ?? neverSeenIn(context);
 }
 
-/** When a server was last heard that does not answer any more. */
+/** When a server that no longer responds was last seen. */
 export function lastSeenOf({ snapshots }: AssemblyContext, name: ServerName | null): LocalMs | null {
   const snapshot = name === null ? undefined : snapshots.get(name);
   return snapshot && isNotResponding(snapshot.presence) ? snapshot.lastSeen : null;

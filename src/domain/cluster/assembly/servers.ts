@@ -64,7 +64,7 @@ function serverModel(
   };
 }
 
-/** Only a new run has JetStream again after a full disk; that it is on may also be said by a reply that came since. */
+/** After a full disk only a restart re-enables JetStream. A later reply that shows it enabled also clears the alarm. */
 function alarmsOf(facts: ServerFacts | null, alarms: Alarms): Pick<ServerModel, 'outOfStorage' | 'apiLimit'> {
   if (facts === null) return { outOfStorage: null, apiLimit: null };
   const { info, name, totals } = facts;
@@ -78,7 +78,10 @@ function alarmsOf(facts: ServerFacts | null, alarms: Alarms): Pick<ServerModel, 
   };
 }
 
-/** What it holds is not known of a server whose word on its streams never came, or cannot be read: of a silent one only what others tell. */
+/**
+ * The counts are unknown if the server's stream report is missing or undecodable. If it is not responding, uses what
+ * other servers report.
+ */
 function replicaCountsOf({ facts, answering }: ServerSnapshot, own: ServerTally | undefined) {
   const isRead =
     facts !== null && (facts.full.length > 0 || facts.accounts.size > 0 || facts.info?.jetstream === false);
@@ -94,7 +97,7 @@ function replicaCountsOf({ facts, answering }: ServerSnapshot, own: ServerTally 
   return { leads: answering ? leads : null, replicaCount, singleReplicaCount };
 }
 
-/** Between the last two STATSZ of one run. */
+/** Measured between the last two STATSZ of the same run. */
 function messageRate({ facts }: ServerSnapshot): MessageRate | null {
   const [latest, before] = facts?.statsz ?? [];
   if (!latest || !before || latest.stamp.id !== before.stamp.id) return null;
@@ -108,7 +111,7 @@ function messageRate({ facts }: ServerSnapshot): MessageRate | null {
   return all === null ? null : { all, clients: rateOf(now.clientMessages, then.clientMessages) };
 }
 
-/** By the leader's list only. */
+/** Uses only the leader's peer list. */
 function metaRoleOf(name: ServerName, meta: MetaGroup | undefined): MetaRole {
   if (!meta || meta.leadership.kind !== 'led') return 'unknown';
   if (meta.leadership.by === name) return 'leader';

@@ -5,7 +5,7 @@ import type { AccountListing } from '../facts/listing';
 import type { Stamp } from '../facts/stamp';
 import type { ServerSnapshot } from './server-snapshots';
 
-/** A stream as one server with a copy last reported it. */
+/** A stream as last reported by one server with a replica. */
 export interface StreamRecord {
   readonly snapshot: ServerSnapshot;
   readonly stamp: Stamp;
@@ -14,8 +14,8 @@ export interface StreamRecord {
 }
 
 /**
- * Does a server say of itself that it leads a group of so many copies? One without clustering leads its only copy. Until its
- * Raft group runs again, a server that has just started names itself leader of a group without any other member.
+ * Whether a server claims to lead the group. A standalone server leads its only replica. A server that has just started
+ * claims to lead a group without other peers until its Raft group runs; that is ignored for replicated assets.
  */
 export function claimsLeadership(
   server: ServerName,

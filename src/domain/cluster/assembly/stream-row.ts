@@ -21,14 +21,14 @@ export interface StreamInput {
   readonly account: AccountId;
   readonly accountName: string;
   readonly name: StreamName;
-  /** Newest records of all servers that list it, silent ones included, by server name. */
+  /** The latest record from each server that lists the stream, including unresponsive ones, sorted by server name. */
   readonly records: readonly StreamRecord[];
   readonly config: ReportedStreamConfig | null;
   readonly remembered: RememberedStream | null;
   readonly previous: StreamModel | undefined;
 }
 
-/** The row of a stream that a server reports, or once reported. */
+/** The row for a stream that a server reports or once reported. */
 export function streamRow(context: AssemblyContext, input: StreamInput): StreamModel {
   const { domain, account, accountName, name, records, config, remembered, previous } = input;
   const configured = config?.replicas ?? remembered?.replicas ?? null;
@@ -92,7 +92,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
   };
 }
 
-/** By the leader's own clock; an only copy is led from the start of its server on. */
+/** By the leader's own clock. An R1 stream has had its leader since the server started. */
 function ledFor(leader: StreamRecord | null): DurationMs | null {
   if (leader === null) return null;
   const since = leader.detail.group?.leaderSince ?? leader.snapshot.facts?.statsz[0]?.reply.load.started ?? null;
@@ -100,8 +100,9 @@ function ledFor(leader: StreamRecord | null): DurationMs | null {
 }
 
 /**
- * Copies of a restored stream disagree: the one that took the backup keeps the original's time for a while, the others have that
- * of the restore. The latest stays the same whoever leads. What came over an earlier connection may be of another cluster.
+ * Replicas of a restored stream disagree: the one that received the backup keeps the original time for a while, the
+ * others have the time of the restore. The latest is stable across leader changes. Reports from an earlier connection
+ * may be from another cluster.
  */
 function createdBy({ facts }: AssemblyContext, records: readonly StreamRecord[]): ServerMs | null {
   return records.reduce<ServerMs | null>((latest, { stamp, detail: { created } }) => {
@@ -129,7 +130,7 @@ function groupRecord({ peerNames }: AssemblyContext, { snapshot, detail }: Strea
   return { server: snapshot.name, answering: snapshot.answering, group: withNames(detail.group, peerNames) };
 }
 
-/** The newest configuration that belongs to this incarnation of the stream, from whichever copy. */
+/** The newest configuration for this incarnation of the stream, from any replica. */
 export function configOf(records: readonly StreamRecord[]): ReportedStreamConfig | null {
   let best: { at: LocalMs; value: ReportedStreamConfig } | null = null;
   for (const { source, detail } of records) {
@@ -140,7 +141,7 @@ export function configOf(records: readonly StreamRecord[]): ReportedStreamConfig
   return best?.value ?? null;
 }
 
-/** An answering copy before a silent one; then the one with the most; then the newer word. */
+/** Prefers a responding replica, then the highest last sequence, then the newer report. */
 function furthestAhead(records: readonly StreamRecord[]): StreamRecord | null {
   return records.reduce<StreamRecord | null>((best, record) => {
     if (!best) return record;
@@ -173,7 +174,7 @@ function quorumIn(
   return allowForPartition({ have: Math.min(have, peers.of), need, of: peers.of }, context, peers.names);
 }
 
-/** Who claims to lead, and with how many votes. */
+/** The leadership claims and the vote count. */
 interface LeaderClaims {
   readonly claims: readonly StreamRecord[];
   readonly leader: StreamRecord | null;
@@ -200,7 +201,7 @@ function leadershipIn(
   });
 }
 
-/** Does a member run whose word on its streams never came, or cannot be read? It may be the leader. */
+/** Whether a running peer's stream report is missing or undecodable. It may be the leader. */
 function mayHaveHiddenLeader(context: AssemblyContext, account: AccountId, replicas: readonly ReplicaModel[]): boolean {
   const servers = replicas.map(({ server }) => server);
   if (hasPartitionedPeer(context, servers)) return true;
@@ -210,7 +211,10 @@ function mayHaveHiddenLeader(context: AssemblyContext, account: AccountId, repli
   });
 }
 
-/** The server whose last record claims to lead, though it is silent; else the one that the others still name. */
+/**
+ * The server whose last record claims leadership although it is not responding; otherwise the one that the others still
+ * name.
+ */
 function lastLeader(records: readonly StreamRecord[], claims: readonly StreamRecord[]): ServerName | null {
   const claimed = strongestClaim(claims.map(claimOf));
   return claimed?.server ?? records.find(({ detail }) => detail.group?.leader)?.detail.group?.leader ?? null;

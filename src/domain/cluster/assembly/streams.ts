@@ -22,14 +22,14 @@ import type { StreamRecord } from './stream-record';
 import { configOf, streamRow } from './stream-row';
 import { isStreamUnchanged } from './unchanged-stream';
 
-/** The streams of one account in one domain, with all that their rows were made of. */
+/** The streams of one account in one domain, with the inputs of their rows. */
 export interface StreamBlock {
   readonly domain: DomainName;
   readonly account: AccountId;
   readonly accountName: string;
   readonly inputs: readonly unknown[];
   readonly remembered: ReadonlyMap<StreamName, RememberedStream>;
-  /** Somebody who answers reports every stream: the rows depend on `inputs` and `remembered` alone. */
+  /** Every stream is reported by a responding server, so the rows depend only on `inputs` and `remembered`. */
   readonly settled: boolean;
   readonly rows: ReadonlyMap<StreamName, StreamModel>;
   readonly records: ReadonlyMap<StreamName, readonly StreamRecord[]>;
@@ -47,13 +47,13 @@ interface BlockInput {
   readonly accountName: string;
   readonly sources: ServerListing[];
   remembered: ReadonlyMap<StreamName, RememberedStream>;
-  /** `STREAM.NAMES` of the account speaks of this domain. */
+  /** The account's `STREAM.NAMES` response covers this domain. */
   namesApply: boolean;
 }
 
 const nothing: ReadonlyMap<StreamName, RememberedStream> = new Map();
 
-/** Stream rows, block by block; a block whose inputs are the same objects as before is taken over whole. */
+/** Builds stream rows block by block. A block with identical inputs is reused. */
 export function assembleBlocks(
   context: AssemblyContext,
   inventory: Inventory,
@@ -73,18 +73,18 @@ export function assembleBlocks(
   return blocks;
 }
 
-/** Is the link, and does every server answer, as it was? The first two inputs say so. */
+/** Whether the connection state and every server's presence are unchanged. These are the first two inputs. */
 export function samePresence(a: Pick<StreamBlock, 'inputs'>, b: Pick<StreamBlock, 'inputs'>): boolean {
   return a.inputs[0] === b.inputs[0] && a.inputs[1] === b.inputs[1];
 }
 
-/** What was remembered since is no other input when it was written down from these very rows. */
+/** An inventory update does not count as a change if it was derived from these same rows. */
 function sameInputs(before: StreamBlock, inputs: readonly unknown[], remembered: BlockInput['remembered']): boolean {
   if (remembered !== before.remembered && !isWrittenFrom(before.rows, remembered)) return false;
   return inputs.length === before.inputs.length && inputs.every((part, i) => part === before.inputs[i]);
 }
 
-/** All streams by key; the previous map where no row changed. */
+/** All streams by key. Returns the previous map if no row changed. */
 export function streamsOf(
   blocks: ReadonlyMap<BlockKey, StreamBlock>,
   before: ReadonlyMap<BlockKey, StreamBlock> | undefined,
@@ -125,7 +125,7 @@ function blockInputs(context: AssemblyContext, inventory: Inventory): Map<BlockK
   return inputs;
 }
 
-/** The domain that a `STREAM.NAMES` answer speaks of, while it is not told: the nameless one where it has the account. */
+/** Guesses the domain of a `STREAM.NAMES` response until it is reported: the unnamed domain, if it has the account. */
 function likelyDomain(account: AccountId, inputs: ReadonlyMap<BlockKey, BlockInput>): DomainName {
   const domains = [...inputs.values()].filter((input) => input.account === account).map(({ domain }) => domain);
   return domains.sort()[0] ?? domainName('');
@@ -186,7 +186,7 @@ function block(
   return { domain, account, accountName, inputs, remembered, settled, rows: same ? before.rows : rows, records };
 }
 
-/** Has a server that answers missed a whole round on the account? Then a row changes by what did not come in. */
+/** Whether a responding server missed a whole poll of the account. The missing reply can change a row. */
 function isAnyServerLate(sources: readonly ServerListing[]): boolean {
   const answering = sources.filter(({ snapshot }) => snapshot.answering);
   return isAnyLate(
@@ -197,13 +197,13 @@ function isAnyServerLate(sources: readonly ServerListing[]): boolean {
   );
 }
 
-/** Time between the two latest replies on the account (ms). */
+/** The time between the account's two latest replies (ms). */
 function gapOf(sources: readonly ServerListing[]): DurationMs {
   const gaps = sources.map(({ listing, own }) => (own.previous ? listing.stamp.at - own.previous.stamp.at : 0));
   return Math.max(0, ...gaps);
 }
 
-/** Records of each stream, by server name (stations are sorted). */
+/** Each stream's records, in server name order (the snapshots are sorted). */
 function recordsOf(sources: readonly ServerListing[]): Map<StreamName, StreamRecord[]> {
   const records = new Map<StreamName, StreamRecord[]>();
   for (const { snapshot, listing, own } of sources)
@@ -238,7 +238,7 @@ function canBeDropped(
   return row.source === 'reported' ? isDeleted(candidate, context) : isForgotten(candidate, membership, context);
 }
 
-/** Streams that their servers do not run, with the reason, unless one of them has told since what is in it. */
+/** Streams that their servers do not run, with the reason, unless a server has reported their contents since. */
 function offlineIn(
   { facts }: AssemblyContext,
   { account, namesApply }: BlockInput,

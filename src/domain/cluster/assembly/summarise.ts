@@ -11,7 +11,7 @@ import { metaVote } from '../model/votes';
 
 type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> & Pick<Summary, 'reading'>;
 
-/** The one sentence of the overview, as counts. Each can be checked by counting rows. */
+/** The counts for the overview's summary sentence. Each can be checked by counting rows. */
 export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonly StreamRows[]): Summary {
   const { streams, replicated, surviveOne, uncertain, unknown, noQuorum, electing, leaderless, unreachable } = tally;
   const { consumers, unreadConsumers } = tally;
@@ -49,7 +49,10 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
   };
 }
 
-/** A stream known by name alone is unreachable only while a server that may hold it is silent; one without a name may, too. */
+/**
+ * A stream known only by name is unavailable only while a server that may hold it is not responding. An unnamed peer
+ * may hold it too.
+ */
 function isStranded({ replicas }: StreamModel, parts: SummaryInput): boolean {
   if (replicas.length === 0) return unnamedPeersIn(parts).length === 0;
   return replicas.every(({ server }) => server !== null && parts.servers.has(server));

@@ -8,8 +8,8 @@ import { sameAsOf, sameState } from './same-row';
 import { claimsLeadership, type StreamRecord } from './stream-record';
 
 /**
- * Would the row of a healthy stream come out the same? A short cut only: nine of ten streams are quiet from one poll to
- * the next, and looking is cheaper than making the row again. Holds only while no server changed its presence.
+ * Whether a healthy stream's row would come out the same. Only an optimisation: nine in ten streams are idle between
+ * polls, and checking is cheaper than rebuilding. Valid only while no server's presence has changed.
  */
 export function isStreamUnchanged(
   row: StreamModel,
@@ -25,7 +25,7 @@ export function isStreamUnchanged(
     const known = before[index];
     const replica = row.replicas[index];
     if (!known || replica?.server !== record.snapshot.name) return false;
-    // What was never heard is silent after a while, though nothing else is told of it.
+    // An upstream that was never seen becomes stalled over time, without any change in the reports.
     if ([record.detail.mirror, ...record.detail.sources].some((upstream) => upstream?.active === null)) return false;
     if (
       record.detail.state.lastSeq !== records[0]?.detail.state.lastSeq ||
@@ -60,7 +60,7 @@ function sameSources(a: ReportedStream, b: ReportedStream): boolean {
   return (a.sources.length === 0 && b.sources.length === 0) || deepEqual(a.sources, b.sources);
 }
 
-/** Only the leader's view counts: what followers say of each other is noise. */
+/** Only the leader's view counts: followers' rows are noise. */
 function sameLeadersView(a: GroupFacts | null, b: GroupFacts | null): boolean {
   if (a === null || b === null) return a === b;
   return (

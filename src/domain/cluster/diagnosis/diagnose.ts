@@ -44,15 +44,15 @@ const rules: readonly DiagnosisRule[] = [
 
 export interface Diagnosis {
   readonly tracks: FindingTracks;
-  /** End of the liveness round that was judged last: each round counts once, however often the model is made. */
+  /** The end of the last liveness poll evaluated. Each poll counts once, however often the model is assembled. */
   readonly judged: LocalMs | null;
-  /** P1 first, then the older. */
+  /** P1 first, then oldest first. */
   readonly findings: readonly Finding[];
 }
 
 export const noDiagnosis: Diagnosis = { tracks: new Map(), judged: null, findings: [] };
 
-/** The findings after this model. While our own connection is down nothing is raised and nothing cleared. */
+/** Updates the findings for this model. While Conclave's connection is down, none are raised or cleared. */
 export function diagnose(before: Diagnosis, model: ClusterModel): Diagnosis {
   const round = model.rounds.get('liveness');
   if (model.link !== 'live' || !round || round.interrupted || round.answered.length === 0) return before;

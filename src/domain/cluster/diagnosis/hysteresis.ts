@@ -1,17 +1,17 @@
 import type { LocalMs } from '../../base/time';
 import type { Finding } from '../model/finding';
 
-/** What a rule found at one moment. `raiseAfter`: consecutive bad rounds until it is shown. */
+/** What a rule found in one evaluation. `raiseAfter`: consecutive bad polls before it is shown. */
 export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subject' | 'values'> {
   readonly raiseAfter: number;
-  /** When it went bad, where the data tell. */
+  /** When the problem began, if the data shows it. */
   readonly since: LocalMs | null;
 }
 
-/** What a rule says of a subject. Subjects it does not mention are good. */
+/** A rule's result for one subject. Subjects without a result are good. */
 export type RuleResult =
   | { readonly kind: 'bad'; readonly candidate: FindingCandidate }
-  /** The data that would tell come from silent servers: neither good nor bad. */
+  /** The relevant data comes from servers that are not responding: neither good nor bad. */
   | { readonly kind: 'unknown'; readonly id: string };
 
 export function bad(candidate: FindingCandidate): readonly RuleResult[] {
@@ -22,11 +22,11 @@ export function unknown(id: string): readonly RuleResult[] {
   return [{ kind: 'unknown', id }];
 }
 
-/** The memory of one finding. */
+/** The tracked state of one finding. */
 export interface FindingTrack {
   readonly candidate: FindingCandidate;
   readonly raised: boolean;
-  /** Consecutive rounds. */
+  /** Consecutive polls. */
   readonly bad: number;
   readonly good: number;
   readonly firstSeen: LocalMs;
@@ -35,11 +35,11 @@ export interface FindingTrack {
 
 export type FindingTracks = ReadonlyMap<string, FindingTrack>;
 
-/** Default: two bad rounds raise, three good ones clear. */
+/** By default two bad polls raise a finding and three good ones clear it. */
 export const raiseAfter = 2;
 export const clearAfter = 3;
 
-/** One round later. Unknown subjects stay as they are. */
+/** Advances by one poll. Unknown subjects are unchanged. */
 export function advanceTracks(tracks: FindingTracks, verdicts: readonly RuleResult[], now: LocalMs): FindingTracks {
   const next = new Map<string, FindingTrack>();
   const unknown = new Set<string>();

@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../model/cluster-model';
 import type { RuleResult } from './hysteresis';
 
-/** Looks at one model; remembers nothing. Asked only while our own connection is live. */
+/** Evaluates one model, statelessly. Called only while Conclave's connection is live. */
 export type DiagnosisRule = (model: ClusterModel) => readonly RuleResult[];

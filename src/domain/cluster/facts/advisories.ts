@@ -3,12 +3,12 @@ import type { LocalMs } from '../../base/time';
 import type { Advisory } from '../../replies/observation';
 import type { AdvisoryFact, Alarms, ClusterFacts } from './facts';
 
-/** Advisories kept for the time line. */
+/** Advisories kept for the timeline. */
 export const maxAdvisories = 512;
-/** Deletions kept; an older one is found out by two placement rounds instead. */
+/** Older deletions are detected by two placement polls instead. */
 export const maxDeletions = 4096;
 
-/** Advisories are repeated by several servers and may come late: each id once, the newest of them. */
+/** Several servers repeat advisories, and they may arrive late. Keeps the newest advisories, each id once. */
 export function foldAdvisory(facts: ClusterFacts, advisory: Advisory, at: LocalMs): ClusterFacts {
   return {
     ...facts,

@@ -26,29 +26,29 @@ import { noRaftReports, type RaftReports } from './raft-reports';
 import type { Stamp } from './stamp';
 
 /**
- * What all observations say, folded so that neither order nor repetition matters: every field is a maximum or the
- * newest few of what came in. Immutable; parts that did not change keep their identity.
+ * All observations, folded so that order and repetition do not matter: every field is a maximum or the newest few
+ * values. Immutable; unchanged parts keep their identity.
  */
 export interface ClusterFacts {
   readonly link: {
     readonly state: ConnectionState;
     readonly at: LocalMs;
-    /** When there was no connection for the last time: what was heard before came over another one. */
+    /** When the connection was last down. Anything received earlier came over another connection. */
     readonly downAt: LocalMs;
   };
   readonly servers: ReadonlyMap<ServerName, ServerFacts>;
-  /** The newest rounds of each request, newest first. */
+  /** The latest polls for each request, newest first. */
   readonly rounds: ReadonlyMap<RequestKind, readonly PollRound[]>;
   readonly accounts: ReadonlyMap<AccountId, AccountFacts>;
-  /** What servers say of their connections with each other. */
+  /** The servers' reports on their connections to each other. */
   readonly links: LinkReports;
-  /** What servers say of the Raft groups that were asked about. */
+  /** The servers' reports on the Raft groups that were polled. */
   readonly raft: RaftReports;
-  /** The newest advisories, newest first, each once. */
+  /** The latest advisories, newest first, without duplicates. */
   readonly advisories: readonly AdvisoryFact[];
-  /** The newest alarm of each kind that a server has sent, or others of it. */
+  /** The latest alarm of each kind from or about each server. */
   readonly alarms: Alarms;
-  /** Streams a `STREAM.DELETED` advisory named. */
+  /** Streams named by a `STREAM.DELETED` advisory. */
   readonly deletions: ReadonlyMap<StreamKey, StreamDeletion>;
 }
 
@@ -61,26 +61,28 @@ interface StreamDeletion {
 
 export interface ServerFacts {
   readonly name: ServerName;
-  /** `null` until the server itself spoke; a round only names who answered. */
+  /** `null` until the server has sent its own details; a poll records only the names of responders. */
   readonly info: ServerInfo | null;
   readonly infoStamp: Stamp | null;
-  /** Latest reply or broadcast received. A departure does not count. */
+  /** When the latest reply or broadcast arrived. A departure does not count. */
   readonly receivedAt: LocalMs | null;
-  /** Start of the latest round that it answered. */
+  /** The start of the latest poll that it responded to. */
   readonly answeredAt: LocalMs | null;
   readonly departure: { readonly at: LocalMs; readonly how: Departure; readonly stamp: Stamp } | null;
-  /** The newest two, newest first: two are needed for a rate. */
+  /** The latest two, newest first: a rate needs two. */
   readonly statsz: readonly { readonly stamp: Stamp; readonly reply: StatszReply }[];
   readonly totals: { readonly stamp: Stamp; readonly value: JszTotals } | null;
-  /** What it says of its own health. */
+  /** Its self-reported health. */
   readonly health: { readonly stamp: Stamp; readonly value: HealthzReply } | null;
-  /** Newest view of the meta group, from JSZ or STATSZ. `value` is `null` where JetStream is off or not clustered. */
+  /**
+   * The latest view of the meta group, from JSZ or STATSZ. `value` is `null` if JetStream is disabled or not clustered.
+   */
   readonly meta: { readonly stamp: Stamp; readonly value: MetaFacts | null } | null;
   /** The same from JSZ only, which has more fields than STATSZ. */
   readonly jszMeta: { readonly stamp: Stamp; readonly value: MetaFacts | null } | null;
-  /** The accounts that have JetStream there with their names, whether or not their streams were asked for. */
+  /** The server's JetStream accounts with their names, whether or not their streams were polled. */
   readonly listed: { readonly stamp: Stamp; readonly accounts: ReadonlyMap<AccountId, string> } | null;
-  /** The newest two full placement replies, newest first: an account they do not name has no copy here. */
+  /** The latest two full placement replies, newest first. An account that they omit has no replica here. */
   readonly full: readonly { readonly stamp: Stamp }[];
   readonly accounts: ReadonlyMap<AccountId, AccountListing>;
 }
@@ -90,10 +92,10 @@ export interface AccountFacts {
   readonly names: {
     readonly at: LocalMs;
     readonly value: ReadonlySet<StreamName>;
-    /** `null`: not told. */
+    /** `null` if not reported. */
     readonly domain: DomainName | null;
   } | null;
-  /** Streams that are not run, with the reason. */
+  /** Streams that the servers do not run, with the reason. */
   readonly offline: { readonly at: LocalMs; readonly value: ReadonlyMap<StreamName, string> } | null;
 }
 
@@ -145,7 +147,7 @@ export function emptyServer(name: ServerName): ServerFacts {
   };
 }
 
-/** Latest sign of life of a server, by the clock of this browser. */
+/** When a server was last seen, by the browser's clock. */
 export function lastSeenAt(server: ServerFacts): LocalMs | null {
   const { receivedAt, answeredAt } = server;
   if (receivedAt === null || answeredAt === null) return receivedAt ?? answeredAt;

@@ -11,12 +11,12 @@ import type {
 } from '../../replies/servers';
 import { isNewer, stampOf, type Stamp } from './stamp';
 
-/** What servers say of their connections with each other: the newest word of each, by its own clock. */
+/** Each server's latest report, by its own clock, on its connections to other servers. */
 export interface LinkReports {
   readonly routes: ReadonlyMap<ServerName, StampedReport<readonly RoutePeer[]>>;
   readonly gateways: ReadonlyMap<ServerName, StampedReport<GatewayReport>>;
   readonly leafs: ReadonlyMap<ServerName, StampedReport<readonly LeafFacts[]>>;
-  /** Every id that was heard with a name. 2.9 names the peers of its routes, and all versions those of gateways, by id only. */
+  /** Every id seen with a name. 2.9 identifies route peers only by id, and all versions do so for gateways. */
   readonly names: ReadonlyMap<ServerId, ServerName>;
 }
 
@@ -31,19 +31,22 @@ export interface GatewayReport {
   readonly inbound: readonly GatewayFacts[];
 }
 
-/** All connections of one server with one route peer, taken together. */
+/** All of one server's connections to one route peer, combined. */
 export interface RoutePeer {
   readonly remoteId: ServerId;
   readonly remote: ServerName | null;
-  /** Connections that share the traffic of all accounts: one before 2.10, a pool of three by default since. */
+  /**
+   * Connections shared by all accounts: one before 2.10, a pool of three by default since.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/const.go#L159
+   */
   readonly pool: number;
-  /** Accounts with a connection of their own, by default the system account (2.10+). Sorted. */
+  /** Accounts with a dedicated connection, by default the system account (2.10+). Sorted. */
   readonly accounts: readonly AccountId[];
-  /** Of each connection that has one, ascending (ms). */
+  /** The round-trip time of each connection that has one, ascending (ms). */
   readonly rtts: readonly DurationMs[];
-  /** Bytes that wait to be sent. */
+  /** Bytes waiting to be sent. */
   readonly pendingBytes: Count;
-  /** Of the first connection that has any; 2.10+. */
+  /** From the first connection that reports it (2.10+). */
   readonly compression: string | null;
 }
 
@@ -75,7 +78,7 @@ export function foldLeafs(links: LinkReports, { server, leafs }: LeafzReply, at:
   return newest === links.leafs ? known : { ...known, leafs: newest };
 }
 
-/** One sighting of each peer: ROUTEZ has a row for every connection of the pool, and one for every account with its own. */
+/** Groups routes by peer: ROUTEZ has a row for each pooled connection and each dedicated account connection. */
 export function routePeersOf(routes: readonly RouteFacts[]): readonly RoutePeer[] {
   const peers = new Map<ServerId, RouteFacts[]>();
   for (const route of routes) {
@@ -103,7 +106,7 @@ function put<T>(reports: ReadonlyMap<ServerName, StampedReport<T>>, name: Server
   return isNewer(report.stamp, reports.get(name)?.stamp) ? new Map(reports).set(name, report) : reports;
 }
 
-/** An id belongs to one server for good: which of several claims came first makes no difference. */
+/** An id always belongs to one server. Conflicting names resolve the same way in any order. */
 function withName(links: LinkReports, id: ServerId, name: ServerName): LinkReports {
   const known = links.names.get(id);
   if (known !== undefined && known <= name) return links;

@@ -12,20 +12,20 @@ import type {
 import type { ServerFacts } from './facts';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 
-/** What one server said about the streams of one account. A stream that it does not name has no copy there. */
+/** One server's report on one account's streams. A stream that it omits has no replica there. */
 export interface StreamListing {
   readonly stamp: Stamp;
   /** Without configuration and consumers, which come in some replies only: see {@link RetainedDetails}. */
   readonly streams: ReadonlyMap<StreamName, ReportedStream>;
 }
 
-/** Positions of the listing before the latest one: `last_seq` of each stream, enough for a rate. */
+/** Each stream's `last_seq` in the previous listing, which is enough for a rate. */
 export interface StreamPositions {
   readonly stamp: Stamp;
   readonly lastSeq: ReadonlyMap<StreamName, Count>;
 }
 
-/** The newest configuration and consumers of a stream, from whichever reply had them. */
+/** A stream's latest configuration and consumers, from whichever reply included them. */
 interface RetainedDetails {
   readonly config: RetainedValue<ReportedStreamConfig> | null;
   readonly consumers: RetainedValue<readonly ReportedConsumer[]> | null;
@@ -34,7 +34,7 @@ interface RetainedDetails {
 
 interface RetainedValue<T> {
   readonly stamp: Stamp;
-  /** Of the stream: a stream deleted and created again must not inherit. */
+  /** The stream's creation time: a recreated stream must not inherit the value. */
   readonly created: ServerMs | null;
   readonly value: T;
 }
@@ -47,7 +47,7 @@ export interface AccountListing {
   readonly kept: ReadonlyMap<StreamName, RetainedDetails>;
 }
 
-/** An equal configuration that another server already reported, so that copies share one object. */
+/** Looks up a configuration that another server has reported, so that replicas can share one object. */
 export type ConfigPool = (account: AccountId, stream: StreamName) => ReportedStreamConfig | null;
 
 export function insertListing(
@@ -81,7 +81,7 @@ export function insertListing(
 
 const none: ReadonlyMap<StreamName, ReportedStream> = new Map();
 
-/** What the server says of the account now. `null`: it has not been asked. */
+/** The server's current listing of the account; `null` if it has not been polled. */
 export function currentListing(server: ServerFacts, account: AccountId): StreamListing | null {
   const own = server.accounts.get(account);
   const full = server.full[0];
@@ -89,7 +89,7 @@ export function currentListing(server: ServerFacts, account: AccountId): StreamL
   return own?.latest ?? null;
 }
 
-/** The two latest answers that cover the account, newest first, each with whether it named the stream. */
+/** The two latest responses that cover the account, newest first, each with whether it listed the stream. */
 export function latestResponses(
   server: ServerFacts,
   account: AccountId,
@@ -151,7 +151,7 @@ function merged(
   };
 }
 
-/** Bounds what is kept; entries of streams that are gone are never read, so when they go does not matter. */
+/** Bounds memory use. Entries of deleted streams are never read, so it does not matter when they are dropped. */
 function pruned(
   kept: ReadonlyMap<StreamName, RetainedDetails>,
   latest: StreamListing,

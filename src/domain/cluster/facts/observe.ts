@@ -16,10 +16,10 @@ import {
   foldStatsz,
 } from './server';
 
-/** Rounds kept of each request: enough to tell one miss from several. */
+/** Polls kept per request: enough to distinguish one miss from several. */
 export const maxRounds = 8;
 
-/** Folds one observation into the facts. Any order and any repetition gives the same facts. */
+/** Folds one observation into the facts. Order and repetition do not affect the result. */
 export function observe(facts: ClusterFacts, observation: Observation): ClusterFacts {
   switch (observation.kind) {
     case 'link':
@@ -133,7 +133,7 @@ function isLater(at: LocalMs, known: { readonly at: LocalMs } | null): boolean {
   return known === null || at > known.at;
 }
 
-/** Configurations that other servers reported, so that the three copies of an R3 stream share one object. */
+/** Looks up configurations reported by other servers, so that the three replicas of an R3 stream share one object. */
 function poolOf(facts: ClusterFacts) {
   return (account: AccountId, stream: StreamName) => {
     for (const server of facts.servers.values()) {

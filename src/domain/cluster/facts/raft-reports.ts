@@ -3,7 +3,7 @@ import type { LocalMs } from '../../base/time';
 import type { RaftNode, RaftzReply } from '../../replies/raftz';
 import { compareStamps, isNewer, stampOf, type Stamp } from './stamp';
 
-/** The newest word of each server on the Raft groups that were asked about, by {@link raftKey}. */
+/** Each server's latest report on the polled Raft groups, by {@link raftKey}. */
 export type RaftReports = ReadonlyMap<ServerName, ReadonlyMap<string, RaftReport>>;
 
 export interface RaftReport {
@@ -11,7 +11,7 @@ export interface RaftReport {
   readonly node: RaftNode;
 }
 
-/** Groups kept of each server: one is asked about for each stream on screen. */
+/** Groups kept per server. One is polled for each stream on screen. */
 export const maxRaftReports = 16;
 
 export const noRaftReports: RaftReports = new Map();
@@ -20,7 +20,7 @@ export function raftKey(account: AccountId, group: string): string {
   return `${account}\n${group}`;
 }
 
-/** Any order and any repetition gives the same: per group the newest word, and of the groups the newest few. */
+/** Keeps the latest report per group, and the most recent groups. Order and repetition do not affect the result. */
 export function foldRaft(reports: RaftReports, { server, groups }: RaftzReply, at: LocalMs): RaftReports {
   const known = reports.get(server.name);
   const stamp = stampOf(server, at);

@@ -9,14 +9,14 @@ import type { ServerFacts } from './facts';
 import { insertListing, type AccountListing, type ConfigPool } from './listing';
 import { isNewer, newestTwo, stampOf } from './stamp';
 
-/** A STATSZ reply or broadcast. */
+/** Folds in a STATSZ reply or broadcast. */
 export function foldStatsz(server: ServerFacts, reply: StatszReply, at: LocalMs): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const meta = reply.meta !== null && isNewer(stamp, server.meta?.stamp) ? { stamp, value: reply.meta } : server.meta;
   return { ...markSeen(server, reply.server, at), statsz: newestTwo(server.statsz, { stamp, reply }), meta };
 }
 
-/** A JSZ reply; `full`: asked for every account with its streams. */
+/** Folds in a JSZ reply. `full`: the request covered every account with its streams. */
 export function foldJsz(
   server: ServerFacts,
   reply: JszReply,
@@ -31,7 +31,7 @@ export function foldJsz(
     totals: isNewer(stamp, server.totals?.stamp) ? { stamp, value: reply.totals } : server.totals,
     meta: isNewer(stamp, server.meta?.stamp) ? meta : server.meta,
     jszMeta: isNewer(stamp, server.jszMeta?.stamp) ? meta : server.jszMeta,
-    // Any other reply without accounts may just not have been asked for them.
+    // Other replies may lack accounts just because they were not requested.
     listed:
       (full || reply.accounts.length > 0) && isNewer(stamp, server.listed?.stamp)
         ? { stamp, accounts: new Map(reply.accounts.map(({ id, name }) => [id, name])) }
@@ -45,7 +45,7 @@ export function foldJsz(
   return { ...next, full: newest, accounts: withoutVanished(accounts, newest) };
 }
 
-/** `$SYS.REQ.ACCOUNT.<acc>.JSZ`. */
+/** Folds in a `$SYS.REQ.ACCOUNT.<acc>.JSZ` reply. */
 export function foldAccountPlacement(
   server: ServerFacts,
   info: ServerInfo,
@@ -58,19 +58,19 @@ export function foldAccountPlacement(
   return { ...markSeen(server, info, at), accounts: withoutVanished(accounts, server.full) };
 }
 
-/** A HEALTHZ reply: the newest counts. */
+/** Folds in a HEALTHZ reply; the newest wins. */
 export function foldHealth(server: ServerFacts, reply: HealthzReply, at: LocalMs): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const health = isNewer(stamp, server.health?.stamp) ? { stamp, value: reply } : server.health;
   return { ...markSeen(server, reply.server, at), health };
 }
 
-/** Any other reply: it speaks, and says who it is. */
+/** Folds in any other reply, which shows that the server is alive and identifies it. */
 export function foldReply(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
   return markSeen(server, info, at);
 }
 
-/** SHUTDOWN and LAMEDUCK events. Not a sign of life: what comes after them is. */
+/** Folds in a SHUTDOWN or LAMEDUCK event. The event is not a sign of life, but later messages are. */
 export function foldDeparture(server: ServerFacts, info: ServerInfo, how: Departure, at: LocalMs): ServerFacts {
   const stamp = stampOf(info, at);
   const departure = isNewer(stamp, server.departure?.stamp) ? { at, how, stamp } : server.departure;
@@ -87,13 +87,13 @@ function markSeen(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFac
   return known.receivedAt !== null && known.receivedAt >= at ? known : { ...known, receivedAt: at };
 }
 
-/** The newest word of the server on itself; a new id by a later time is a restart. */
+/** Keeps the server's latest details. A new id with a later time means a restart. */
 function withInfo(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
   const stamp = stampOf(info, at);
   return isNewer(stamp, server.infoStamp) ? { ...server, info, infoStamp: stamp } : server;
 }
 
-/** Accounts that the two newest full replies no longer name are forgotten. */
+/** Drops accounts that the two latest full replies omit. */
 function withoutVanished(
   accounts: Map<AccountId, AccountListing>,
   full: ServerFacts['full'],

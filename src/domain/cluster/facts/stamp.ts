@@ -2,9 +2,9 @@ import type { ServerId } from '../../base/ids';
 import { serverMs, type LocalMs, type ServerMs } from '../../base/time';
 import type { ServerInfo } from '../../replies/server';
 
-/** When a server said something: by its own clock and counter, and when it was received here. */
+/** When a server sent a message, by its own clock and counter, and when it was received. */
 export interface Stamp {
-  /** The run of the server that spoke. */
+  /** Identifies the run of the sending server. */
   readonly id: ServerId;
   readonly time: ServerMs;
   readonly seq: number;
@@ -15,21 +15,21 @@ export function stampOf(server: ServerInfo, at: LocalMs): Stamp {
   return { id: server.id, time: server.time, seq: server.seq, at };
 }
 
-/** Order of two stamps of one server: by its clock (it goes on over restarts), then by its message counter. */
+/** Orders two stamps of one server: by its clock, which continues across restarts, then by its message counter. */
 export function compareStamps(a: Stamp, b: Stamp): number {
   return a.time - b.time || a.seq - b.seq;
 }
 
 /**
- * The time of a stamp by this browser's clock, so that words of two servers can be compared though their clocks differ:
- * moved by the least that any word of that server seems to have travelled. Right up to the way of the fastest reply.
+ * Converts a stamp to the browser's clock, so that servers with skewed clocks can be compared. Shifts by the smallest
+ * apparent delay among the server's stamps, so the error is the latency of the fastest reply.
  */
 function alignedTime(stamp: Stamp, stamps: readonly Stamp[]): ServerMs {
   const shift = Math.min(...stamps.map(({ at, time }) => at - time));
   return serverMs(stamp.time + shift);
 }
 
-/** The times of a server's newest word and of the one before, by this browser's clock. */
+/** The times of a server's latest and previous report, by the browser's clock. */
 export function alignedTimes(
   newest: Stamp,
   before: Stamp | null,
@@ -42,7 +42,7 @@ export function isNewer(a: Stamp, b: Stamp | null | undefined): boolean {
   return !b || compareStamps(a, b) > 0;
 }
 
-/** The newest two of what is known and what came in: the same in every order of arrival. */
+/** The latest two of the known and incoming values, regardless of arrival order. */
 export function newestTwo<T extends { readonly stamp: Stamp }>(known: readonly T[], incoming: T): readonly T[] {
   const at = known.findIndex((entry) => compareStamps(entry.stamp, incoming.stamp) <= 0);
   const place = at < 0 ? known.length : at;

@@ -4,13 +4,13 @@ import { failureGroups, losesQuorumWithout, type FailureGroup } from '../model/f
 import { metaFailureGroups } from '../model/resilience';
 import type { FailureImpactCluster } from './failure-impact';
 
-/** Servers whose common loss stops something, though the loss of any of them less would not. */
+/** A minimal set of servers whose joint failure stops something. */
 export interface CriticalSet {
   /** Sorted by name. */
   readonly servers: readonly ServerName[];
-  /** Streams with more than one copy that stop. */
+  /** Replicated streams that stop. */
   readonly streams: readonly StreamModel[];
-  /** Streams that stop because their only copy is on one of the servers. */
+  /** Streams that stop because their only replica is on one of the servers. */
   readonly single: readonly StreamModel[];
   /** Meta groups that stop. */
   readonly metas: readonly DomainName[];
@@ -19,25 +19,24 @@ export interface CriticalSet {
 export interface CriticalSets {
   /** By size, then by the number of replicated streams that stop, then by name. */
   readonly sets: readonly CriticalSet[];
-  /** There are more than these, or so many groups that not all could be looked at. */
+  /** There are more sets, or too many groups to examine them all. */
   readonly more: boolean;
 }
 
 /**
- * Bounds the time whatever the servers say, in names put into sets: 10,000 R5 streams on as many sets of servers take
- * 0.9 million.
+ * Bounds the running time for any input, counted in names added to sets. 10,000 R5 streams on as many distinct server
+ * sets take 0.9 million.
  */
 const budget = 1_500_000;
-/** Of these, how many between two pauses: some 5 ms. */
+/** The work between two yields, in the same unit: about 5 ms. */
 const yieldEvery = 20_000;
 
 type SearchGroup = Pick<FailureGroup, 'voters' | 'spare'> & { readonly streams: readonly StreamModel[] };
 
 /**
- * The smallest sets that stop a meta group or a stream with more than one copy (one with a single copy stops with its
- * server: those are named with each set, and make none). Only members of one group can stop it, so that the subsets of
- * each distinct set of servers are looked at, the small ones first, and not those of the cluster. In steps of a few
- * milliseconds, for whoever must not be held up longer.
+ * Finds the smallest server sets that stop a meta group or a replicated stream. R1 streams are listed with each set but
+ * create none. Only a group's own peers can stop it, so this searches the subsets of each distinct peer set, smallest
+ * first, rather than those of the cluster. Yields every few milliseconds, so as not to block the caller.
  */
 export function* criticalSetSteps(cluster: FailureImpactCluster, maxSets: number): Generator<undefined, CriticalSets> {
   const all = failureGroups(cluster.streams);
@@ -66,11 +65,11 @@ export function* criticalSetSteps(cluster: FailureImpactCluster, maxSets: number
 interface SetCandidate {
   readonly key: string;
   readonly servers: readonly ServerName[];
-  /** Replicated streams that stop: exact, since a smaller set that stops one would stand in its place. */
+  /** Replicated streams that stop. Exact, since any smaller set that stops one would have replaced this set. */
   streams: number;
 }
 
-/** `groups` by spare, those with streams first. */
+/** `groups` must be sorted by `spare`, those with streams first. */
 function* search(groups: readonly SearchGroup[], maxSets: number) {
   const found: SetCandidate[] = [];
   const spent = { names: 0 };
@@ -87,7 +86,7 @@ function* search(groups: readonly SearchGroup[], maxSets: number) {
   return { found: found.slice(0, maxSets), more: cut || found.length > maxSets };
 }
 
-/** The sets of one size that hold none of those found. */
+/** The sets of one size that contain no set already found. */
 function* candidatesOf(
   groups: readonly SearchGroup[],
   size: number,
@@ -99,7 +98,8 @@ function* candidatesOf(
   const done = (cut: boolean) => ({ candidates: candidates.values(), cut });
   for (const { voters, streams } of groups)
     for (const servers of subsets(voters, size)) {
-      // Sets without streams come last: no more of them are needed than are shown, and one more to know of it.
+      // Sets without streams come last. Only enough to fill the list are needed, plus one to detect that there are
+      // more.
       if (streams.length === 0 && candidates.size + found.length > maxSets) return done(true);
       const before = spent.names;
       spent.names += size * size;
@@ -113,7 +113,7 @@ function* candidatesOf(
   return done(false);
 }
 
-/** Those with the most streams; a full sort of all would take long. */
+/** The candidates with the most streams, without a slow full sort. */
 function heaviest(candidates: readonly SetCandidate[], maxSets: number): readonly SetCandidate[] {
   const weights = Float64Array.from(candidates, ({ streams }) => streams).sort();
   const least = weights[weights.length - maxSets] ?? 0;
@@ -136,7 +136,7 @@ function* subsets(names: readonly ServerName[], size: number): Generator<readonl
   const at = Array.from({ length: size }, (_, index) => index);
   for (;;) {
     yield at.flatMap((index) => names[index] ?? []);
-    // The last index that can still move on; those after it follow it closely.
+    // Find the last index that can advance; those after it restart right behind it.
     const moving = at.findLastIndex((index, place) => index < names.length - size + place);
     if (moving === -1) return;
     const start = (at[moving] ?? 0) + 1;

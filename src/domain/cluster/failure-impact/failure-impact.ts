@@ -5,30 +5,30 @@ import { isInService } from '../model/presence';
 import { consumerVote, isReplicated, metaVote, streamVote, type Voters } from '../model/votes';
 import type { Quorum } from '../raft/quorum';
 
-/** The rows that the question is asked of. */
+/** The rows to evaluate. */
 export interface FailureImpactCluster {
   readonly servers: readonly ServerModel[];
   readonly metas: readonly MetaGroup[];
   readonly streams: readonly StreamModel[];
-  /** Those whose details are known; `undefined`: of no stream. */
+  /** The consumers whose details are loaded; `undefined` if none are. */
   readonly consumers?: readonly ConsumerModel[];
 }
 
-/** What follows from the loss of some servers, if nothing else changes. */
+/** The impact of some servers failing, if nothing else changes. */
 export interface FailureImpact {
-  /** Of the chosen ones: those that answer now, and so would be lost. The others are lost already, or not known. */
+  /** Selected servers that respond now and so would be lost. The others are already down or unknown. */
   readonly lost: readonly ServerName[];
-  /** Chosen, and silent already: their loss changes nothing. */
+  /** Selected servers that are already not responding; their failure changes nothing. */
   readonly silent: readonly ServerName[];
-  /** Chosen, and nobody can say whether they answer, or who they are. */
+  /** Selected servers whose presence or identity is unknown. */
   readonly notKnown: readonly ServerName[];
   readonly metas: readonly MetaImpact[];
   readonly streams: RowImpacts<StreamModel>;
-  /** `null`: no consumer was given. */
+  /** `null` if no consumers were given. */
   readonly consumers: ConsumerImpacts | null;
-  /** Client connections of the lost servers, to be taken up by the others; `null`: not known of one of them. */
+  /** Client connections that would have to move to other servers; `null` if unknown for any lost server. */
   readonly connections: number | null;
-  /** Servers that answer and would be left: none in lame duck mode. */
+  /** Responding servers that would remain, excluding those in lame duck mode. */
   readonly remaining: number;
 }
 
@@ -37,23 +37,23 @@ export interface MetaImpact {
   readonly fate: 'keeps' | 'stops' | 'without' | 'notKnown';
   readonly before: Quorum;
   readonly after: Quorum;
-  /** It keeps its quorum and must elect another leader than this one. */
+  /** The current leader, if the group keeps quorum but must elect a new one. */
   readonly moves: ServerName | null;
 }
 
-/** Where the rows end. A row that is in none of the lists goes on as it is. */
+/** Rows by impact. A row in none of the lists is unaffected. */
 export interface RowImpacts<Row> {
-  /** Work now, and would not: too few of their copies are left, or none. */
+  /** Available now, but would have too few replicas left, or none. */
   readonly stops: readonly Row[];
-  /** Their last copy that answers is lost: nothing of them can be read. Most are in `stops` too. */
+  /** Would lose their last responding replica and become unreadable. Most are also in `stops`. */
   readonly unreachable: readonly Row[];
-  /** Do not work now, with or without this loss. */
+  /** Already unavailable, regardless of this failure. */
   readonly without: readonly Row[];
-  /** Nobody knows who holds them. */
+  /** Their servers are unknown. */
   readonly notKnown: readonly Row[];
-  /** Keep their quorum and are led by a lost server: they elect another leader. */
+  /** Keep quorum but lose their leader, and elect another. */
   readonly moves: readonly Row[];
-  /** Rows that keep their quorum, those in `moves` included. */
+  /** The number of rows that keep quorum, including those in `moves`. */
   readonly keep: number;
 }
 
@@ -62,7 +62,7 @@ export interface ConsumerImpacts extends RowImpacts<ConsumerModel> {
   readonly withStream: readonly ConsumerModel[];
 }
 
-/** What the loss of these servers means. Silent servers count as lost in any case. */
+/** Computes the impact of these servers failing. Unresponsive servers always count as failed. */
 export function failureImpactOf(cluster: FailureImpactCluster, chosen: Iterable<ServerName>): FailureImpact {
   const servers = new Map(cluster.servers.map((server) => [server.name, server]));
   const names = [...new Set(chosen)].sort();
@@ -83,7 +83,7 @@ export function failureImpactOf(cluster: FailureImpactCluster, chosen: Iterable<
   };
 }
 
-/** Streams with one copy only, and what is stored in all of these. Bytes. */
+/** The number of R1 streams, and the total messages and bytes of all given streams. */
 export function storedTotals(streams: readonly StreamModel[]): {
   readonly single: number;
   readonly messages: Count;
@@ -111,22 +111,22 @@ function metaWithout(
   return { domain, fate, before, after, moves };
 }
 
-/** Votes that remain. */
+/** The remaining votes. */
 function left({ voters, have }: Voters, gone: ReadonlySet<ServerName>): number {
   return Math.max(0, have - voters.filter((name) => gone.has(name)).length);
 }
 
 interface ImpactRules<Row> {
   readonly voteOf: (row: Row) => Voters | null;
-  /** Can it be read from this copy now? */
+  /** Whether this replica can currently be read. */
   readonly isReachable: (replica: ReplicaModel) => boolean;
-  /** Without a vote: do all who answer say that they do not have it? */
+  /** For a row with unknown voters: whether all responding servers report that they do not have it. */
   readonly isGone: (row: Row) => boolean;
 }
 
 const ofStreams: ImpactRules<StreamModel> = {
   voteOf: streamVote,
-  // A server that answers without naming the copy has none.
+  // A server that responds without reporting the replica does not have it.
   isReachable: ({ presence, state }) => presence.kind === 'answering' && state !== null,
   isGone: ({ health }) => health === 'unreachable',
 };

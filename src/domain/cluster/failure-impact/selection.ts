@@ -1,6 +1,9 @@
 import { serverName, type ServerName } from '../../base/ids';
 
-/** Servers as an address holds them: `n1,n4`. A comma in a name is escaped, so that every choice has its own text. */
+/**
+ * Encodes servers for a page address: `n1,n4`. Commas in names are escaped, so that every selection has a distinct
+ * encoding.
+ */
 export function selectionText(servers: readonly ServerName[]): string {
   return [...new Set(servers)]
     .sort()
@@ -8,7 +11,7 @@ export function selectionText(servers: readonly ServerName[]): string {
     .join(',');
 }
 
-/** What {@link selectionText} wrote, or somebody by hand. */
+/** Parses the output of {@link selectionText}, or a handwritten list. */
 export function selectionOf(text: string): readonly ServerName[] {
   const names = text.split(',').map((part) => part.trim().replace(/%2C/gi, ',').replace(/%25/g, '%'));
   return [...new Set(names.filter(Boolean))].map(serverName);

@@ -3,8 +3,8 @@ import type { LocalMs, ServerMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
 
 /**
- * Every stream that was ever reported and has not provably gone. An R1 stream on a dead server vanishes from every reply:
- * without this the list would shrink in silence.
+ * Every stream ever reported and not provably gone. An R1 stream on a dead server vanishes from all replies; without
+ * the inventory, the list would shrink unnoticed.
  */
 export interface Inventory {
   readonly blocks: ReadonlyMap<BlockKey, ReadonlyMap<StreamName, RememberedStream>>;
@@ -26,10 +26,10 @@ export interface RememberedStream {
   readonly account: AccountId;
   readonly accountName: string;
   readonly name: StreamName;
-  /** Configured copies, when they were known. */
+  /** The configured replica count, if known. */
   readonly replicas: number | null;
   readonly created: ServerMs | null;
-  /** The last known members. */
+  /** The last known peers. */
   readonly holders: readonly ServerName[];
   /** When a server last reported it. */
   readonly lastSeen: LocalMs;

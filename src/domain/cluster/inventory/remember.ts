@@ -5,17 +5,17 @@ import type { BlockKey, Inventory, RememberedStream } from './inventory';
 type RememberedBlock = ReadonlyMap<StreamName, RememberedStream>;
 type StreamsByName = ReadonlyMap<StreamName, StreamModel>;
 
-/** What was written down from some rows: to write it down again changes nothing. */
+/** The block recorded from each set of rows; recording them again would change nothing. */
 const written = new WeakMap<StreamsByName, RememberedBlock>();
 
-/** Was this block written down from these rows, so that it says nothing that they do not? */
+/** Whether the block was recorded from these rows, and so adds nothing to them. */
 export function isWrittenFrom(rows: StreamsByName, block: RememberedBlock): boolean {
   return written.get(rows) === block;
 }
 
 /**
- * The inventory after a model: what is reported is written down, what the model still shows stays as it was, and what
- * the model let go (it alone decides that, see `isForgotten`) is dropped. Unchanged parts keep their identity.
+ * Updates the inventory from a model. Records reported streams, keeps those that the model still shows, and drops those
+ * that it dropped (only the model decides that: see `isForgotten`). Unchanged parts keep their identity.
  */
 export function remember(
   inventory: Inventory,

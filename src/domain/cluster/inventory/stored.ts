@@ -4,13 +4,13 @@ import { accountId, domainName, serverName, streamName, type StreamName } from '
 import { localMs, serverMs } from '../../base/time';
 import { blockKey, emptyInventory, type BlockKey, type Inventory, type RememberedStream } from './inventory';
 
-/** Raised with every incompatible change; an inventory of another version is not read. */
+/** Incremented on every incompatible change; other versions are not read. */
 export const storedVersion = 1;
 
-/** Streams kept, at most: the most recently seen. */
+/** The most recently seen streams are kept. */
 export const maxStoredStreams = 100_000;
 
-/** Plain JSON. Counters beyond 2^53 are decimal texts. */
+/** Plain JSON. Counters beyond 2^53 are decimal strings. */
 export interface StoredInventory {
   readonly version: number;
   readonly streams: readonly unknown[];
@@ -23,7 +23,7 @@ export function storeInventory(inventory: Inventory): StoredInventory {
   return { version: storedVersion, streams: newest.map(toStored) };
 }
 
-/** What was stored before, possibly by another build or damaged: rows that do not fit are left out. */
+/** Restores stored data, which may be from another build or corrupt. Invalid rows are skipped. */
 export function restoreInventory(stored: unknown): Inventory {
   const outer = v.safeParse(v.object({ version: v.literal(storedVersion), streams: v.array(v.unknown()) }), stored);
   if (!outer.success) return emptyInventory();
@@ -62,7 +62,7 @@ const storedStream = v.object({
       lastTime: time,
       subjects: v.number(),
       deleted: v.number(),
-      // Not in what earlier builds kept.
+      // Missing in data from earlier builds.
       lost: v.optional(v.number(), 0),
       consumers: v.number(),
     }),

@@ -3,29 +3,29 @@ import type { DurationMs, LocalMs } from '../../base/time';
 import type { ClusterModel, ServerModel } from '../model/cluster-model';
 import { deploymentClusters, deploymentServers } from '../model/deployment-name';
 
-/** What a cluster can be known by, as one picture shows it. */
+/** What identifies a cluster, taken from one model. */
 export interface ClusterFingerprint {
   readonly at: LocalMs;
   readonly clusters: readonly ClusterName[];
-  /** Ids of the servers that answer, with when they started by this browser's clock. `null`: not told. */
+  /** The ids of the responding servers, with their start times by the browser's clock; `null` if not reported. */
   readonly runs: ReadonlyMap<ServerId, LocalMs | null>;
-  /** Streams of other domains are those of leaf nodes, which may be joined with several clusters. */
+  /** Streams in other domains belong to leaf nodes, which may be connected to several clusters. */
   readonly domain: DomainName | null;
   readonly streams: ClusterModel['streams'];
-  /** Streams that were told of before then may be of another cluster. */
+  /** Streams reported before this time may belong to another cluster. */
   readonly since: LocalMs;
-  /** Every server that answers has told of all its streams, or had the time to. */
+  /** Every responding server has reported all its streams, or has had time to. */
   readonly streamsReported: boolean;
 }
 
-/** One connection is with one cluster. The next one need not be: an address may lead elsewhere by then. */
+/** One connection reaches one cluster. The next may not: the address may point elsewhere by then. */
 export interface ConnectionEpoch {
   readonly since: LocalMs;
-  /** The first of a login: nothing in the picture is older. */
+  /** The first connection since sign-in: nothing in the model is older. */
   readonly first: boolean;
 }
 
-/** Streams of the largest clusters are asked for every 30 s (ms). */
+/** The largest clusters' streams are polled every 30 s (ms). */
 const maxReportWait: DurationMs = 60_000;
 
 export function fingerprintOf(
@@ -35,7 +35,7 @@ export function fingerprintOf(
   const members = deploymentServers(servers.values());
   const answering = members.filter(({ presence }) => presence.kind === 'answering');
   const isSinceConnect = (at: LocalMs | null) => at !== null && at >= since;
-  // Rounds of liveness name servers and not their ids.
+  // Liveness polls record server names, not ids.
   const seen = answering.filter(({ loadAt, totalsAt }) => isSinceConnect(loadAt) || isSinceConnect(totalsAt));
   return {
     at: now,
@@ -51,7 +51,9 @@ export function fingerprintOf(
   };
 }
 
-/** Large clusters are asked account by account: until the last one a server has named fewer copies than it counts. */
+/**
+ * Large clusters are polled account by account. Until the last one, a server has listed fewer replicas than it counts.
+ */
 function hasReportedAllStreams({ jetstream, replicaCount, totals }: ServerModel): boolean {
   return jetstream === false || (replicaCount !== null && totals !== null && replicaCount >= totals.streams);
 }

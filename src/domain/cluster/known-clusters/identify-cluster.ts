@@ -4,27 +4,31 @@ import type { Inventory, RememberedStream } from '../inventory/inventory';
 import type { ClusterFingerprint } from './fingerprint';
 import type { KnownCluster } from './known-cluster';
 
-/** `open`: the streams have to tell, those of this cluster or those remembered in the stores that are `unread`. */
+/** `open`: undecided until more streams are known, from this cluster or from the `unread` stores. */
 export type ClusterIdentification =
   | { readonly kind: 'known'; readonly cluster: KnownCluster }
   | { readonly kind: 'new' }
   | { readonly kind: 'open'; readonly unread: readonly string[] };
 
-/** What is remembered of clusters, by their stores. `followed`: the one that this login was connected with until now. */
+/**
+ * The inventories of known clusters, by store. `followed`: the cluster that this session was connected to until now.
+ */
 export interface StoredInventories {
   readonly inventories: ReadonlyMap<string, Inventory>;
   readonly followed: string | null;
 }
 
-/** Clocks are set now and then (ms). */
+/** Allows for occasional clock adjustments (ms). */
 const clockTolerance: DurationMs = 60_000;
 
 /**
- * Which of the clusters that this browser was shown is this one? It is one with the same name of which a server still runs, or a
- * stream still exists: streams keep the time of their creation. So do copied disks, and backups that are restored on a server
- * without a cluster (2.15.3). Therefore what already ran when a cluster was last seen, and was not seen with it, is another one.
+ * Identifies the cluster among those that this browser has seen. A match has the same name and either a server that is
+ * still running or a stream with the same creation time. Cloned disks also keep creation times, as do backups restored
+ * on a standalone server (2.15.3). So servers that were already running when a cluster was last seen, but were not seen
+ * in it, belong to another one.
  *
- * An empty cluster whose servers all started anew has nothing to be known by: it is new, unless it did so before our eyes.
+ * An empty cluster whose servers have all restarted cannot be recognised. It counts as new, unless this session saw the
+ * restart.
  */
 export function identifyCluster(
   known: readonly KnownCluster[],
@@ -43,7 +47,7 @@ export function identifyCluster(
   return empty ? { kind: 'known', cluster: empty } : { kind: 'new' };
 }
 
-/** One name in common is enough: clusters join others and part, and of joined ones a whole cluster may be silent. */
+/** One shared name is enough: clusters join and leave super-clusters, and a whole cluster may not be responding. */
 function hasSameName({ clusters }: KnownCluster, fingerprint: ClusterFingerprint): boolean {
   if (clusters.length === 0) return fingerprint.clusters.length === 0;
   return clusters.some((name) => fingerprint.clusters.includes(name));
@@ -60,7 +64,7 @@ function hasStreamOf(inventory: Inventory | undefined, fingerprint: ClusterFinge
   return false;
 }
 
-/** Is a remembered stream one that a server has told of since then, and not another one of its name? */
+/** Whether a remembered stream, and not just one with its name, has been reported since then. */
 export function isStillReported(
   { domain, account, name, created }: RememberedStream,
   { streams, since }: Pick<ClusterFingerprint, 'streams' | 'since'>,

@@ -2,33 +2,33 @@ import type { ClusterName, ServerId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { ClusterFingerprint } from './fingerprint';
 
-/** What is written down of a cluster to know it again. Names, addresses and peer ids tell nothing: two may share them. */
+/** What is stored to recognise a cluster. Names, addresses and peer ids are not enough: two clusters may share them. */
 export interface KnownCluster {
-  /** Key of everything that is kept of it. */
+  /** The key for all data stored for this cluster. */
   readonly store: string;
-  /** Names of the clusters that it was seen to be made of; none: a server that is in no cluster. */
+  /** The cluster names seen in it; empty for a standalone server. */
   readonly clusters: readonly ClusterName[];
-  /** Ids of its servers, the latest first: a server has another one after each restart. */
+  /** Its server ids, latest first. A server gets a new id on each restart. */
   readonly runs: readonly ServerId[];
-  /** When the latest of them were heard. */
+  /** When the latest of them were seen. */
   readonly seenAt: LocalMs;
-  /** What was kept by name alone, before clusters were told apart, has been looked through for it. */
+  /** Legacy data, stored by name only, has been checked for this cluster. */
   readonly inherited: boolean;
 }
 
-/** Ids kept of one cluster: of a hundred servers after ten restarts each. */
+/** Per cluster: enough for a hundred servers with ten restarts each. */
 const maxServerIds = 1000;
 
-/** Clusters of which something is kept. Those of tests are new ones after each reset. */
+/** Test clusters count as new after each reset. */
 const maxKnownClusters = 50;
 
-/** Those that have to go when `latest` is written down: what was not seen for the longest time. */
+/** The clusters to evict when `latest` is stored: the least recently seen. */
 export function clustersToEvict(known: readonly KnownCluster[], latest: KnownCluster): readonly KnownCluster[] {
   const others = known.filter(({ store }) => store !== latest.store);
   return others.sort((a, b) => b.seenAt - a.seenAt).slice(maxKnownClusters - 1);
 }
 
-/** The same cluster as it is written down after another look at it. */
+/** Updates a known cluster with a new fingerprint. */
 export function updateKnownCluster(known: KnownCluster, { clusters, runs, at }: ClusterFingerprint): KnownCluster {
   return {
     ...known,
@@ -38,7 +38,7 @@ export function updateKnownCluster(known: KnownCluster, { clusters, runs, at }: 
   };
 }
 
-/** A cluster that was never seen. Whoever sees the same servers at the same moment gives it the same key. */
+/** The record for a new cluster. Tabs that see the same servers at the same time derive the same key. */
 export function newKnownCluster({ clusters, runs, at }: ClusterFingerprint): KnownCluster {
   const ids = [...runs.keys()];
   return { store: `~${[...ids].sort()[0] ?? ''}`, clusters, runs: ids, seenAt: at, inherited: false };

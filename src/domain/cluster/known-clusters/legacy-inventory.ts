@@ -5,14 +5,14 @@ import type { ServerModel } from '../model/cluster-model';
 import type { ClusterFingerprint } from './fingerprint';
 import { isStillReported } from './identify-cluster';
 
-/** Streams that one poll told of were seen within this time (ms). */
+/** Streams from one poll were all seen within this time (ms). */
 const onePoll: DurationMs = 15_000;
 
 /**
- * What an inventory that was kept by name alone remembers of this cluster that no server can tell any more. It may hold streams of
- * several clusters. Whichever was looked at last dropped from it what its own servers denied: so all of it is of this cluster if
- * the last poll in it was, and if nothing in it is denied now. Otherwise only what was seen in one poll with a stream that is here
- * today.
+ * Takes the streams that no server can report any more from a legacy inventory, which was keyed by name only and may
+ * mix several clusters. The cluster viewed last dropped whatever its servers did not have. So all entries belong to
+ * this cluster if the last poll did and none is contradicted now. Otherwise only those seen in the same poll as a
+ * stream that still exists are taken.
  */
 export function inheritLegacyInventory(
   old: Inventory,

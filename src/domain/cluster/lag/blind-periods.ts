@@ -1,15 +1,15 @@
 import { gap, lagSpans } from './downsample';
 
-/** A time during which nothing was heard of anybody (ms since 1970); `to` is `null` while it lasts. */
+/** A period without any data from the cluster (Unix time in ms); `to` is `null` while it lasts. */
 export interface BlindPeriod {
   readonly from: number;
   readonly to: number | null;
 }
 
-/** Times kept; an unsteady link must not fill the memory. Beyond that the oldest two become one: no gap is ever closed. */
+/** Bounds memory use on an unstable connection. Beyond this the oldest two are merged, so no gap is ever lost. */
 export const maxBlindPeriods = 500;
 
-/** Times in which this console could not see: its link was down, or it did not run. */
+/** Periods in which Conclave had no data: its connection was down, or it was not running. */
 export class BlindPeriods {
   #times: readonly BlindPeriod[] = [];
   version = 0;
@@ -42,7 +42,7 @@ export class BlindPeriods {
   }
 }
 
-/** The points of a series with a gap in each blind time; what held before it holds again after it. */
+/** Inserts a gap into a series for each blind period. The previous value resumes after it. */
 export function withBlindPeriods(
   times: ArrayLike<number>,
   values: ArrayLike<number>,
@@ -56,7 +56,7 @@ export function withBlindPeriods(
     outValues.push(value);
   };
   let next = 0;
-  /** The value that holds at a time; `null` before the first point. */
+  /** The value in effect at a time; `null` before the first point. */
   const advance = (until: number, seen: boolean): number | null => {
     while (next < times.length && (times[next] ?? 0) <= until) {
       if (seen) push(times[next] ?? 0, values[next] ?? gap);

@@ -6,10 +6,9 @@ import { lagSpans } from './downsample';
 import type { LagHistory } from './history';
 import type { LagBoard, LagRow } from './lag-model';
 
-/** Rows of the board. */
 export const maxLagRows = 200;
 
-/** The board as of a model. Pure but for what the history holds. */
+/** Builds the lag board from a model. Pure, apart from reading the history. */
 export function lagBoard(model: ClusterModel, history: LagHistory): LagBoard {
   const rows: LagRow[] = [];
   let replicaCount = 0;
@@ -33,7 +32,7 @@ export function lagBoard(model: ClusterModel, history: LagHistory): LagBoard {
   return { rows: worst.slice(0, maxLagRows), behind, unknown, more, replicaCount, use, startedAt };
 }
 
-/** Messages behind, exactly or at most; `null`: not known. */
+/** The lag in messages, exact or as an upper bound; `null` if unknown. */
 export function messageLagOf({ store }: Pick<ReplicaModel, 'store'>): number | null {
   switch (store.kind) {
     case 'leader':
@@ -47,7 +46,7 @@ export function messageLagOf({ store }: Pick<ReplicaModel, 'store'>): number | n
   }
 }
 
-/** By what is known of them, the most first; then those of which nothing is known; then those that were behind. */
+/** Sorts by known lag, largest first; then replicas with unknown lag; then those that lagged earlier. */
 export function worstFirst(a: LagRow, b: LagRow): number {
   return (
     rankOf(b) - rankOf(a) ||

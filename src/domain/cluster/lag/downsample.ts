@@ -1,10 +1,10 @@
-/** Spans of the history (ms): at full resolution, then a minute apart, then gone. */
+/** History spans (ms): full resolution, the interval after downsampling, and total retention. */
 export const lagSpans = { full: 3_600_000, reduced: 60_000, kept: 86_400_000 } as const;
 
-/** Stands for "not known" among the values. */
+/** The value for unknown lag. */
 export const gap = -1;
 
-/** Old points, fewer: of the known values of one minute the highest, at the first's time, and the last. */
+/** Downsamples old points. Of each minute's known values, keeps the highest (at the time of the first) and the last. */
 export function downsample(
   times: ArrayLike<number>,
   values: ArrayLike<number>,
@@ -22,7 +22,7 @@ export function downsample(
     const time = times[index] ?? 0;
     const value = values[index] ?? gap;
     const nextAt = index + 1 < times.length ? (times[index + 1] ?? 0) : Number.POSITIVE_INFINITY;
-    // Held only before the horizon: gone. What still held there begins there.
+    // Drop values that ended before the retention limit. One that spans it starts there.
     if (nextAt <= oldest) continue;
     if (time >= fullFrom || value === gap) {
       push(Math.max(time, oldest), value);
@@ -38,7 +38,7 @@ export function downsample(
   return result;
 }
 
-/** Where the run of known values that lie in the minute of `start` ends (exclusive). */
+/** The exclusive end of the run of known values in the same minute as `start`. */
 function runEnd(times: ArrayLike<number>, values: ArrayLike<number>, start: number, fullFrom: number): number {
   const minute = Math.floor((times[start] ?? 0) / lagSpans.reduced);
   let end = start + 1;

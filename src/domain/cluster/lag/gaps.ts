@@ -2,16 +2,16 @@ import { gap } from './downsample';
 import type { LagSeries } from './lag-model';
 import type { SampleWindow } from './sample';
 
-/** A time in which it was not known how far behind a copy is (ms since 1970). */
+/** A period in which a replica's lag was unknown (Unix time in ms). */
 export interface LagGap {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * When a series was not known while this console looked, from `since` until `until`, to the millisecond. What is known for
- * less than a step between two of them is too little to be drawn. Until the first replies have come, within a step,
- * nothing is missing yet.
+ * The periods between `since` and `until` in which a series was unknown, to the millisecond. Gaps less than a step
+ * apart are merged, since the data between them cannot be drawn. Waiting up to one step for the first replies is not a
+ * gap.
  */
 export function gapsOf(
   series: Pick<LagSeries, 'times' | 'values'>,
@@ -33,7 +33,7 @@ export function gapsOf(
   return gaps;
 }
 
-/** From the beginning of time until its end: nothing is known before the first point, and the last one holds. */
+/** Covers all of time: nothing is known before the first point, and the last value continues indefinitely. */
 function* unknownTimes({ times, values }: Pick<LagSeries, 'times' | 'values'>): Generator<LagGap> {
   let from: number | null = Number.NEGATIVE_INFINITY;
   for (const [index, time] of times.entries()) {

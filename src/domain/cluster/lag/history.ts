@@ -11,26 +11,26 @@ import { gap } from './downsample';
 import type { LagSeriesBuffer } from './series';
 import { lagBudget, SeriesStore, type LagMemoryUsage } from './store';
 
-/** A model comes at least once a second: a longer pause means that this program did not run. */
+/** A model arrives at least once a second, so a longer pause means that Conclave was not running. */
 const pause: DurationMs = 10_000;
-/** Copies are asked for every 5 to 30 s, but not for a hidden page: after that long nothing is known (ms). */
+/** Replicas are polled every 5 to 30 s, but not while the page is hidden. After this long (ms) their lag is unknown. */
 const maxPollGap: DurationMs = 60_000;
-/** How often what is over is cleared away (ms). */
+/** How often expired data is removed (ms). */
 const sweepEvery: DurationMs = 60_000;
-/** So long the first round on an account may take (ms): what it tells counts from its first word on. */
+/** How long an account's first poll may take (ms). Its results count from its first report. */
 const settling: DurationMs = 10_000;
 
 type LagStreamRows = ReadonlyMap<unknown, StreamModel>;
 
 /**
- * How far copies were behind, of a whole cluster, within a fixed memory. Sparse: a copy that was complete for as long as
- * this console looks has no entry.
+ * The lag history of all replicas in a cluster, within a fixed memory budget. Sparse: a replica that has always been in
+ * sync has no entry.
  */
 export class LagHistory {
   readonly #series: SeriesStore;
   readonly #blind = new BlindPeriods();
   #blocks: ReadonlyMap<BlockKey, { readonly rows: LagStreamRows }> = new Map();
-  /** When each account was first heard of. */
+  /** When each account was first seen. */
   readonly #firstSeenAt = new Map<BlockKey, LocalMs>();
   #startedAt: LocalMs | null = null;
   #now: LocalMs | null = null;
@@ -40,7 +40,7 @@ export class LagHistory {
     this.#series = new SeriesStore(budget);
   }
 
-  /** Since when this console looks; `null` before the first picture. */
+  /** When recording started; `null` before the first model. */
   get startedAt(): LocalMs | null {
     return this.#startedAt;
   }
@@ -58,12 +58,12 @@ export class LagHistory {
     return this.#series.get(stream, server);
   }
 
-  /** Since when the account of a stream is known; `null` before. */
+  /** When the stream's account was first seen; `null` if it has not been. */
   firstSeenAt({ domain, account }: StreamModel): LocalMs | null {
     return this.#firstSeenAt.get(blockKey(domain, account)) ?? null;
   }
 
-  /** Takes note of what changed since the last model. */
+  /** Records the changes since the last model. */
   observe(model: ClusterModel): void {
     const before = this.#now;
     this.#now = model.now;
@@ -107,7 +107,7 @@ export class LagHistory {
       const leaderAsOf = row.replicas.find(({ store }) => store.kind === 'leader')?.asOf ?? null;
       for (const replica of row.replicas) {
         const wasKnown = isKnownIn(before, replica);
-        // One that nobody has told of yet goes on being not known.
+        // A replica that has not been reported yet stays unknown.
         const point = lagPointOf(replica, leaderAsOf, now) ?? (wasKnown ? null : { at: now, value: gap, bound: 0 });
         if (replica.server !== null && point) this.#note(row.key, replica.server, point, wasKnown, firstSeenAt, now);
       }
@@ -129,7 +129,7 @@ export class LagHistory {
       this.#series.append(known, at, value, bound, now);
       return;
     }
-    // Not known, and never was: nothing begins here. Complete all the time: nothing to keep.
+    // Start no series for a replica that has always been unknown, or always in sync.
     if (value === (wasKnown ? 0 : gap)) return;
     if (value === 0 && (known === null || now - firstSeenAt <= settling)) return;
     const series = this.#series.begin(stream, server, Math.max(value, bound), now);
@@ -139,7 +139,7 @@ export class LagHistory {
   }
 }
 
-/** When the latest round ended that asks where copies are; `null`: there was none. */
+/** When the latest poll of replica positions ended; `null` if there was none. */
 function lastPolledAt({ rounds }: ClusterModel): LocalMs | null {
   let latest: LocalMs | null = null;
   for (const request of ['placement', 'account', 'configuration'] as const) {
@@ -149,7 +149,7 @@ function lastPolledAt({ rounds }: ClusterModel): LocalMs | null {
   return latest;
 }
 
-/** Messages behind; {@link gap} where that is not known. A bound is no value. */
+/** The lag in messages, or {@link gap} if unknown. An upper bound counts as unknown. */
 export function lagValueOf(store: StoreStatus): number {
   switch (store.kind) {
     case 'leader':
@@ -163,14 +163,17 @@ export function lagValueOf(store: StoreStatus): number {
   }
 }
 
-/** How far a copy is behind from a moment on; {@link gap}: not known, of a silent copy with the bound that is known now. */
+/**
+ * A replica's lag from a given time on. {@link gap}: unknown; for an unresponsive replica, `bound` is the current upper
+ * bound.
+ */
 interface LagPoint {
   readonly at: LocalMs;
   readonly value: number;
   readonly bound: number;
 }
 
-/** `null`: its reply, or that of its leader, is still on its way. */
+/** Returns `null` while the replica's or its leader's reply is still in flight. */
 function lagPointOf(
   { presence, store, asOf }: ReplicaModel,
   leaderAsOf: LocalMs | null,
@@ -178,16 +181,16 @@ function lagPointOf(
 ): LagPoint | null {
   const value = lagValueOf(store);
   const bound = store.kind === 'atMost' ? approximate(store.messages) : 0;
-  // Silence begins right after the last word.
+  // The gap starts right after the last report.
   if (presence.kind === 'silent') return { at: localMs(presence.since + 1), value, bound };
   if (asOf === null) return { at: now, value, bound };
   const apart = leaderAsOf === null ? 0 : leaderAsOf - asOf;
-  // As silent as to its streams.
+  // The server has stopped reporting its streams: treat it as not responding.
   if (value === gap) return { at: apart > maxReplySpread ? localMs(asOf + 1) : now, value, bound };
   return Math.abs(apart) > maxReplySpread ? null : { at: asOf < now ? asOf : now, value, bound };
 }
 
-/** Of a copy without a history: then it was complete ever since. */
+/** For a replica without a history, this means that it has always been in sync. */
 function isKnownIn(before: StreamModel | undefined, { server }: ReplicaModel): boolean {
   const last = before?.replicas.find((other) => other.server === server);
   return last !== undefined && lagValueOf(last.store) !== gap;

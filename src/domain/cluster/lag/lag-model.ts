@@ -5,23 +5,23 @@ import type { LogStatus } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
 import type { LagMemoryUsage } from './store';
 
-/** The copies of the whole cluster that are behind, or were within the last hour; the worst first. */
+/** All replicas that lag now or did within the last hour, worst first. */
 export interface LagBoard {
   readonly rows: readonly LagRow[];
-  /** Copies that are behind now, by a number or by a bound. */
+  /** Replicas that lag now, by an exact number or an upper bound. */
   readonly behind: number;
-  /** Copies of which it is not known how far behind they are. */
+  /** Replicas whose lag is unknown. */
   readonly unknown: number;
-  /** Rows beyond the most that are listed. */
+  /** Rows omitted beyond the limit. */
   readonly more: number;
-  /** All copies of streams with more than one. */
+  /** The replicas of all replicated streams. */
   readonly replicaCount: number;
   readonly use: LagMemoryUsage;
-  /** Since when this console looks. */
+  /** When recording started. */
   readonly startedAt: LocalMs | null;
 }
 
-/** One copy on the board. */
+/** One replica on the board. */
 export interface LagRow {
   readonly stream: StreamKey;
   readonly domain: DomainName;
@@ -34,18 +34,18 @@ export interface LagRow {
   readonly mark: HealthMark;
   readonly store: StoreStatus;
   readonly log: LogStatus;
-  /** The most messages it was behind while that was known, within the history; `null`: never or not kept. */
+  /** The largest known lag in the history; `null` if it never lagged or has no history. */
   readonly peak: { readonly messages: number; readonly at: LocalMs } | null;
-  /** Behind or not known since then, without a break; `null` while complete, or where no history is kept. */
+  /** Since when it has been continuously lagging or unknown; `null` while in sync or without a history. */
   readonly since: LocalMs | null;
-  /** False: its history was dropped for those of worse ones. */
+  /** False if its history was evicted in favour of worse replicas. */
   readonly kept: boolean;
   readonly asOf: LocalMs | null;
 }
 
 /**
- * How far behind one copy was over time: `values[i]` messages from `times[i]` (ms since 1970, this browser's clock) until
- * the next; -1: not known. The last one holds until now. Dropped or never looked at: no points.
+ * One replica's lag over time: `values[i]` messages from `times[i]` (Unix time in ms, by the browser's clock) until the
+ * next point; -1: unknown. The last value lasts until now. Empty if evicted or never recorded.
  */
 export interface LagSeries {
   readonly stream: StreamKey;

@@ -7,8 +7,8 @@ import type { LagSeries } from './lag-model';
 const nothing = new Float64Array(0);
 
 /**
- * The history of one copy, with a gap wherever nobody looked. A copy that was never behind has none of its own: it was
- * complete for as long as this console knows its account.
+ * A replica's history, with a gap for each blind period. One that never lagged has no series: it has been in sync since
+ * its account was first seen.
  */
 export function readSeries(history: LagHistory, stream: StreamModel, server: ServerName): LagSeries {
   const { key, account, accountName, name } = stream;
@@ -28,7 +28,7 @@ function neverBehind(history: LagHistory, stream: StreamModel, server: ServerNam
   return withBlindPeriods([since], [0], history.blind.times);
 }
 
-/** Changes whenever {@link readSeries} would say something else. */
+/** Changes whenever the result of {@link readSeries} would. */
 export function seriesVersion(history: LagHistory, stream: StreamModel, server: ServerName): string {
   const series = history.of(stream.key, server);
   const replica = stream.replicas.find((other) => other.server === server);

@@ -1,21 +1,21 @@
 import { gap } from './downsample';
 import type { LagSeries } from './lag-model';
 
-/** A span of time drawn in so many steps (ms since 1970). */
+/** A time range (Unix time in ms), drawn in `steps` steps. */
 export interface SampleWindow {
   readonly from: number;
   readonly to: number;
   readonly steps: number;
 }
 
-/** What is drawn from `from` until `to`: of each series the most it was behind meanwhile; `null`: not known. */
+/** Each series' peak lag between `from` and `to`; `null` if unknown. */
 export interface Sample {
   readonly from: number;
   readonly to: number;
   readonly values: readonly (number | null)[];
 }
 
-/** What one series says of a step: the most that is known (`null`: nothing is), and whether some of it is not known. */
+/** One series within one step: its peak known value (`null` if there is none), and whether it has gaps. */
 export interface SampleStep {
   readonly peak: number | null;
   readonly beginsUnknown: boolean;
@@ -24,8 +24,8 @@ export interface SampleStep {
 }
 
 /**
- * Series as a screen can draw them, in steps: in each the highest value, so that no peak is lost. A step of which a series
- * knows but a part is drawn in three parts, so that no gap is lost either, and the last is what it is in the end.
+ * Samples series for drawing, keeping the highest value of each step so that no peak is lost. A partly known step is
+ * split in three, so that no gap is lost either and the last part shows the final state.
  */
 export function sampleSeries(
   series: readonly Pick<LagSeries, 'times' | 'values'>[],
@@ -44,13 +44,13 @@ export function sampleSeries(
   }).flat();
 }
 
-/** Which of its three parts a step that is known in part leaves out: those of its ends, else the middle. */
+/** Which thirds of a partly known step are gaps: the unknown ends, or else the middle. */
 function isGap({ beginsUnknown, endsUnknown }: SampleStep, part: number): boolean {
   if (part === 0) return beginsUnknown;
   return part === 2 ? endsUnknown : !beginsUnknown && !endsUnknown;
 }
 
-/** What a series says of each step, in one walk over its points. */
+/** Summarises each step of a series in one pass. */
 export function stepsOf(
   { times, values }: Pick<LagSeries, 'times' | 'values'>,
   window: SampleWindow,
@@ -58,7 +58,7 @@ export function stepsOf(
   const width = (window.to - window.from) / window.steps;
   const steps: SampleStep[] = [];
   let next = 0;
-  /** What holds; before the first point nothing is known. */
+  /** The current value; unknown before the first point. */
   let held = gap;
   const skipTo = (at: number) => {
     while (next < times.length && (times[next] ?? 0) <= at) {
@@ -83,7 +83,7 @@ export function stepsOf(
   return steps;
 }
 
-/** The highest value and the latest one that samples tell of a series; `null`: none. */
+/** The highest and the latest sampled value of a series; `null` if there is none. */
 export function peakAndLatest(
   samples: readonly Sample[],
   index: number,

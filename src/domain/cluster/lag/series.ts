@@ -1,23 +1,23 @@
 import { gap, lagSpans, downsample } from './downsample';
 
-/** What a series costs beyond its points, measured in V8 (bytes). */
+/** A series' memory cost besides its points, measured in V8 (bytes). */
 const overhead = 380;
 const firstCapacity = 4;
 
 /**
- * How far one copy was behind over time (messages): the moments at which that changed, so that a value holds until the
- * next. Points of more than an hour ago are reduced to the highest and the last of each minute; gaps stay where they are.
+ * One replica's lag over time, in messages. Stores only changes: each value lasts until the next. Points older than an
+ * hour are reduced to the highest and last of each minute; gaps are preserved.
  */
 export class LagSeriesBuffer {
-  /** Since when the copy is behind or not known, without a break; `null` while it is complete. */
+  /** Since when the replica has been continuously lagging or unknown; `null` while in sync. */
   since: number | null = null;
-  /** Highest value among the points, and when. */
+  /** The highest value and its time. */
   peak = { value: 0, at: 0 };
-  /** Of a silent copy: the bound that is known now. Not part of the history. */
+  /** The current upper bound for an unresponsive replica. Not part of the history. */
   bound = 0;
-  /** Grows with every change. */
+  /** Incremented on every change. */
   version = 0;
-  /** Time and value in turn: one array costs half of two. */
+  /** Interleaved times and values: one array costs half as much as two. */
   #points = new Float64Array(2 * firstCapacity);
   #length = 0;
   #compactedAt = Number.NEGATIVE_INFINITY;
@@ -30,7 +30,7 @@ export class LagSeriesBuffer {
     return this.#length;
   }
 
-  /** By this the worst are told from the rest. */
+  /** Ranks series for eviction; the worst replicas score highest. */
   get score(): number {
     return Math.max(this.peak.value, this.bound);
   }
@@ -53,12 +53,12 @@ export class LagSeriesBuffer {
   }
 
   /**
-   * A value that holds from `at` on. The same value again is no change. A word from before the silence does not end it;
-   * else an earlier moment is taken for the latest, where of two words the later one counts.
+   * Appends a value that applies from `at` on, unless it is unchanged. A report from before a gap does not end the gap.
+   * Other out-of-order times are clamped to the latest, where the later report wins.
    */
   append(at: number, value: number): void {
     if (this.last === value || (this.last === gap && at < this.lastAt)) return;
-    // What was known of a moment stays known: silence begins right after it.
+    // Never overwrite a known value with a gap: start it just after.
     const time = Math.max(at, this.lastAt + (value === gap ? 1 : 0));
     this.version += 1;
     if (value !== gap) this.bound = 0;
@@ -74,13 +74,13 @@ export class LagSeriesBuffer {
     else this.since ??= time;
   }
 
-  /** As {@link compact}, where that may be worth its while: not more often than every ten minutes. */
+  /** Calls {@link compact} if worthwhile, at most every ten minutes. */
   tidy(now: number): void {
     const oldest = this.#length === 0 ? now : (this.#points[0] ?? now);
     if (now - this.#compactedAt >= 10 * lagSpans.reduced && oldest < now - lagSpans.full) this.compact(now);
   }
 
-  /** Reduces what is older than an hour and drops what is older than a day. */
+  /** Downsamples points older than an hour and drops those older than a day. */
   compact(now: number): void {
     this.#compactedAt = now;
     const { times, values } = downsample(this.times(), this.values(), now);
@@ -92,7 +92,7 @@ export class LagSeriesBuffer {
     this.version += 1;
   }
 
-  /** Another value for the latest moment. */
+  /** Replaces the value of the latest point. */
   #replace(value: number): void {
     this.#points[2 * this.#length - 1] = value;
     if (this.#points[2 * this.#length - 3] === value) this.#length -= 1;

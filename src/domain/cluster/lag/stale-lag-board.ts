@@ -1,6 +1,6 @@
 import type { LagBoard, LagRow } from './lag-model';
 
-/** What remains of the board when nobody keeps it up to date: which copies it was about, and what had been seen. */
+/** The board once it is no longer updated: keeps its replicas and their past values. */
 export function toStaleLagBoard(board: LagBoard): LagBoard {
   return { ...board, behind: 0, unknown: board.rows.length + board.more, rows: board.rows.map(toStaleRow) };
 }

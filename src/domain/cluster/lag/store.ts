@@ -2,33 +2,36 @@ import type { ServerName, StreamKey } from '../../base/ids';
 import { lagSpans } from './downsample';
 import { LagSeriesBuffer } from './series';
 
-/** Bytes that all series together may take. */
+/** The memory budget for all series, in bytes. */
 export const lagBudget = 24 * 1024 * 1024;
 
-/** What the maps cost for a stream and for a copy, roughly (bytes). */
+/** The approximate map overhead per stream and per replica, in bytes. */
 const entryCost = { stream: 120, copy: 60 } as const;
 
 export interface LagMemoryUsage {
-  /** Copies with a history. */
+  /** Replicas with a history. */
   readonly kept: number;
-  /** Copies whose history was given up for those of worse ones, within the last day. */
+  /** Replicas whose history was evicted in favour of worse ones within the last day. */
   readonly dropped: number;
   readonly bytes: number;
   readonly budget: number;
 }
 
-/** A series, or when (ms since 1970) it was last given up. */
+/** A series, or when it was last evicted (Unix time in ms). */
 type Entry = LagSeriesBuffer | number;
 type ReplicaEntries = Map<ServerName, Entry>;
 
-/** The series of copies within a fixed memory: when there is no room, those least behind go first, and are counted. */
+/**
+ * Stores the replicas' series within a fixed memory budget. When full, it evicts those with the least lag first and
+ * counts them.
+ */
 export class SeriesStore {
   readonly #budget: number;
   readonly #streams = new Map<StreamKey, ReplicaEntries>();
   #bytes = 0;
   #kept = 0;
   #dropped = 0;
-  /** A copy that is less behind than that has no chance of being kept. */
+  /** Replicas with less lag than this are not kept. */
   #floor = 0;
 
   constructor(budget: number) {
@@ -39,13 +42,13 @@ export class SeriesStore {
     return { kept: this.#kept, dropped: this.#dropped, bytes: this.#bytes, budget: this.#budget };
   }
 
-  /** `null`: dropped; `undefined`: there was none. */
+  /** `null`: evicted; `undefined`: there never was one. */
   get(stream: StreamKey, server: ServerName): LagSeriesBuffer | null | undefined {
     const entry = this.#streams.get(stream)?.get(server);
     return typeof entry === 'number' ? null : entry;
   }
 
-  /** A new series for a copy that is `worth` messages behind; `null` where there is no room for it. */
+  /** Starts a series for a replica that lags by `worth` messages; `null` if there is no room. */
   begin(stream: StreamKey, server: ServerName, worth: number, now: number): LagSeriesBuffer | null {
     if (this.#bytes > 0.75 * this.#budget && worth <= this.#floor) {
       this.#put(stream, server, now);
@@ -57,7 +60,7 @@ export class SeriesStore {
     return series;
   }
 
-  /** A value from `at` on; of a silent copy also the bound that is known now. May cost other series their place. */
+  /** Appends a value from `at` on, with the current upper bound for an unresponsive replica. May evict other series. */
   append(series: LagSeriesBuffer, at: number, value: number, bound: number, now: number): void {
     const before = series.bytes;
     series.append(at, value);
@@ -66,7 +69,7 @@ export class SeriesStore {
     this.#makeRoom(now);
   }
 
-  /** Forgets the copies of a stream of which `keeps` is false. */
+  /** Removes the stream's replicas for which `keeps` returns false. */
   keepOnly(stream: StreamKey, keeps: (server: ServerName, entry: Entry) => boolean): void {
     const replicas = this.#streams.get(stream);
     if (!replicas) return;
@@ -76,7 +79,7 @@ export class SeriesStore {
     this.#bytes -= entryCost.stream;
   }
 
-  /** Clears away what is over for a day, and the streams that are gone. */
+  /** Removes entries that ended more than a day ago, and deleted streams. */
   sweep(now: number, exists: (stream: StreamKey) => boolean): void {
     for (const stream of this.#streams.keys()) {
       const isThere = exists(stream);
@@ -93,7 +96,7 @@ export class SeriesStore {
     return entry.last === 0 && entry.lastAt <= now - lagSpans.kept;
   }
 
-  /** Gives up the histories of those least behind, a tenth of the budget at once. */
+  /** Evicts the series with the least lag, a tenth of the budget at a time. */
   #makeRoom(now: number): void {
     if (this.#bytes <= this.#budget) return;
     const all = [...this.#streams].flatMap(([stream, replicas]) =>

@@ -4,45 +4,45 @@ import type { MetaGroup, MetaPeer, ServerModel } from '../model/cluster-model';
 import { isInService } from '../model/presence';
 import { isZoneTag } from '../model/zones';
 
-/** The members of a meta group by where they stand; the leader apart. */
+/** A meta group's peers by location, with the leader separate. */
 export interface MetaArrangement {
   readonly leader: MetaPeer | null;
-  /** Sorted by name; the one of members that nobody can place comes last. */
+  /** Sorted by name; peers of unknown location come last. */
   readonly clusters: readonly MetaCluster[];
   readonly outsiders: readonly NonPeerServer[];
 }
 
 export interface MetaCluster {
-  /** `null`: no member of it has ever told where it stands. */
+  /** `null`: these peers have never reported their cluster. */
   readonly name: ClusterName | null;
   readonly zones: readonly MetaZone[];
-  /** All of its members that have a name, the leader among them. */
+  /** All its named peers, including the leader. */
   readonly servers: readonly ServerName[];
 }
 
 export interface MetaZone {
-  /** The availability tag, for example `az:a`; empty where there is none. */
+  /** The zone tag, for example `az:a`; empty if there is none. */
   readonly tag: string;
-  /** Without the leader. */
+  /** Excludes the leader. */
   readonly peers: readonly MetaPeer[];
   readonly hasLeader: boolean;
-  /** All of its members that have a name, the leader among them. */
+  /** All its named peers, including the leader. */
   readonly servers: readonly ServerName[];
 }
 
-/** A server that runs JetStream and has no vote in this group. */
+/** A JetStream server that is not a peer of this group. */
 export interface NonPeerServer {
   readonly server: ServerModel;
-  /** `alone`: in a domain of its own, without a meta group. `notMember`: of this domain, but the leader does not list it. */
+  /** `alone`: in its own domain, without a meta group. `notMember`: in this domain, but not listed by the leader. */
   readonly why: 'alone' | 'notMember';
 }
 
-/** Identity of a member, also where only its vote is known. */
+/** Identifies a peer, even if only its id is known. */
 export function peerKey({ server, peer }: MetaPeer): string {
   return server ?? `peer ${peer ?? '?'}`;
 }
 
-/** `metas`: all groups, so that servers of other groups are not taken for outsiders. */
+/** `metas`: all groups, so that the peers of other groups are not listed as non-peers. */
 export function arrangeMetaGroup(
   meta: MetaGroup,
   metas: readonly MetaGroup[],
@@ -97,14 +97,14 @@ function nonPeersOf(
     .toSorted((a, b) => compareNames(a.server.name, b.server.name));
 }
 
-/** Members of a zone that answer and stay, the leader among them. */
+/** Counts a zone's peers that are in service, including the leader. */
 export function respondingIn({ peers, hasLeader }: MetaZone): { readonly have: number; readonly of: number } {
   const leader = hasLeader ? 1 : 0;
   const have = peers.filter(({ presence }) => isInService(presence)).length;
   return { have: have + leader, of: peers.length + leader };
 }
 
-/** In the order of the keys; what has none comes last. */
+/** Sorted by key, with empty keys last. */
 function grouped<T, Key extends string | null>(
   items: readonly T[],
   keyOf: (item: T) => Key,

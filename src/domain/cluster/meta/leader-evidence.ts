@@ -2,33 +2,30 @@ import type { PeerId, ServerName } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import type { MetaGroup } from '../model/cluster-model';
 
-/** What tells who led a meta group at one moment, by this browser's clock. */
+/** Evidence of a meta group's leadership at one time, by the browser's clock. */
 export type LeaderEvidence =
-  /** An advisory of the election, when it arrived: 2.10 and newer. It names the peer, not the server. */
+  /** An election advisory (2.10+), at its arrival time. It has the peer id, not the server name. */
   | { readonly kind: 'elected'; readonly at: LocalMs; readonly id: string; readonly leader: PeerId }
-  /** A server that has a quorum named itself leader in a reply that was received then. */
+  /** A server with quorum claimed leadership in a reply received at that time. */
   | { readonly kind: 'led'; readonly at: LocalMs; readonly leader: ServerName }
-  /** Members answer and none of them leads; `since` the last one was heard, as far as that can be told. */
+  /** Peers respond, but none leads. `since`: approximately when the last leader was seen. */
   | {
       readonly kind: 'without';
       readonly at: LocalMs;
       readonly since: LocalMs;
       readonly why: 'electing' | 'noQuorum';
     }
-  /** From then on nobody could be asked, or nobody asked. */
+  /** From then on the servers were unreachable or not polled. */
   | { readonly kind: 'unseen'; readonly at: LocalMs };
 
-/** What comes later than this after newer evidence (ms) is not taken in any more: what it tells of is settled. */
+/** Evidence that is this much older (ms) than the newest is ignored: that period is settled. */
 export const settledAfter: DurationMs = 60_000;
-/**
- * A reply may have been on its way, for as long as a round lasts (ms), when the election it knows nothing of was
- * announced.
- */
+/** A reply that predates an election can arrive up to one poll duration (ms) after its advisory. */
 export const pollDuration: DurationMs = 1000;
-/** Evidence kept: some hundred changes. */
+/** Enough for a few hundred changes. */
 export const maxEvidence = 600;
 
-/** What a model says of one of its groups at `now`. */
+/** The evidence that a model gives for one meta group at `now`. */
 export function evidenceOf({ leadership, asOf }: MetaGroup, now: LocalMs): LeaderEvidence {
   switch (leadership.kind) {
     case 'led':
@@ -42,8 +39,8 @@ export function evidenceOf({ leadership, asOf }: MetaGroup, now: LocalMs): Leade
 }
 
 /**
- * Takes one more piece in, in the order of time: whatever comes in whichever order, within a minute, and however often
- * gives the same. Of many that say the same only the first and the last are kept. Unchanged lists keep their identity.
+ * Inserts evidence in time order. Repetition, and arrival order within a minute, do not affect the result. Of a run of
+ * equivalent entries, only the first and last are kept. Unchanged lists keep their identity.
  */
 export function addEvidence(known: readonly LeaderEvidence[], fresh: LeaderEvidence): readonly LeaderEvidence[] {
   const newest = known.at(-1)?.at ?? fresh.at;
@@ -55,8 +52,8 @@ export function addEvidence(known: readonly LeaderEvidence[], fresh: LeaderEvide
 }
 
 /**
- * Between two that say the same, what is settled tells nothing new; unless an election was so short a time before the
- * first of them that it does not count.
+ * Drops settled entries between two equivalent ones, unless the first of those came too soon after an election to
+ * count.
  */
 function thinned(list: readonly LeaderEvidence[]): readonly LeaderEvidence[] {
   const settled = (list.at(-1)?.at ?? localMs(0)) - settledAfter;
@@ -84,7 +81,7 @@ function isEquivalent(a: LeaderEvidence, b: LeaderEvidence): boolean {
 
 const ranks = { unseen: 0, without: 1, led: 2, elected: 3 } as const;
 
-/** By time; what happened in the same millisecond in an order that does not depend on who told it first. */
+/** Sorts by time. Ties within a millisecond are broken independently of arrival order. */
 function compare(a: LeaderEvidence, b: LeaderEvidence): number {
   return a.at - b.at || ranks[a.kind] - ranks[b.kind] || order(detailOf(a), detailOf(b));
 }

@@ -2,7 +2,7 @@ import type { DomainName, PeerId, ServerName } from '../../base/ids';
 import { localMs, type LocalMs } from '../../base/time';
 import { pollDuration, type LeaderEvidence } from './leader-evidence';
 
-/** Who led one meta group while this page looked: spans without a hole between them, the oldest first. */
+/** A meta group's leaders while this page was open: contiguous spans, oldest first. */
 export interface LeaderHistory {
   readonly domain: DomainName;
   /** The last one is open: its `to` is `null`. */
@@ -16,27 +16,30 @@ interface LeaderTerm {
   readonly leader: ElectedLeader;
   readonly from: LocalMs;
   readonly to: LocalMs | null;
-  /** `before`: it led when this page first looked. `seen`: by a reply, so that it may have begun a little earlier. */
+  /**
+   * `before`: already the leader when the page connected. `seen`: inferred from a reply, so the term may have started
+   * slightly earlier.
+   */
   readonly begin: 'before' | 'elected' | 'seen';
 }
 
-/** Nobody led. */
+/** A span without a leader. */
 interface LeaderlessSpan {
   readonly kind: 'gap';
   readonly from: LocalMs;
   readonly to: LocalMs | null;
-  /** `noQuorum`: at some time too few members answered. */
+  /** `noQuorum`: too few peers responded at some point. */
   readonly why: 'electing' | 'noQuorum';
 }
 
-/** Not known who led: there was no connection, or this page did not run. */
+/** The leader is unknown: there was no connection, or the page was not running. */
 interface UnobservedSpan {
   readonly kind: 'unseen';
   readonly from: LocalMs;
   readonly to: LocalMs | null;
 }
 
-/** An advisory names the peer only; `server` is `null` while nobody has told its name. */
+/** An advisory has only the peer id; `server` is `null` until its name is known. */
 interface ElectedLeader {
   readonly server: ServerName | null;
   readonly peer: PeerId | null;
@@ -44,10 +47,10 @@ interface ElectedLeader {
 
 export type ServerNamesByPeerId = ReadonlyMap<PeerId, ServerName>;
 
-/** Spans kept; older ones are left out. */
+/** Older spans are dropped. */
 const maxSpans = 200;
 
-/** The line of a group, by all evidence in the order of time. */
+/** Builds a group's timeline from its evidence, in time order. */
 export function spansOf(evidence: readonly LeaderEvidence[], names: ServerNamesByPeerId): readonly LeaderSpan[] {
   const timeline = new TimelineBuilder();
   for (const entry of evidence) timeline.read(entry, names);
@@ -57,7 +60,7 @@ export function spansOf(evidence: readonly LeaderEvidence[], names: ServerNamesB
 class TimelineBuilder {
   readonly #closed: LeaderSpan[] = [];
   #open: LeaderSpan | null = null;
-  /** The latest sign that the open span is so. */
+  /** The latest evidence that confirms the open span. */
   #seen: LocalMs | null = null;
   #election: { readonly at: LocalMs; readonly leader: ElectedLeader } | null = null;
 
@@ -85,7 +88,7 @@ class TimelineBuilder {
   #elected(at: LocalMs, leader: ElectedLeader): void {
     const open = this.#open;
     this.#election = { at, leader };
-    // A reply told of it before the advisory came.
+    // A reply showed this leader before the advisory arrived.
     if (
       open?.kind === 'reign' &&
       open.begin === 'seen' &&
@@ -110,19 +113,19 @@ class TimelineBuilder {
     const open = this.#open;
     if (this.#isOvertaken(at, null)) return;
     if (open?.kind === 'gap') {
-      // In its first round too few may have answered yet; from then on a lost quorum is one, however it ends.
+      // During the first poll too few peers may have responded yet. After that, any loss of quorum marks the whole
+      // span.
       if (why === 'noQuorum' || isWithinRound(open.from, at)) this.#open = { ...open, why };
       return;
     }
-    // The leader was lost some time after it was last seen to lead, and not in the round in which it was announced.
+    // The leader was lost after it was last seen leading, and not during the poll in which it was announced.
     const announced = this.#election === null ? since : localMs(this.#election.at + pollDuration);
     const from = open?.kind === 'reign' ? later(later(since, this.#seen ?? open.from), announced) : at;
     this.#begin({ kind: 'gap', from: earlier(from, at), to: null, why });
   }
 
   /**
-   * At first, and after a time without a connection, the replies of a round come one by one: that too few were there
-   * to lead said nothing.
+   * At startup and after a reconnect, replies arrive one by one, so a lack of quorum in the first poll means nothing.
    */
   #forgetFirstRound(at: LocalMs): void {
     const before = this.#closed.at(-1);
@@ -132,7 +135,7 @@ class TimelineBuilder {
     this.#open = before === undefined ? null : { ...before, to: null };
   }
 
-  /** An election was announced since what a reply says of another leader, or of none. */
+  /** Whether a recent election supersedes a reply that shows another leader, or none. */
   #isOvertaken(at: LocalMs, leader: ElectedLeader | null): boolean {
     if (this.#election === null || !isWithinRound(this.#election.at, at)) return false;
     return leader === null || !isSame(this.#election.leader, leader);
@@ -140,7 +143,7 @@ class TimelineBuilder {
 
   #begin(span: LeaderSpan): void {
     const open = this.#open;
-    // What began and ended in the same millisecond was not.
+    // Drop spans that start and end in the same millisecond.
     if (open !== null && span.from > open.from) this.#closed.push({ ...open, to: span.from });
     this.#open = span;
     this.#seen = span.from;

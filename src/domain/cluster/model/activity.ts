@@ -2,14 +2,14 @@ import type { LocalMs } from '../../base/time';
 import type { AssetEvent } from '../../replies/observation';
 import type { FindingSubject } from './finding';
 
-/** One entry of the time line. */
+/** One entry in the activity timeline. */
 export interface ActivityRow {
   readonly id: string;
-  /** The last time. */
+  /** The latest occurrence. */
   readonly at: LocalMs;
-  /** How often, where the same was said again and again: a group without a quorum says so every 20 s. */
+  /** Number of repetitions: a group without quorum reports it every 20 s. */
   readonly times: number;
-  /** The first time. */
+  /** The first occurrence. */
   readonly since: LocalMs;
   readonly kind:
     | 'metaElection'
@@ -35,7 +35,7 @@ export interface ActivityRow {
     | 'evacuationEnded'
     | 'link';
   readonly subject: string;
-  /** Where the subject has a page. */
+  /** The page to link to, if the subject has one. */
   readonly place: FindingSubject | null;
   readonly from: string | null;
   readonly to: string | null;

@@ -33,12 +33,12 @@ import type { Finding } from './finding';
 import type { IntakeStatus, StreamHealth } from './health';
 import type { Summary } from './summary';
 
-/** The one picture. Immutable; objects that did not change keep their identity from one assembly to the next. */
+/** The model of the cluster. Immutable; unchanged objects keep their identity between assemblies. */
 export interface ClusterModel {
   readonly now: LocalMs;
   readonly link: ConnectionState;
   readonly servers: ReadonlyMap<ServerName, ServerModel>;
-  /** By JetStream domain: leaf nodes with a domain of their own form a meta group of their own, not a split. */
+  /** By JetStream domain. Leaf nodes with their own domain form a separate meta group, which is not a split brain. */
   readonly metas: ReadonlyMap<DomainName, MetaGroup>;
   readonly accounts: ReadonlyMap<AccountId, AccountModel>;
   readonly streams: ReadonlyMap<StreamKey, StreamModel>;
@@ -48,14 +48,14 @@ export interface ClusterModel {
   readonly summary: Summary;
 }
 
-/** Health in five steps. `unknown` is the default branch: never a shade of `ok`. */
+/** Five health levels. `unknown` is the fallback, and never implies `ok`. */
 export type HealthMark = 'ok' | 'busy' | 'warn' | 'crit' | 'unknown';
 
-/** What the latest round of one request brought. */
+/** The result of the latest poll for one request. */
 export interface RoundModel {
   readonly request: RequestKind;
   readonly endedAt: LocalMs;
-  /** Known servers that were expected to answer. */
+  /** The number of known servers that were expected to respond. */
   readonly expected: number;
   readonly answered: readonly ServerName[];
   readonly silent: readonly ServerName[];
@@ -64,30 +64,33 @@ export interface RoundModel {
 }
 
 export type Presence =
-  /** `leaving`: in lame duck mode. Its word is true until it exits, and nothing may count on it any more. */
+  /** `leaving`: in lame duck mode. Its reports are valid until it exits, but nothing may rely on it. */
   | { readonly kind: 'answering'; readonly leaving?: LameDuck }
-  /** Missed at least one whole round, or announced its shutdown (then `missed` may be 0). `announced` tells an orderly stop from a crash. */
+  /**
+   * Not responding: missed at least one whole poll, or announced its shutdown (`missed` may then be 0). `announced`
+   * distinguishes a clean stop from a crash.
+   */
   | {
       readonly kind: 'silent';
       readonly since: LocalMs;
       readonly missed: number;
       readonly announced: Departure | null;
     }
-  /** Named by others (a meta peer), never heard since this console looks. */
+  /** Listed by other servers as a meta peer, but never seen in this session. */
   | { readonly kind: 'neverHeard' }
-  /** Our own connection does not answer: nothing can be said about the server. */
+  /** Conclave's own connection is not responding, so the server's state is unknown. */
   | { readonly kind: 'unknown' };
 
 export interface LameDuck {
-  /** When it was heard to announce it; `null`: it was not, but its peers count it as offline. */
+  /** When the announcement arrived; `null` if the mode was inferred from its peers' offline flag. */
   readonly since: LocalMs | null;
 }
 
-/** Messages a second that a server received, by its own clock, between its last two STATSZ. */
+/** Messages per second that a server received between its last two STATSZ, by its own clock. */
 export interface MessageRate {
-  /** From clients alone; `null`: an older server does not tell. */
+  /** From clients only; `null` on older servers, which do not report it. */
   readonly clients: number | null;
-  /** With those of routes, gateways and leaf nodes, which are busy where no client is. */
+  /** Includes routes, gateways and leaf nodes, which carry traffic even without clients. */
   readonly all: number;
 }
 
@@ -102,39 +105,39 @@ export interface ServerModel {
   readonly mark: HealthMark;
   readonly lastSeen: LocalMs | null;
   readonly jetstream: boolean | null;
-  /** From STATSZ; the last known values of a silent server stay, with their age. */
+  /** From STATSZ. A server that is not responding keeps its last values, with their age. */
   readonly load: ServerLoad | null;
   readonly loadAt: LocalMs | null;
   readonly messageRate: MessageRate | null;
   readonly started: ServerMs | null;
-  /** The same by this browser's clock: how long it has run is told by its own two readings. */
+  /** `started` by the browser's clock, derived from the uptime by the server's own clock. */
   readonly upSince: LocalMs | null;
-  /** From JSZ; local copies. */
+  /** From JSZ; counts local replicas. */
   readonly totals: JszTotals | null;
   readonly totalsAt: LocalMs | null;
-  /** Since when its JetStream is off because its disk is full. `null`: not as far as anybody said. */
+  /** When JetStream was disabled because the disk was full; `null` if that was not reported. */
   readonly outOfStorage: LocalMs | null;
-  /** When it last threw away requests to the JetStream API because too many waited, and how many. */
+  /** When the server last dropped JetStream API requests because its queue was full, and how many. */
   readonly apiLimit: { readonly at: LocalMs; readonly dropped: number } | null;
-  /** By its own word. `null`: it has not said, or not lately. */
+  /** Self-reported; `null` without a recent report. */
   readonly health: ServerHealth | null;
   readonly metaRole: MetaRole;
-  /** Streams whose leader this server claims to be, in its latest answer. `null` while it is silent. */
+  /** Streams that the server claims to lead in its latest response; `null` while it is not responding. */
   readonly leads: number | null;
-  /** Stream copies here: reported by itself, for a silent server the last known ones. `null`: it has not said. */
+  /** Stream replicas that the server reports, or last reported if it is not responding; `null` without a report. */
   readonly replicaCount: number | null;
-  /** Streams with their only copy here. */
+  /** Streams whose only replica is on this server. */
   readonly singleReplicaCount: number | null;
 }
 
-/** What a server says of itself, and of the streams and consumers that are assigned to it (HEALTHZ). */
+/** A server's HEALTHZ report on itself and on its assigned streams and consumers. */
 export interface ServerHealth {
   readonly ok: boolean;
-  /** Why not: the first ones, by the names of what they are about. */
+  /** The first errors, sorted by asset name. */
   readonly errors: readonly HealthError[];
-  /** How many reasons it gave. */
+  /** The total number of errors. */
   readonly count: number;
-  /** First of the answers in a row that said the same. */
+  /** The first of the consecutive responses with this status. */
   readonly since: LocalMs;
   readonly asOf: LocalMs;
 }
@@ -142,7 +145,7 @@ export interface ServerHealth {
 export type MetaRole = 'leader' | 'member' | 'notMember' | 'unknown';
 
 export interface RaftGroup {
-  /** For example `S-R3F-a1b2c3`; `null` for a single copy, which has no Raft group, and below 2.10. */
+  /** For example `S-R3F-a1b2c3`; `null` for R1, which has no Raft group, and before 2.10. */
   readonly name: string | null;
   readonly leadership: Leadership;
   readonly quorum: Quorum;
@@ -163,7 +166,7 @@ export interface MetaGroup {
 }
 
 export interface MetaPeer {
-  /** `null`: a vote kept for a server nobody knows the name of. */
+  /** `null`: a peer whose server name is unknown. */
   readonly server: ServerName | null;
   readonly peer: PeerId | null;
   readonly role: 'leader' | 'follower';
@@ -171,13 +174,13 @@ export interface MetaPeer {
   readonly contact: ContactStatus;
   readonly log: LogStatus;
   readonly mark: HealthMark;
-  /** No server answers for this vote, and none has since this console looks. */
+  /** No server has responded for this peer in this session. */
   readonly ghost: boolean;
-  /** The leader knows its id alone: that is how it has to be named in requests. */
+  /** The leader knows only the peer id, so requests must use that. */
   readonly byId?: true;
 }
 
-/** One copy of a stream or consumer. */
+/** One replica of a stream or consumer. */
 export interface ReplicaModel {
   readonly server: ServerName | null;
   readonly peer: PeerId | null;
@@ -187,27 +190,27 @@ export interface ReplicaModel {
   readonly log: LogStatus;
   readonly store: StoreStatus;
   readonly mark: HealthMark;
-  /** The copy's own position; the last known one of a silent server. */
+  /** The replica's own state; the last known one if its server is not responding. */
   readonly state: StreamState | null;
   readonly asOf: LocalMs | null;
 }
 
-/** Where the knowledge that this stream exists comes from. */
+/** How Conclave knows that a stream exists. */
 export type StreamProvenance =
-  /** A server that answers reports a copy. */
+  /** A responding server reports a replica. */
   | 'reported'
-  /** Nobody reports it now; the inventory knows its copies. */
+  /** No server reports it now, but the inventory knows its replicas. */
   | 'remembered'
-  /** Only `STREAM.NAMES` of its account tells of it: no server that answers has a copy. */
+  /** Only the account's `STREAM.NAMES` lists it; no responding server has a replica. */
   | 'named';
 
 /**
- * Each copy counts the consumers that live with it. Those with one copy of their own may live with a follower, so that
- * the leader's count may lack most of them (measured on 2.9.10, 2.10.27 and 2.15.1: 1 of 7).
+ * Each replica counts its local consumers. R1 consumers may be on a follower, so the leader's count can miss most of
+ * them (measured on 2.9.10, 2.10.27 and 2.15.1: 1 of 7).
  */
 export interface ConsumerCount {
   readonly count: number;
-  /** Every copy has named as many consumers as it counts. Otherwise there are at least so many. */
+  /** Every replica has named as many consumers as it counts. Otherwise `count` is a lower bound. */
   readonly complete: boolean;
 }
 
@@ -219,24 +222,30 @@ export interface StreamModel {
   readonly name: StreamName;
   readonly source: StreamProvenance;
   readonly health: StreamHealth;
-  /** Why its servers do not run it, in their words: one of them is older than what made it, for example. */
+  /** The servers' reason for not running the stream, for example that one is older than the version that created it. */
   readonly offline: string | null;
   readonly intake: IntakeStatus;
-  /** Of the worse of both: see `conditionOf`. */
+  /** The worse of `health` and `intake`: see `conditionOf`. */
   readonly mark: HealthMark;
   readonly cluster: ClusterName | null;
-  /** Configured copies; `null` until the configuration is known. */
+  /** `null` until the configuration is known. */
   readonly configuredReplicas: number | null;
   readonly config: ReportedStreamConfig | null;
   readonly group: RaftGroup;
   readonly replicas: readonly ReplicaModel[];
-  /** How many more servers with a copy may fail before writing stops. `null`: not known. */
+  /** Fault tolerance: how many more of its servers can fail before writes stop. `null` if unknown. */
   readonly spare: number | null;
-  /** The leader's state; without one the most advanced answering copy's; for an unreachable stream the last known. */
+  /**
+   * The leader's state; without a leader, that of the most advanced responding replica; for an unavailable stream, the
+   * last known.
+   */
   readonly state: StreamState | null;
-  /** On all copies; `null` while no copy was reported. */
+  /** Across all replicas; `null` until a replica is reported. */
   readonly consumers: ConsumerCount | null;
-  /** When `state` was received; earlier by up to two polls while nothing changes, so that a quiet row stays the same object. */
+  /**
+   * When `state` was received. May trail by up to two polls while nothing changes, so that an idle row keeps its
+   * identity.
+   */
   readonly asOf: LocalMs | null;
   readonly created: ServerMs | null;
   readonly mirror: SourceFacts | null;
@@ -247,20 +256,20 @@ export interface ConsumerModel {
   readonly key: ConsumerKey;
   readonly stream: StreamKey;
   readonly name: ConsumerName;
-  /** Another one of the same name was created at another moment. */
+  /** Distinguishes this consumer from another with the same name. */
   readonly created: ServerMs | null;
   readonly config: ReportedConsumerConfig | null;
   readonly group: RaftGroup;
   readonly replicas: readonly ReplicaModel[];
   readonly mark: HealthMark;
   readonly delivery: DeliveryStatus;
-  /** Positions as the leader (else any answering copy) reports them. */
+  /** Positions as reported by the leader, or else by any responding replica. */
   readonly delivered: ConsumerPosition;
   readonly ackFloor: ConsumerPosition;
   readonly ackPending: Count;
   readonly redelivered: Count;
   readonly waiting: Count;
-  /** `null` without an answering leader: followers do not know it. */
+  /** Unprocessed messages. `null` without a responding leader: followers do not know the count. */
   readonly pending: Count | null;
   readonly pushBound: boolean;
   readonly paused: boolean;
@@ -272,8 +281,8 @@ export interface AccountModel {
   readonly name: string;
   readonly access: AccountAccess;
   /**
-   * `complete`: every stream is known. `reading`: not all servers have told theirs yet. `unknown`: a server is silent and the
-   * account cannot be asked.
+   * `complete`: every stream is known. `reading`: some servers have not reported theirs yet. `unknown`: a server is not
+   * responding and the account cannot be queried.
    */
   readonly streams: 'complete' | 'reading' | 'unknown';
 }

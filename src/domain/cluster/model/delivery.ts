@@ -2,18 +2,21 @@ import { compare, type Count } from '../../base/count';
 import type { DurationMs, ServerMs } from '../../base/time';
 import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
 
-/** Whether messages reach the clients of a consumer. */
+/** Whether messages reach a consumer's clients. */
 export type DeliveryStatus =
   | 'open'
-  /** As many messages wait for an acknowledgement as may, and none comes. */
+  /** Outstanding acks are at the limit, and no acknowledgements arrive. */
   | 'stalled'
-  /** A push consumer to whose subject nobody listens. */
+  /** A push consumer whose deliver subject has no subscribers. */
   | 'unbound';
 
-/** Whoever needs longer for a message says so, or gets it again. */
+/** Clients that need longer for a message report progress, or get it redelivered. */
 const minStallTime: DurationMs = 10_000;
 
-/** What the leader of a consumer says at `now`, by its own clock. Where nothing waits, nothing is kept from anybody. */
+/**
+ * Derives the status from the consumer leader's report; `now` is by its clock. A consumer without unprocessed messages
+ * is never stalled.
+ */
 export function deliveryOf(
   detail: ReportedConsumer,
   config: ReportedConsumerConfig | null,

@@ -4,22 +4,22 @@ import type { ServerModel } from './cluster-model';
 type Named = Pick<ServerModel, 'cluster' | 'domain' | 'jetstream'>;
 
 /**
- * What the whole is called: clusters joined by gateways are one, since they share the meta group. `null`: no server has told
- * its cluster.
+ * The name of the deployment. Clusters joined by gateways count as one, since they share a meta group. `null` if no
+ * server has reported a cluster.
  */
 export function deploymentName(servers: Iterable<Named>): string | null {
   const clusters = deploymentClusters(deploymentServers(servers));
   return clusters.length === 0 ? null : clusters.join('+');
 }
 
-/** Names of the clusters that some servers are of, each once. */
+/** The distinct cluster names of the servers. */
 export function deploymentClusters(members: readonly Named[]): readonly ClusterName[] {
   return [...new Set(members.flatMap(({ cluster }) => cluster ?? []))].sort();
 }
 
 /**
- * The servers of the whole. A leaf node with a JetStream domain of its own, or without JetStream, is not part of it. A server that is
- * in no cluster is the whole by itself.
+ * The servers of the deployment. Excludes leaf nodes with their own JetStream domain or without JetStream. A standalone
+ * server is a deployment by itself.
  */
 export function deploymentServers<Server extends Named>(servers: Iterable<Server>): readonly Server[] {
   const all = [...servers];
@@ -30,7 +30,7 @@ export function deploymentServers<Server extends Named>(servers: Iterable<Server
   return members.filter(({ domain }) => domain === hub);
 }
 
-/** Of two that are equally large the first by name: that of servers without a domain is empty. */
+/** Ties go to the first by name; servers without a domain have the empty name. */
 function largestDomain(servers: readonly Named[]): string | null {
   const counts = new Map<string, number>();
   for (const { domain } of servers) counts.set(domain, (counts.get(domain) ?? 0) + 1);

@@ -2,26 +2,26 @@ import type { ServerName } from '../../base/ids';
 import type { StreamModel } from './cluster-model';
 import { isReplicated, streamVote } from './votes';
 
-/** Streams that work and that stop by the same losses. Of 10,000 streams many share their servers. */
+/** Available streams that the same server failures would stop. Among 10,000 streams, many share their servers. */
 export interface FailureGroup {
   /** Sorted by name. */
   readonly voters: readonly ServerName[];
-  /** Losses among the voters that it survives; one more stops it. */
+  /** How many of the voters can fail; one more stops the streams. */
   readonly spare: number;
-  /** One copy, by configuration too: stops with its server. */
+  /** R1, also by configuration: stops with its server. */
   readonly single: boolean;
   readonly streams: readonly StreamModel[];
 }
 
-/** A list of rows, or a map of them. */
+/** An array or map of rows. */
 export interface StreamRows {
   values(): Iterable<StreamModel>;
 }
 
-/** Made once for each set of rows: several questions are asked of the same. */
+/** Cached per set of rows, since several calculations use the same groups. */
 const cache = new WeakMap<StreamRows, readonly FailureGroup[]>();
 
-/** Each stream that works, once. Those that do not, or of which that is not known, are left out. */
+/** Groups the available streams. Skips those that are unavailable or of unknown state. */
 export function failureGroups(rows: StreamRows): readonly FailureGroup[] {
   const groups = cache.get(rows) ?? group(rows.values());
   cache.set(rows, groups);
@@ -43,7 +43,6 @@ function group(streams: Iterable<StreamModel>): readonly FailureGroup[] {
   return [...groups.values()];
 }
 
-/** Does a group stop without these servers? */
 export function losesQuorumWithout(
   { voters, spare }: Pick<FailureGroup, 'voters' | 'spare'>,
   lost: ReadonlySet<ServerName>,

@@ -1,23 +1,23 @@
 import type { ConsumerKey, DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 
-/** A thing that is wrong, with where it shows. Codes and values only; words live in the message catalogues. */
+/** A problem and where it occurs. Only codes and values; the text is in the message catalogues. */
 export interface Finding {
-  /** Rule and subject, stable over time: the same problem has the same id. */
+  /** Built from rule and subject, so the same problem always has the same id. */
   readonly id: string;
   readonly code: FindingCode;
   readonly severity: Severity;
   readonly subject: FindingSubject;
-  /** First of the bad observations that raised it. */
+  /** The first of the bad observations that raised it. */
   readonly firstSeen: LocalMs;
   readonly lastSeen: LocalMs;
-  /** `quiet`: good again, not yet long enough to be closed. */
+  /** `quiet`: recovered, but not for long enough to be cleared. */
   readonly phase: 'open' | 'quiet';
-  /** Values for the sentence, by the names the catalogue uses. */
+  /** Values for the message, by placeholder name. */
   readonly values: Readonly<Record<string, string | number>>;
 }
 
-/** P1 data or all control at risk; P2 redundancy lost or one asset down; P3 trend or configuration. */
+/** P1: data or all control at risk. P2: redundancy lost or one asset down. P3: a trend or a configuration issue. */
 export type Severity = 'P1' | 'P2' | 'P3';
 
 export type FindingCode =

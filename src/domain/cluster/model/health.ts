@@ -5,33 +5,33 @@ import { isStuck, type Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
 import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model';
 
-/** How the copies of a stream are. */
+/** The health of a stream's replicas. */
 export type StreamHealth =
   | 'healthy'
   | 'catchingUp'
-  /** A copy is silent or missing, the rest still have a quorum. */
+  /** Degraded: a replica is missing or not responding, but the rest have quorum. */
   | 'reduced'
   | 'electing'
-  /** Copies enough answer, and nobody leads for longer than an election takes. */
+  /** Enough replicas respond, but there has been no leader for longer than an election takes. */
   | 'leaderless'
   | 'noQuorum'
-  /** Every known copy is on servers that do not answer, or do not run it. */
+  /** Unavailable: every known replica is on a server that is not responding or does not run the stream. */
   | 'unreachable'
   | 'unknown';
 
-/** Whether messages come in, as far as the copies allow it. */
+/** Whether a stream takes in messages, apart from the health of its replicas. */
 export type IntakeStatus =
   | 'open'
-  /** At a limit with `discard: new`: it refuses messages. */
+  /** At a limit with `discard: new`, so it rejects messages. */
   | 'full'
-  /** An origin that it takes messages from is not heard, or refuses. */
+  /** An upstream stream has not been seen, or returns an error. */
   | 'stalled'
   | 'sealed';
 
-/** What is said of a stream in a word. */
+/** A stream's overall status. */
 export type Condition = StreamHealth | Exclude<IntakeStatus, 'open'>;
 
-/** The worst first. */
+/** Worst first. */
 export const conditions: readonly Condition[] = [
   'unreachable',
   'noQuorum',
@@ -71,7 +71,7 @@ export interface HealthInput {
   readonly replicas: readonly ReplicaModel[];
   readonly configured: number | null;
   readonly reconfiguring: boolean;
-  /** Every copy is on a server that is known not to answer anybody. */
+  /** Every replica is on a server that is known to be down. */
   readonly lost: boolean;
   readonly now: LocalMs;
 }
@@ -93,20 +93,20 @@ export function healthOf(input: HealthInput): StreamHealth {
 export interface IntakeInput {
   readonly config: ReportedStreamConfig | null;
   readonly state: StreamState | null;
-  /** By the word of its leader; none without one. */
+  /** As reported by the leader; empty without one. */
   readonly upstreams: readonly SourceFacts[];
-  /** How long that one has led: it hears from an origin only after a moment. `null`: not known. */
+  /** How long the current leader has led, since it needs a moment to contact an upstream. `null` if unknown. */
   readonly ledFor: DurationMs | null;
 }
 
-/** Nothing is known to hinder a stream whose configuration was not read yet. */
+/** A stream whose configuration has not been loaded yet is assumed not to be sealed or full. */
 export function intakeOf({ config, state, upstreams, ledFor }: IntakeInput): IntakeStatus {
   if (config?.sealed === true) return 'sealed';
   if (config !== null && state !== null && isFull(config, state)) return 'full';
   return upstreams.some((upstream) => isStalled(upstream, ledFor)) ? 'stalled' : 'open';
 }
 
-/** Would the next message of the usual size be refused? With `discard: old` it takes the place of others. */
+/** Whether a message of average size would be rejected. With `discard: old` it would displace others instead. */
 function isFull({ discard, maxMessages, maxBytes }: ReportedStreamConfig, { messages, bytes }: StreamState): boolean {
   if (discard !== 'new') return false;
   const usual = approximate(messages) > 0 ? Math.ceil(approximate(bytes) / approximate(messages)) : 0;
@@ -117,17 +117,21 @@ function reaches(value: Count, limit: Limit): boolean {
   return limit !== 'unlimited' && compare(value, limit) >= 0;
 }
 
-/** A consumer of an origin sends a heartbeat each second, and is made anew after ten without one (`sourceHealthCheckInterval`). */
+/**
+ * The consumer on an upstream sends a heartbeat every second, and is recreated after ten seconds without one
+ * (`sourceHealthCheckInterval`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L3090
+ */
 export const upstreamStalledAfter: DurationMs = 10_000;
 
 function isStalled({ active, error }: SourceFacts, ledFor: DurationMs | null): boolean {
   return error !== null || (active ?? ledFor ?? Infinity) > upstreamStalledAfter;
 }
 
-/** After its start, and while leaders change, a server finds itself unhealthy for some seconds (ms). */
+/** After starting, and during leader changes, a server reports itself unhealthy for some seconds (ms). */
 const transientPeriod: DurationMs = 30_000;
 
-/** Has it said for so long that it is unhealthy that this does not pass by itself? */
+/** Whether the server has reported itself unhealthy for too long to be transient. */
 export function isUnhealthy(health: ServerHealth | null): health is ServerHealth {
   return health !== null && !health.ok && health.asOf - health.since >= transientPeriod;
 }

@@ -4,15 +4,15 @@ import { uptime } from '../../replies/statsz';
 import type { ClusterFacts, ServerFacts } from '../facts/facts';
 import { contactStatus } from '../raft/replica-status';
 
-/** After its start a server is counted as offline until its first broadcast has come around (ms). */
+/** A server that has just started is flagged offline until its first broadcast arrives (ms). */
 const startupGrace: DurationMs = 5000;
 
-/** What leaders of meta groups last said of their members, by name. */
+/** The meta leaders' latest reports on their peers, by name. */
 export type PeerReports = ReadonlyMap<ServerName, { readonly at: LocalMs; readonly offline: boolean }>;
 
 /**
- * Whom the leaders hear and count as offline all the same: peers do that with a server in lame duck mode, and place no copy
- * there. It tells a page that came after the announcement, or missed it.
+ * Finds peers that the leader sees but flags as offline. Servers do that for a peer in lame duck mode, and place no
+ * replicas on it. This detects the mode if the page missed the announcement.
  */
 export function peerReports({ servers }: ClusterFacts): PeerReports {
   const reports = new Map<ServerName, { at: LocalMs; offline: boolean }>();
@@ -26,7 +26,7 @@ export function peerReports({ servers }: ClusterFacts): PeerReports {
   return reports;
 }
 
-/** Is it this run of the server that its peers count as offline? */
+/** Whether the offline flag refers to the server's current run. */
 export function isCountedOffline({ name, statsz: [latest] }: ServerFacts, reports: PeerReports): boolean {
   const report = reports.get(name);
   if (report?.offline !== true || latest === undefined) return false;

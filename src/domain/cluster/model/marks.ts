@@ -3,7 +3,10 @@ import type { PeerFacts } from '../../replies/raft';
 import { contactStatus, type ContactStatus, type LogStatus } from '../raft/replica-status';
 import type { HealthMark, Presence } from './cluster-model';
 
-/** Mark of a follower by what the leader says of it. Silent and unheard is `unknown`: not proven bad, never good. */
+/**
+ * A follower's mark, from the leader's row. One that is not responding or not seen is `unknown`: not proven bad, but
+ * never good.
+ */
 export function followerMark(presence: Presence, contact: ContactStatus, row: PeerFacts | null): HealthMark {
   if (presence.kind !== 'answering') return 'unknown';
   if (contact.kind === 'lost') return 'warn';
@@ -12,7 +15,7 @@ export function followerMark(presence: Presence, contact: ContactStatus, row: Pe
   return 'ok';
 }
 
-/** The same where nothing but the log tells what a follower lacks: in the meta group, and of consumers. */
+/** Like {@link followerMark}, for groups where only the Raft log shows lag: the meta group and consumers. */
 export function logFollowerMark(
   presence: Presence,
   contact: ContactStatus,
@@ -23,7 +26,7 @@ export function logFollowerMark(
   return mark === 'ok' && log.kind === 'behind' && log.lasting ? 'busy' : mark;
 }
 
-/** Contact of a follower. The leader's word from before a server fell silent says nothing of it now. */
+/** A follower's contact status. A leader's report from before the server stopped responding is ignored. */
 export function contactOf(presence: Presence, row: PeerFacts | null, reportedAt: LocalMs | null): ContactStatus {
   if (presence.kind === 'silent' && (reportedAt === null || reportedAt <= presence.since)) return { kind: 'unknown' };
   return presence.kind === 'unknown' ? { kind: 'unknown' } : contactStatus(row);
@@ -31,7 +34,7 @@ export function contactOf(presence: Presence, row: PeerFacts | null, reportedAt:
 
 const order: readonly HealthMark[] = ['ok', 'busy', 'unknown', 'warn', 'crit'];
 
-/** The most severe of some marks; `none` when there are none. */
+/** The most severe mark, or `none` if there are no marks. */
 export function worstMark(marks: Iterable<HealthMark>, none: HealthMark): HealthMark {
   let worst: HealthMark | null = null;
   for (const mark of marks) if (worst === null || order.indexOf(mark) > order.indexOf(worst)) worst = mark;

@@ -5,19 +5,21 @@ import type { Quorum } from '../raft/quorum';
 import type { Presence } from './cluster-model';
 import { isCountedOffline, type PeerReports } from './lame-duck';
 
-/** Without any sign of life or round for that long, nothing is known of anybody: rounds come every 2 s. */
+/** After this long without a response or a poll, every server's state is unknown. Polls run every 2 s. */
 const evidenceHorizon: DurationMs = 10_000;
-/** Rounds that a server misses before it counts as silent where something is done about it: one may have been slow. */
+/** Polls that a server must miss before actions treat it as down: a single one may just have been slow. */
 const missedPollsThreshold = 2;
 
-/** Liveness rounds that say something of single servers: not interrupted, and somebody answered. Newest first. */
+/**
+ * Liveness polls that are evidence about individual servers: not interrupted, with at least one response. Newest first.
+ */
 export function usableRounds(facts: ClusterFacts): readonly PollRound[] {
   return (facts.rounds.get('liveness') ?? []).filter(
     ({ interrupted, answered }) => !interrupted && answered.length > 0,
   );
 }
 
-/** What the presence of every server is read from. */
+/** The inputs for determining every server's presence. */
 export interface PresenceInput {
   readonly facts: ClusterFacts;
   readonly rounds: readonly PollRound[];
@@ -26,8 +28,9 @@ export interface PresenceInput {
 }
 
 /**
- * Does the server answer? Decided by our own rounds only: `offline` comes 150 s late after a crash. After a new
- * connection nobody answers until heard on it: the server that the old one went to may be the frozen one.
+ * Whether the server responds, judged only by Conclave's own polls: the `offline` flag comes 150 s after a crash. After
+ * a reconnect no server counts as responding until it is seen on the new connection, since the previous server may be
+ * frozen.
  */
 export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, now }: PresenceInput): Presence {
   if (facts.link.state !== 'live') return { kind: 'unknown' };
@@ -46,7 +49,7 @@ export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, no
   return { kind: 'answering', leaving: { since: announced?.at ?? null } };
 }
 
-/** Presence of a server that is only named by others. */
+/** The presence of a server that is only mentioned by others. */
 export function neverSeenPresence(rounds: readonly PollRound[], now: LocalMs): Presence {
   return isRecent(rounds, now) ? { kind: 'neverHeard' } : { kind: 'unknown' };
 }
@@ -60,8 +63,9 @@ function notRespondingPresence(since: LocalMs, missed: number, announced: Server
 }
 
 /**
- * An orderly stop holds until the server answers a later round, or comes back as a new run. Lame duck mode is never left: from
- * 2.14.10 and 2.15.3 on such a server answers until it exits, two minutes later by default.
+ * An announced shutdown applies until the server responds to a later poll or restarts. Lame duck mode never ends: from
+ * 2.14.10 and 2.15.3 on, such a server responds until it exits, two minutes later by default.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/const.go#L196
  */
 function announcedDeparture(server: ServerFacts): ServerFacts['departure'] {
   const { departure, answeredAt, info } = server;
@@ -73,47 +77,50 @@ export function isResponding(presence: Presence): boolean {
   return presence.kind === 'answering';
 }
 
-/** In lame duck mode, and still answering. */
+/** In lame duck mode and still responding. */
 export function isInLameDuck(presence: Presence): boolean {
   return presence.kind === 'answering' && presence.leaving !== undefined;
 }
 
-/** It has said that it goes, whether it still answers or not. */
+/** The server has announced that it is stopping, whether or not it still responds. */
 export function hasAnnouncedShutdown(presence: Presence): boolean {
   return isInLameDuck(presence) || (presence.kind === 'silent' && presence.announced !== null);
 }
 
-/** It answers, and may be counted on: for new copies, as a leader, and when another one is to be stopped. */
+/** Responding and not in lame duck mode: usable for new replicas, as a leader, and while another server is stopped. */
 export function isInService(presence: Presence): boolean {
   return presence.kind === 'answering' && presence.leaving === undefined;
 }
 
 /**
- * Members in lame duck mode vote until they exit: a group may work by their votes, and has to do without them. An only copy
- * has no others, and works until then.
+ * Peers in lame duck mode vote until they exit, but the group must manage without them, so they are not counted. An R1
+ * asset has no other peers and works until then.
  */
 export function withoutLameDucks(quorum: Quorum, peers: readonly { readonly presence: Presence }[]): Quorum {
   const leaving = quorum.of < 2 ? 0 : peers.filter(({ presence }) => isInLameDuck(presence)).length;
   return leaving === 0 || quorum.have === null ? quorum : { ...quorum, have: Math.max(0, quorum.have - leaving) };
 }
 
-/** Not there for what comes next: gone, or in lame duck mode. */
+/** Not responding, or in lame duck mode. */
 export function isOutOfService(presence: Presence): boolean {
   return isNotResponding(presence) || isInLameDuck(presence);
 }
 
-/** Nobody home: known not to answer, as against not knowing. */
+/** Known not to respond, as opposed to unknown. */
 export function isNotResponding(presence: Presence): boolean {
   return presence.kind === 'silent' || presence.kind === 'neverHeard';
 }
 
-/** Not only slow: it has said that it stops, missed enough rounds, or was never heard. In lame duck mode it may yet answer. */
+/**
+ * Not just slow: it announced its shutdown, missed enough polls, or was never seen. In lame duck mode it may still
+ * respond.
+ */
 export function isConfirmedDown(presence: Presence): boolean {
   if (presence.kind === 'neverHeard') return true;
   return presence.kind === 'silent' && (presence.announced === 'shutdown' || presence.missed >= missedPollsThreshold);
 }
 
-/** Equal for rows: the count of missed rounds beyond two changes nothing there. */
+/** A key for comparing presence in rows, where missed polls beyond two make no difference. */
 export function presenceClass(presence: Presence): string {
   if (presence.kind === 'answering' && presence.leaving) return `leaving ${String(presence.leaving.since)}`;
   if (presence.kind !== 'silent') return presence.kind;

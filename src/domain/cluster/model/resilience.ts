@@ -6,19 +6,19 @@ import { metaVote } from './votes';
 import { zoneKinds, type Zone } from './zones';
 
 /**
- * What the cluster survives from now on: silent servers are lost already. Counted are the meta groups and the streams
- * with more than one copy that work now; a stream with one copy never survives its server, and is counted apart.
+ * The further failures that the cluster tolerates; unresponsive servers count as already failed. Covers the meta groups
+ * and replicated streams that are available now. An R1 stream never survives its server, and is counted separately.
  */
 export interface Resilience {
-  /** Servers that answer, and do not leave. */
+  /** Servers that respond and are not in lame duck mode. */
   readonly answering: number;
-  /** The loss of any so many of them stops nothing; as many as `answering` where there is nothing to stop. */
+  /** Any this many of them can fail without stopping anything; equals `answering` if there is nothing to stop. */
   readonly survives: number;
   readonly metas: readonly MetaResilience[];
-  /** Streams that work with one copy, and stop with their server. */
+  /** Available R1 streams, which stop with their server. */
   readonly single: number;
   readonly zones: readonly ZoneResilience[];
-  /** Meta groups whose votes are not known; streams of that kind are `uncertain` in the summary. */
+  /** Meta groups whose votes are unknown; such streams are `uncertain` in the summary. */
   readonly metasNotKnown: number;
 }
 
@@ -29,15 +29,15 @@ interface MetaResilience {
 }
 
 export interface ZoneResilience {
-  /** Key of the tags, or `cluster`. */
+  /** The tag key, or `cluster`. */
   readonly kind: string;
-  /** How many zones there are. */
+  /** The number of zones. */
   readonly of: number;
-  /** Those whose loss stops something, the worst first. */
+  /** Zones whose failure stops something, worst first. */
   readonly stopping: readonly (Pick<Zone, 'name'> & { readonly streams: number; readonly metas: number })[];
 }
 
-/** The rows that resilience is asked of; streams in one set or in several. */
+/** The rows to evaluate; streams may come in one set or several. */
 export interface ResilienceInput {
   readonly servers: readonly ServerModel[];
   readonly metas: readonly MetaGroup[];

@@ -11,8 +11,8 @@ import type {
 } from './cluster-model';
 
 /*
- * What remains of a row when nobody keeps it up to date any more: where things were and what they held, with their
- * times, but no word on how they are. The same that an assembly says while the link is down.
+ * Converts rows that are no longer updated: keeps locations and contents with their times, and drops health. Matches
+ * what an assembly produces while the connection is down.
  */
 
 const unknown = { kind: 'unknown' } as const;

@@ -3,57 +3,57 @@ import type { LocalMs } from '../../base/time';
 import type { HealthMark } from './cluster-model';
 import type { Resilience } from './resilience';
 
-/** What the first sentence of the overview says: what is wrong, and what the next failure would cost. */
+/** The data for the overview's first sentence: what is wrong, and what the next failure would cost. */
 export interface Summary {
   readonly mark: HealthMark;
-  /** Servers that do not answer, longest silent first. */
+  /** Servers that are not responding, longest first. */
   readonly silent: readonly { readonly server: ServerName; readonly since: LocalMs | null }[];
-  /** Servers in lame duck mode that still answer. */
+  /** Servers in lame duck mode that still respond. */
   readonly leaving: readonly ServerName[];
-  /** Members of meta groups that no server can name: they do not answer either. */
+  /** Meta group peers of unknown name, which are not responding either. */
   readonly unnamedPeers: readonly PeerId[];
-  /** Servers of which it cannot be said whether they answer. */
+  /** Servers whose presence is unknown. */
   readonly unknownServers: readonly ServerName[];
   readonly servers: number;
-  /** Servers with JetStream that are in no cluster, and so in no meta group. */
+  /** Standalone JetStream servers, which are in no meta group. */
   readonly alone: readonly ServerName[];
   readonly streams: number;
-  /** Streams with more than one copy that would keep their quorum after the loss of any one server. */
+  /** Replicated streams that keep quorum if any one server fails. */
   readonly surviveOne: number;
-  /** Streams with more than one copy. */
+  /** Streams with more than one replica. */
   readonly replicated: number;
-  /** Streams with more than one copy of which nobody can say whether they would survive, unreachable ones among them. */
+  /** Replicated streams whose fault tolerance is unknown, including unavailable ones. */
   readonly uncertain: number;
-  /** Streams with one copy, by the answering server that holds it; most first. */
+  /** R1 streams per responding server, most first. */
   readonly single: readonly { readonly server: ServerName; readonly streams: number }[];
-  /** Streams that nobody who answers has a copy of. */
+  /** Streams without a replica on a responding server. */
   readonly unreachable: number;
-  /** Of the unreachable: those whose every known copy is on a server in `silent`. */
+  /** Unavailable streams whose known replicas are all on servers in `silent`. */
   readonly stranded: number;
-  /** Streams of which the state is not known. */
+  /** Streams whose state is unknown. */
   readonly unknown: number;
-  /** Streams that have copies answering but not enough for a quorum. */
+  /** Streams with responding replicas, but too few for quorum. */
   readonly noQuorum: number;
   readonly electing: number;
-  /** Streams that have copies enough and elect no leader, for longer than that takes. */
+  /** Streams that have enough replicas but no leader, for longer than an election takes. */
   readonly leaderless: number;
-  /** Replicated streams that would lose their quorum if this answering server were lost too; most first, zeros left out. */
+  /** Per responding server, the replicated streams that would lose quorum if it failed too. Most first; omits zeros. */
   readonly nextLoss: readonly { readonly server: ServerName; readonly stops: number }[];
-  /** Answering servers whose loss would take the meta group's quorum. */
+  /** Responding servers whose failure would cost the meta group its quorum. */
   readonly metaNextLoss: readonly ServerName[];
-  /** What may be lost from now on without stopping anything. */
+  /** The further failures that the cluster tolerates. */
   readonly resilience: Resilience;
-  /** Not every account has been read yet; `null`: all have. */
+  /** Progress in loading the accounts; `null` when done. */
   readonly reading: LoadProgress | null;
-  /** Not every consumer of the known streams has been read yet; `null`: all have. */
+  /** Progress in loading the known streams' consumers; `null` when done. */
   readonly readingConsumers: LoadProgress | null;
-  /** Accounts whose streams on silent servers cannot be known. */
+  /** Accounts whose streams on unresponsive servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
 }
 
-/** How much has been read of what the servers count. */
+/** How much has been loaded of what the servers count. */
 export interface LoadProgress {
   readonly read: number;
-  /** By the servers' own totals. */
+  /** From the servers' own totals. */
   readonly of: number;
 }

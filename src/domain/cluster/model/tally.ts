@@ -3,44 +3,44 @@ import type { HealthMark, StreamModel } from './cluster-model';
 import { failureGroups, type FailureGroup } from './failure-groups';
 import { isReplicated } from './votes';
 
-/** What some streams add up to. */
+/** Totals over a set of streams. */
 export interface StreamTally {
   readonly streams: number;
-  /** With more than one copy. */
+  /** Streams with more than one replica. */
   readonly replicated: number;
-  /** Of the replicated: those that keep their quorum after the loss of any one server. */
+  /** Replicated streams that keep quorum if any one server fails. */
   readonly surviveOne: number;
-  /** Of the replicated: those of which nobody can say that. */
+  /** Replicated streams whose fault tolerance is unknown. */
   readonly uncertain: number;
   readonly unknown: number;
   readonly noQuorum: number;
   readonly electing: number;
   readonly leaderless: number;
   readonly consumers: number;
-  /** Of the consumers: those of which only the number is known so far. */
+  /** Consumers that are counted but not loaded yet. */
   readonly unreadConsumers: number;
   readonly unreachable: readonly StreamModel[];
   readonly marks: ReadonlySet<HealthMark>;
   readonly servers: ReadonlyMap<ServerName, ServerTally>;
 }
 
-/** The share of one server. */
+/** One server's share. */
 export interface ServerTally {
   /** Streams that it leads. */
   readonly leads: number;
-  /** Copies that it reports, or last reported. */
+  /** Replicas that it reports, or last reported. */
   readonly replicaCount: number;
-  /** Copies that are the only one of their stream. */
+  /** Replicas that are their stream's only one. */
   readonly singleReplicaCount: number;
-  /** Of the only copies: those that it reports now. */
+  /** Single replicas that it currently reports. */
   readonly single: number;
-  /** Replicated streams that stop when it is lost. */
+  /** Replicated streams that stop if it fails. */
   readonly stops: number;
 }
 
 type StreamsByKey = ReadonlyMap<unknown, StreamModel>;
 
-/** Counted once for each set of rows: most accounts have the same rows from one model to the next. */
+/** Cached per set of rows: most accounts keep the same rows from one model to the next. */
 const counted = new WeakMap<StreamsByKey, StreamTally>();
 
 /** The sum over several sets of rows. */
@@ -138,7 +138,7 @@ function countReplicated(sum: Sum, { spare }: StreamModel): void {
   else if (spare > 0) sum.surviveOne += 1;
 }
 
-/** With just enough members, each of those that take part is one too many to lose. */
+/** With exactly a quorum, the failure of any voter stops the group. */
 function countStops(sum: Sum, group: FailureGroup): void {
   if (group.spare > 0 || group.single) return;
   for (const server of group.voters) serverIn(sum, server).stops += group.streams.length;
@@ -160,7 +160,9 @@ function countReplicas(sum: Sum, { group, replicas }: StreamModel): void {
   }
 }
 
-/** Consumers that a server counts and has yet to name. They come with the configuration, which is asked for after all streams. */
+/**
+ * Consumers that are counted but not named yet. Names arrive with the configuration, which is polled after all streams.
+ */
 export function unloadedConsumerCount({ config, consumers, replicas }: StreamModel): number {
   return config === null && replicas.some(({ presence }) => presence.kind === 'answering')
     ? (consumers?.count ?? 0)

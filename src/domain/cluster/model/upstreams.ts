@@ -5,18 +5,18 @@ import type { SourceFacts } from '../../replies/jsz';
 import type { StreamModel } from './cluster-model';
 import { upstreamStalledAfter } from './health';
 
-/** Messages that go from one stream into another, as the leader of the one that takes them says. */
+/** A mirror or source relationship, as reported by the receiving stream's leader. */
 export interface UpstreamLink {
   readonly kind: 'mirror' | 'source';
   /** Name of the other stream. */
   readonly name: string;
-  /** `null`: in another account or domain, or nobody knows it here. */
+  /** `null`: the stream is in another account or domain, or is unknown. */
   readonly stream: StreamKey | null;
-  /** Prefix of the API of another account or domain, where the other stream is. */
+  /** The API prefix of the other stream's account or domain. */
   readonly external: string | null;
-  /** Messages that were not taken yet. */
+  /** Messages not yet received. */
   readonly lag: Count;
-  /** Since the origin was last heard; `null`: never. */
+  /** Time since the upstream was last seen; `null`: never. */
   readonly active: DurationMs | null;
   readonly error: string | null;
   readonly state: UpstreamState;
@@ -25,13 +25,13 @@ export interface UpstreamLink {
 export type UpstreamState =
   | 'even'
   | 'behind'
-  /** The origin has not been heard for a while. */
+  /** The upstream has not been seen for a while. */
   | 'silent'
   | 'failing'
-  /** Nobody says it now: the stream that takes the messages has no leader that answers. */
+  /** No current report: the receiving stream has no responding leader. */
   | 'unknown';
 
-/** Where the messages of a stream come from, and where they go. */
+/** A stream's upstreams, and the streams that read from it. */
 export interface UpstreamLinks {
   readonly into: readonly UpstreamLink[];
   readonly outOf: readonly UpstreamLink[];

@@ -2,9 +2,11 @@ import type { ServerName } from '../../base/ids';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from './cluster-model';
 import { isInService } from './presence';
 
-/** Who keeps a Raft group going now: the maths of every further loss. A single copy is a group of one. */
+/**
+ * The peers that currently keep a Raft group available; the basis of all failure calculations. R1 is a group of one.
+ */
 export interface Voters {
-  /** Members that take part now, sorted by name. */
+  /** Participating peers, sorted by name. */
   readonly voters: readonly ServerName[];
   readonly have: number;
   readonly need: number;
@@ -12,7 +14,7 @@ export interface Voters {
 
 type Servers = ReadonlyMap<ServerName, ServerModel>;
 
-/** More than one copy, or configured to have more. */
+/** Has more than one replica, or is configured to. */
 export function isReplicated({
   group,
   configuredReplicas,
@@ -20,10 +22,10 @@ export function isReplicated({
   return group.quorum.of > 1 || (configuredReplicas ?? 1) > 1;
 }
 
-/** Rows do not change, and several questions are asked of each. */
+/** Cached, since rows are immutable and several calculations use each. */
 const streamVotes = new WeakMap<StreamModel, Voters | null>();
 
-/** `null`: not known who takes part. */
+/** Returns `null` if the voters are unknown. */
 export function streamVote(stream: StreamModel): Voters | null {
   const known = streamVotes.get(stream);
   if (known !== undefined) return known;
@@ -34,17 +36,17 @@ export function streamVote(stream: StreamModel): Voters | null {
 
 function voteOfStream(stream: StreamModel): Voters | null {
   const { have, need } = stream.group.quorum;
-  // Servers that answer without a word on a stream they should have: neither there nor gone.
+  // Servers respond without reporting a stream that they should have, so its state is undecided.
   if (have !== null && have < need && stream.health === 'unknown') return null;
   return voteOf(stream, (replica) => replica.state !== null || replica.contact.kind === 'fresh');
 }
 
-/** `null`: not known who takes part. */
+/** Returns `null` if the voters are unknown. */
 export function consumerVote(consumer: Pick<ConsumerModel, 'group' | 'replicas'>): Voters | null {
   return voteOf(consumer, () => true);
 }
 
-/** `null`: not known who takes part. */
+/** Returns `null` if the voters are unknown. */
 export function metaVote({ quorum, peers }: MetaGroup, servers: Servers): Voters | null {
   const { have, need } = quorum;
   if (have === null) return null;
@@ -52,7 +54,7 @@ export function metaVote({ quorum, peers }: MetaGroup, servers: Servers): Voters
   return { voters: named.filter((name) => votesInMeta(servers.get(name))).sort(), have, need };
 }
 
-/** A member that answers with its JetStream off has no vote to lose. */
+/** A peer that responds with JetStream disabled has no vote to lose. */
 function votesInMeta(server: ServerModel | undefined): boolean {
   return (
     server !== undefined &&
@@ -69,7 +71,7 @@ function voteOf(
   const { have, need, of } = group.quorum;
   if (have === null) return null;
   const leader = group.leadership.kind === 'led' ? group.leadership.by : null;
-  // Under a leader only those that it lists are members, whatever others still hold.
+  // If there is a leader, only the peers that it lists count, whatever other servers still hold.
   const votingPeers = replicas.filter(
     ({ server, role, presence }) =>
       (of < 2 ? presence.kind === 'answering' : isInService(presence)) &&
@@ -78,7 +80,7 @@ function voteOf(
   );
   const holding = votingPeers.filter(holds);
   const voters = namesOf(holding.length < have ? votingPeers : holding);
-  // The count of a row ends at the size of its group; without a leader more may hold a copy.
+  // A row's count is capped at its group size; without a leader, more servers may hold a replica.
   return { voters, have: have === of ? Math.max(have, voters.length) : have, need };
 }
 

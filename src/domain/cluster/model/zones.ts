@@ -9,21 +9,21 @@ export interface Zone {
   readonly servers: readonly ServerName[];
 }
 
-/** Zones of one kind, at least two: the loss of the only one is the loss of everything. */
+/** The zones of one kind. There are at least two: the failure of the only zone would be a total outage. */
 export interface ZoneKind {
   /** The key of their tags, for example `az`; `cluster`: the clusters of a super-cluster. */
   readonly kind: string;
   readonly zones: readonly Zone[];
 }
 
-/** The tag keys by which operators tell zones apart. */
+/** The tag keys that operators use for zones. */
 const zoneTag = /^(az|zone|rack|region|dc)[:=]/i;
 
 export function isZoneTag(tag: string): boolean {
   return zoneTag.test(tag);
 }
 
-/** Every way in which the servers fall into zones: by tag key, then by cluster. */
+/** Every way to divide the servers into zones: by tag key, then by cluster. */
 export function zoneKinds(servers: readonly ServerModel[]): readonly ZoneKind[] {
   const kinds = new Map<string, Map<string, Set<ServerName>>>();
   const put = (kind: string, zone: string, server: ServerName) => {

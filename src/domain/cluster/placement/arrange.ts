@@ -10,13 +10,13 @@ export type Grouping = (typeof groupings)[number];
 export const sortings = ['name', 'tag', 'leader', 'size', 'messages', 'health', 'behind', 'survives'] as const;
 export type Sorting = (typeof sortings)[number];
 
-/** Bytes of one copy, in steps that people speak of. The last holds all that is larger. */
+/** Size buckets for one replica, in bytes, at round numbers. The last is open-ended. */
 export const sizeSteps = [0, 1, 2 ** 20, 2 ** 30, 100 * 2 ** 30, 2 ** 40] as const;
 
-/** What the rows of a group have in common; `null` where it is not known or not there. */
+/** A group of rows and the value that they share, which is `null` if unknown or absent. */
 export interface RowGroup {
   readonly key: string;
-  /** The account, cluster, tags, leader or health itself; for `size` the index of {@link sizeSteps}. */
+  /** The account, cluster, tags, leader or health; for `size`, an index into {@link sizeSteps}. */
   readonly value: string | null;
   readonly rows: readonly PlacementRow[];
 }
@@ -25,18 +25,21 @@ export interface Arrangement {
   readonly group: Grouping;
   readonly sort: Sorting;
   readonly descending: boolean;
-  /** Words that must all be there. */
+  /** Search terms, all of which must match. */
   readonly search: string;
 }
 
-/** The rows that fit a search, in groups, each sorted. Without a grouping there is one group, or none where no row is left. */
+/** Filters, groups and sorts the rows. Without a grouping there is one group, or none if no row matches. */
 export function arrange(rows: readonly PlacementRow[], arrangement: Arrangement): readonly RowGroup[] {
   return new Arranger().arrange(rows, arrangement);
 }
 
-/** Arranges again and again. Rows that keep their places cost a look each, not a sort: of 10,000 rows a tenth of it. */
+/**
+ * Arranges rows repeatedly. If their order is unchanged it only checks it, which for 10,000 rows takes a tenth of a
+ * sort.
+ */
 export class Arranger {
-  /** Where each place was filled from the last time. */
+  /** The previous sort order, as row indexes. */
   #places: readonly number[] = [];
 
   arrange(rows: readonly PlacementRow[], { group, sort, descending, search }: Arrangement): readonly RowGroup[] {
@@ -55,7 +58,7 @@ export class Arranger {
   }
 }
 
-/** Places in `rows`, in order. `before` is where they were, if there were as many. */
+/** The indexes of `rows` in sort order. `before` is the previous order, reused if the length matches. */
 function sorted(
   rows: readonly PlacementRow[],
   sort: Sorting,
@@ -78,7 +81,7 @@ function compareKeys(keys: readonly (string | number)[], a: number, b: number): 
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** What the rows are sorted by before their names; `null`: by these alone. */
+/** The primary sort keys; `null` to sort by name only. */
 function keysOf(rows: readonly PlacementRow[], sort: Sorting): readonly (string | number)[] | null {
   switch (sort) {
     case 'name':
@@ -113,10 +116,10 @@ function numberOf(row: PlacementRow, sort: 'size' | 'messages' | 'health' | 'beh
   }
 }
 
-/** What is not known comes before nothing. */
+/** Unknown values sort before zero. */
 const known = (value: Count | null | undefined) => (value === null || value === undefined ? -1 : approximate(value));
 
-/** Messages that the copy furthest behind lacks; `null` while that of none is known. */
+/** The largest message lag among the replicas; `null` if none is known. */
 export function furthestBehind({ cells }: PlacementRow): Count | null {
   let highest: Count | null = null;
   for (const { copy: replica } of cells) {
@@ -126,7 +129,7 @@ export function furthestBehind({ cells }: PlacementRow): Count | null {
   return highest;
 }
 
-/** The worst first: unreachable, no quorum, not known, then by losses. */
+/** Worst first: unavailable, no quorum, unknown, then by fault tolerance. */
 export function survivalRank({ survival }: PlacementRow): number {
   switch (survival.kind) {
     case 'unreachable':
@@ -140,7 +143,7 @@ export function survivalRank({ survival }: PlacementRow): number {
   }
 }
 
-/** What tells the groups apart. Called for every row, so that it makes nothing of it. */
+/** The grouping key. Called for every row, so it avoids allocation. */
 function groupOf(row: PlacementRow, group: Grouping): string {
   const { stream } = row;
   switch (group) {
@@ -196,7 +199,7 @@ function named(value: string | null) {
   return { key: value === null ? '\uffff' : naturalKey(value) + '\n' + value, value };
 }
 
-/** The tags a stream asks of its servers, as one text. */
+/** A stream's placement tags as one string. */
 function tagsOf({ stream }: PlacementRow): string {
   const tags = stream.config?.placementTags;
   return tags === undefined || tags.length === 0 ? '' : tags.toSorted().join(' ');

@@ -2,10 +2,7 @@ import type { ServerName } from '../../base/ids';
 import type { ConsumerModel, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { isNotResponding } from '../model/presence';
 
-/**
- * How one copy stands, in the order in which one is worth more attention than another: where many share a pixel, the last
- * of these is drawn.
- */
+/** Replica states in ascending order of importance. If several share a pixel, the last is drawn. */
 export const cellStates = [
   'follower',
   'leader',
@@ -19,28 +16,29 @@ export const cellStates = [
   'silent',
 ] as const;
 /**
- * `catchingUp`: its store lacks messages and grows. `behind`: it trails and is not seen to gain. `leaderless`: it is there,
- * nobody leads. `unheard`: its server answers us, its leader has not heard it for 10 s. `pending`: assigned, no member yet.
- * `missing`: its server answers and does not report it. `silent`: its server does not answer. `unknown`: nobody can say.
+ * `catchingUp`: its store lacks messages and is growing. `behind`: it lags and is not seen catching up. `leaderless`:
+ * it exists, but the group has no leader. `unheard`: its server responds, but its leader has not seen it for 10 s.
+ * `pending`: assigned, but not a peer yet. `missing`: its server responds without reporting it. `silent`: its server is
+ * not responding. `unknown`: no data.
  */
 export type CellState = (typeof cellStates)[number];
 
-/** One copy in the matrix. */
+/** One replica in the matrix. */
 export interface PlacementCell {
   readonly server: ServerName;
   readonly state: CellState;
-  /** `null`: only the reconfiguration that runs names this server (2.15). */
+  /** `null`: only the running reconfiguration names this server (2.15). */
   readonly copy: ReplicaModel | null;
-  /** The reconfiguration that runs will take it away (2.15). */
+  /** The running reconfiguration will remove this replica (2.15). */
   readonly leaving: boolean;
-  /** The stream or consumer has no other copy. */
+  /** The stream or consumer has no other replica. */
   readonly only: boolean;
 }
 
-/** Servers that answer and whose word on their streams was not read yet: what they hold is not known. */
+/** Responding servers whose stream report has not been read yet, so their contents are unknown. */
 export type UnreadServers = ReadonlySet<ServerName>;
 
-/** The copies of a stream, and those that a running reconfiguration will add. Members without a name are left out. */
+/** A stream's replicas, plus those that a running reconfiguration will add. Omits unnamed peers. */
 export function streamCells(
   { replicas, group }: StreamModel,
   unread: UnreadServers,
@@ -49,11 +47,11 @@ export function streamCells(
   return cellsOf(replicas, group.desired?.replicas ?? null, (replica) => streamReplicaState(replica, unread), nameOf);
 }
 
-/** One text for each name: comparing a text with itself is what makes looking up 30,000 of them quick. */
+/** Interns names: comparing identical string instances is what makes 30,000 lookups fast. */
 export type NameOf = (name: ServerName) => ServerName;
 const asIs: NameOf = (name) => name;
 
-/** The copies of a consumer. It has positions and no store of its own. */
+/** A consumer's replicas. A consumer has positions, but no store of its own. */
 export function consumerCells({ replicas, group }: ConsumerModel): readonly PlacementCell[] {
   return cellsOf(replicas, group.desired?.replicas ?? null, groupState, asIs);
 }

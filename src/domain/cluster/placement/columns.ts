@@ -8,7 +8,7 @@ import type { PlacementRow } from './row';
 /** A server as a column of the matrix. */
 export interface PlacementColumn {
   readonly name: ServerName;
-  /** `null`: copies are said to be there, and nobody knows the server. */
+  /** `null`: replicas are reported on a server that is unknown. */
   readonly server: ServerModel | null;
   /** The tag that names its zone, for example `az:a`. */
   readonly zone: string | null;
@@ -17,14 +17,16 @@ export interface PlacementColumn {
 export const columnOrders = ['name', 'zone'] as const;
 export type ColumnOrder = (typeof columnOrders)[number];
 
-/** Servers that copies are said to be on. Takes a few ms of 10,000 streams, and changes with the rows alone. */
+/** The servers that replicas are reported on. Takes a few ms for 10,000 streams, and depends only on the rows. */
 export function holdersOf(rows: readonly PlacementRow[]): ReadonlySet<ServerName> {
   const holders = new Set<ServerName>();
   for (const { cells } of rows) for (const { server } of cells) holders.add(server);
   return holders;
 }
 
-/** Every server that may hold copies, and those without JetStream last; then by name, or by cluster and zone first. */
+/**
+ * Every server that may hold replicas, with those without JetStream last; then by name, or by cluster and zone first.
+ */
 export function placementColumns(
   servers: readonly ServerModel[],
   holders: ReadonlySet<ServerName>,
@@ -47,7 +49,7 @@ function sortKey({ name, server, zone }: PlacementColumn, order: ColumnOrder): s
   return `${stores}${place}${naturalKey(name)}\n${name}`;
 }
 
-/** Servers that answer and have not said what they hold. */
+/** Responding servers that have not reported their contents. */
 export function unreadServers(servers: readonly ServerModel[]): UnreadServers {
   return new Set(
     servers

@@ -6,12 +6,13 @@ import type { ServerModel, StreamModel } from '../model/cluster-model';
 import { isInLameDuck } from '../model/presence';
 
 /*
- * Where a copy may go, as nats-server's meta leader decides it (2.15.1, `selectPeerGroup`; older ones alike): one cluster,
- * the tags of `placement`, room for `max_bytes`, the limit of HA assets, and servers that differ in the unique tag. What it
- * looks at is its own: numbers of other moments, and servers that it has heard of and we have not. So its choice may differ.
+ * Where a replica may be placed, following the meta leader's rules (2.15.1, `selectPeerGroup`; older versions are
+ * similar): one cluster, the `placement` tags, room for `max_bytes`, the HA asset limit, and distinct unique tags. The
+ * leader has its own data, from other times and possibly other servers, so its choice may differ.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L7810
  */
 
-/** What keeps a server from holding a copy of a stream. */
+/** What prevents a server from holding a stream's replica. */
 export type PlacementObstacle =
   | { readonly kind: 'otherDomain' }
   | { readonly kind: 'otherCluster'; readonly wanted: ClusterName; readonly actual: ClusterName | null }
@@ -21,7 +22,10 @@ export type PlacementObstacle =
   /** In lame duck mode: the meta leader places nothing there. */
   | { readonly kind: 'leaving' }
   | { readonly kind: 'notKnown' }
-  /** The tag `!jetstream`: takes no new copies. */
+  /**
+   * The tag `!jetstream`: the server takes no new replicas.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L7966
+   */
   | { readonly kind: 'excluded' }
   | { readonly kind: 'missingTag'; readonly tag: string }
   | { readonly kind: 'forbiddenTag'; readonly tag: string }
@@ -30,38 +34,41 @@ export type PlacementObstacle =
   | { readonly kind: 'noUniqueTag'; readonly prefix: string }
   | { readonly kind: 'uniqueTaken'; readonly tag: string; readonly by: readonly ServerName[] };
 
-/** What a stream asks of the servers that hold it. */
+/** A stream's requirements for its servers. */
 export interface PlacementConstraints {
-  /** The cluster it is in, or is asked to be in. */
+  /** Its current or requested cluster. */
   readonly cluster: ClusterName | null;
-  /** `placement.cluster` names it; else it is the cluster of whoever created the stream. */
+  /** `placement.cluster` is set; otherwise the cluster is that of the client that created the stream. */
   readonly clusterAsked: boolean;
   readonly tags: readonly string[];
   readonly forbidden: readonly string[];
-  /** Prefix of the tag in which its servers must differ. A tag of that prefix among `tags` lifts the rule. */
+  /**
+   * The prefix of the tag in which its servers must differ. A tag with that prefix in `tags` disables the rule.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L7852
+   */
   readonly uniqueTag: string | null;
   readonly storage: ReportedStreamConfig['storage'];
-  /** A new copy is an HA asset: its stream has others. */
+  /** A new replica is an HA asset, because the stream is replicated. */
   readonly isHaAsset: boolean;
-  /** Bytes that each copy reserves. */
+  /** Bytes that each replica reserves. */
   readonly maxBytes: Count | null;
-  /** False: the configuration was not read, and tags, storage and `maxBytes` are not known. */
+  /** False if the configuration was not read, so tags, storage and `maxBytes` are unknown. */
   readonly known: boolean;
 }
 
-/** What a meta leader goes by. */
+/** A meta leader's placement options. */
 interface MetaOptions {
   readonly uniqueTag: string | null;
   readonly maxHaAssets: number | null;
-  /** A server at that limit takes no copy at all; from 2.15 on only none that is an HA asset. */
+  /** A server at that limit takes no replicas at all; from 2.15 on it only refuses HA assets. */
   readonly limitsAll: boolean;
   readonly limits: ServerLimits | null;
 }
 
-/** What of the servers decides, looked up once for many cells. */
+/** The server data that placement depends on, computed once for many cells. */
 export interface PlacementContext {
   readonly servers: ReadonlyMap<ServerName, ServerModel>;
-  /** Options of the meta leader, which decides; by domain. */
+  /** The options of each domain's meta leader, which makes the decision. */
   readonly options: ReadonlyMap<DomainName, MetaOptions>;
 }
 
@@ -104,8 +111,8 @@ export function constraintsOf(
 }
 
 /**
- * What keeps `server` from holding a copy, beside those on `others`. Empty: nothing that we know of. With `placed` it holds
- * one already: room and limits are asked of new copies only.
+ * What prevents `server` from holding a replica alongside those on `others`; empty if nothing is known to. `placed`: it
+ * already has one, so capacity and limits, which apply only to new replicas, are skipped.
  */
 export function obstacles(
   stream: Pick<StreamModel, 'domain'>,
@@ -136,14 +143,20 @@ function notReady({ jetstream, totals, presence, metaRole }: ServerModel): reado
   return metaRole === 'notMember' ? [{ kind: 'notMember' }] : [];
 }
 
-/** The server compares with what is free only where the stream has `max_bytes`. */
+/**
+ * The server checks free space only for streams with `max_bytes`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8019
+ */
 function noRoom(server: ServerModel, { maxBytes, storage }: PlacementConstraints): readonly PlacementObstacle[] {
   const free = freeBytes(server, storage);
   if (maxBytes === null || free === null || free === 'unlimited' || compare(maxBytes, free) <= 0) return [];
   return [{ kind: 'noRoom', free, needed: maxBytes }];
 }
 
-/** Storage less what is used or reserved, whichever is more. `null`: not known. */
+/**
+ * The limit minus the larger of used and reserved storage; `null` if unknown.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L7996
+ */
 export function freeBytes(
   { totals }: ServerModel,
   storage: PlacementConstraints['storage'],
@@ -157,7 +170,10 @@ export function freeBytes(
   return max(subtract(limit, max(reserved, memory ? totals.memory : totals.storage)), 0);
 }
 
-/** The Raft groups of a server are its HA assets and the meta group: at the limit they are one more. */
+/**
+ * A server's Raft group count includes the meta group, so at the limit it is one more than its HA assets.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8026
+ */
 function overLimit(
   { totals, domain }: ServerModel,
   { isHaAsset }: PlacementConstraints,
@@ -183,12 +199,12 @@ function notUnique(
   return by.length === 0 ? [] : [{ kind: 'uniqueTaken', tag, by }];
 }
 
-/** The tag of a server that begins with a prefix. */
+/** The server's first tag with the prefix. */
 export function tagOf({ tags }: Pick<ServerModel, 'tags'>, prefix: string): string | null {
   return tags.find((tag) => startsWith(tag, prefix)) ?? null;
 }
 
-/** Servers keep tags in lower case. */
+/** Servers store tags in lower case. */
 function has({ tags }: ServerModel, tag: string): boolean {
   return tags.some((own) => own.toLowerCase() === tag.toLowerCase());
 }

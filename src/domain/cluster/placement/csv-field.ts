@@ -1,10 +1,13 @@
 /**
- * Where a spreadsheet would begin a formula: at the beginning of a cell, quotation marks and blanks aside. It may take
- * semicolons, tabs and ends of lines for the end of one, too, whatever stands around them.
+ * Matches where a spreadsheet would start a formula: at the start of a cell, ignoring quotes and spaces. It may also
+ * treat any semicolon, tab or line break as the end of a cell.
  */
 const formula = /(?<=^|[;\t\r\n])(?=["\s]*[=+\-@\t\r＝＋－＠])/g;
 
-/** One field of a line: quoted where needed. Names come from the cluster: none may run as a formula where it is opened. */
+/**
+ * Formats one field, quoted if needed. Names come from the cluster, so they are escaped to keep spreadsheets from
+ * running them as formulas.
+ */
 export function escapeCsvField(text: string): string {
   const safe = /^-?\d+$/.test(text) ? text : text.replace(formula, "'");
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;

@@ -4,8 +4,8 @@ import { escapeCsvField } from './csv-field';
 import type { PlacementRow } from './row';
 
 /**
- * The matrix as comma-separated values: one line a stream, one column a server with the state of its copy. Without a byte order
- * mark: scripts that take columns by name would have it in the name of the first one.
+ * The matrix as CSV: one line per stream, and one column per server with its replica's state. No byte order mark, which
+ * scripts would read as part of the first column name.
  */
 export function placementCsv(rows: readonly PlacementRow[], columns: readonly PlacementColumn[]): string {
   const head = [
@@ -28,7 +28,7 @@ export function placementCsv(rows: readonly PlacementRow[], columns: readonly Pl
   }
 }
 
-/** What is not known is empty, never 0. */
+/** Unknown values are empty, never 0. */
 function fixed(row: PlacementRow): readonly string[] {
   const { stream, survival, leader } = row;
   return [

@@ -12,16 +12,19 @@ import {
 } from './constraints';
 import type { PlacementRow } from './row';
 
-/** Why a copy is where it is, or why a server holds none; as codes and values, for a sentence to be made of. */
+/** Why a server has a replica, or why it has none, as codes and values for a message. */
 export interface PlacementExplanation {
   readonly row: PlacementRow;
   readonly server: ServerName;
-  /** `null`: no copy here. */
+  /** `null`: no replica on this server. */
   readonly cell: PlacementCell | null;
   readonly wishes: PlacementConstraints;
-  /** `null`: nobody knows the server. For a copy: what the stream asks for and this server does not have (any more). */
+  /**
+   * `null` if the server is unknown. For an existing replica: the constraints that the server does not meet, or no
+   * longer meets.
+   */
   readonly obstacles: readonly PlacementObstacle[] | null;
-  /** Servers without a copy where nothing stands in the way of one, the one the server would take first in front. */
+  /** Servers that could take a replica and have none, in the meta leader's order of preference. */
   readonly candidates: readonly ServerName[];
 }
 
@@ -41,8 +44,10 @@ export function explain(row: PlacementRow, server: ServerName, context: Placemen
 }
 
 /**
- * In the server's order: for a replicated stream fewest HA assets first, else most free storage, then fewest streams
+ * Uses the server's order: fewest HA assets (for replicated streams), then most free storage, then fewest streams
  * (2.15.1, `selectPeerGroup`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8067
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8083
  */
 export function candidatesFor(
   row: PlacementRow,
@@ -69,6 +74,7 @@ export function candidatesFor(
 const assets = ({ totals }: ServerModel) => totals?.haAssets ?? Number.POSITIVE_INFINITY;
 
 function compareFree(a: Count | 'unlimited' | null, b: Count | 'unlimited' | null): number {
-  // A limit of -1 counts as nothing free in the server's order.
+  // In the server's order, a limit of -1 counts as no free space.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L7996
   return compare(a === 'unlimited' || a === null ? 0 : a, b === 'unlimited' || b === null ? 0 : b);
 }

@@ -3,16 +3,16 @@ import type { StreamKey } from '../../base/ids';
 import type { PlacementCell } from './cell';
 import type { PlacementRow } from './row';
 
-/** What colours the cells: how copies stand, or a number of theirs. */
+/** What colours the cells: the replica's state or one of its metrics. */
 export const heats = ['role', 'messages', 'entries', 'bytes', 'rate'] as const;
 export type Heat = (typeof heats)[number];
 
-/** Messages written a second by stream; `null`: not known yet. */
+/** A stream's write rate in messages per second; `null` if not known yet. */
 export type RateOf = (stream: StreamKey) => number | null;
 
 /**
- * The number of a cell: messages behind (by its own store), entries behind (by the leader's row), bytes held, or messages
- * written a second. `null`: not known, which is never 0; always so for a copy that does not answer.
+ * A cell's metric: message lag (from its own store), entry lag (from the leader's row), bytes stored, or messages
+ * written per second. `null` means unknown, never 0, and always applies to an unresponsive replica.
  */
 export function heatOf(
   row: PlacementRow,
@@ -37,10 +37,10 @@ export function heatOf(
   }
 }
 
-/** Steps of the ramp above nothing at all. */
+/** The number of colour levels above zero. */
 export const heatLevels = 5;
 
-/** Step of a value on a scale that grows by factors: 0 for 0, else 1 to 5, which the largest reaches. */
+/** A value's level on a logarithmic scale: 0 for 0, otherwise 1 to 5, with 5 for the maximum. */
 export function heatLevel(value: number, maxValue: number): number {
   if (value <= 0) return 0;
   if (value >= maxValue) return heatLevels;
@@ -48,7 +48,7 @@ export function heatLevel(value: number, maxValue: number): number {
   return Math.min(heatLevels, 1 + Math.floor(share * (heatLevels - 1)));
 }
 
-/** The largest value among the cells; 0 where nothing is known. */
+/** The largest value among the cells; 0 if none is known. */
 export function maxHeat(rows: readonly PlacementRow[], heat: Heat, rateOf: RateOf): number {
   let maxValue = 0;
   if (heat === 'role') return maxValue;

@@ -6,17 +6,17 @@ import type { StreamModel } from '../model/cluster-model';
 interface RateSample {
   readonly lastSeq: Count;
   readonly at: LocalMs;
-  /** Messages a second up to `at`, and over how long; `null`: one reading is no rate. */
+  /** Messages per second up to `at`, and the span measured; `null` until there are two samples. */
   readonly rate: { readonly perSecond: number; readonly span: DurationMs } | null;
 }
 
-/** What was seen of each stream that was written to, or may be. */
+/** The latest sample of each stream that is or may be written to. */
 export type RateSamples = ReadonlyMap<StreamKey, RateSample>;
 
-/** By two positions that were received so close together (ms) nothing can be told. */
+/** Samples closer together than this (ms) give no usable rate. */
 const minSampleSpan: DurationMs = 500;
 
-/** Takes in the latest rows. Rows that are not reported now keep no rate: nobody knows what is written. */
+/** Samples the latest rows. Streams that are not currently reported lose their rate, since their writes are unknown. */
 export function readRates(before: RateSamples, streams: readonly StreamModel[]): RateSamples {
   const readings = new Map<StreamKey, RateSample>();
   for (const { key, state, asOf, source, health } of streams) {
@@ -36,8 +36,8 @@ function next(known: RateSample | undefined, lastSeq: Count, at: LocalMs): RateS
 }
 
 /**
- * Messages written a second. A row that stays as it was is confirmed by each poll without becoming newer (up to a
- * minute), so that a rate older than two of its own spans is over: nothing was written since.
+ * Messages written per second. Polls confirm an unchanged row without updating its time (for up to a minute), so a rate
+ * older than twice its span means that nothing was written since.
  */
 export function rateAt(readings: RateSamples, stream: StreamKey, now: LocalMs): number | null {
   const reading = readings.get(stream);

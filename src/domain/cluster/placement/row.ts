@@ -4,30 +4,30 @@ import type { StreamModel } from '../model/cluster-model';
 import { streamCells, type NameOf, type PlacementCell, type UnreadServers } from './cell';
 import { naturalKey } from './natural-key';
 
-/** How many more losses of servers with a copy a stream survives before it takes no writes. */
+/** How many more of a stream's servers can fail before it stops accepting writes. */
 export type FaultTolerance =
-  /** `reduced`: something is lost already. */
+  /** `reduced`: the stream is already degraded. */
   | { readonly kind: 'losses'; readonly more: number; readonly reduced: boolean }
   | { readonly kind: 'noQuorum' }
   | { readonly kind: 'unreachable' }
   | { readonly kind: 'unknown' };
 
-/** A stream in the matrix. Depends on the stream's row alone, so that it is made again only when that changed. */
+/** A stream in the matrix. Depends only on the stream's row, so it is rebuilt only when that changes. */
 export interface PlacementRow {
   readonly stream: StreamModel;
   readonly cells: readonly PlacementCell[];
   readonly survival: FaultTolerance;
-  /** The server that leads, by its own claim. */
+  /** The server that claims leadership. */
   readonly leader: ServerName | null;
-  /** Bytes of all copies together, silent ones as last known; `null`: no copy has said. */
+  /** Total bytes across replicas, using last known values for unresponsive ones; `null` if none has reported. */
   readonly bytes: Count | null;
-  /** By account and name, as people sort: `n2` before `n10`. */
+  /** The natural sort key by account and name: `n2` before `n10`. */
   readonly order: string;
-  /** Lower case: what a search looks through. */
+  /** The lower-case search text. */
   readonly text: string;
 }
 
-/** `before`: the row of the same stream, of which what is costly to make is taken over. */
+/** `before`: the stream's previous row, whose expensive parts are reused. */
 export function placementRow(
   stream: StreamModel,
   unread: UnreadServers,
@@ -68,7 +68,7 @@ function bytesOf(cells: readonly PlacementCell[]): Count | null {
   }, null);
 }
 
-/** Makes rows, and gives the known one for a stream that did not change, and the known array where none did. */
+/** Builds rows. Reuses the row of an unchanged stream, and the array if no stream changed. */
 export class PlacementRowCache {
   #known: ReadonlyMap<StreamKey, PlacementRow> = new Map();
   #unread: UnreadServers = new Set();

@@ -3,33 +3,33 @@ import type { ServerName } from '../../base/ids';
 import type { PlacementColumn } from './columns';
 import type { PlacementRow } from './row';
 
-/** What one server holds of the rows that are shown, and what it says of itself. */
+/** One server's totals for the rows shown, and its self-reported totals. */
 export interface ColumnTotals {
   readonly column: PlacementColumn;
-  /** Its values are of now; else they are the last known ones, and take no part in what is fair. */
+  /** The values are current. Otherwise they are the last known ones, and are excluded from the fair share. */
   readonly answering: boolean;
-  /** Stream copies, those being added included. `null`: it answers and has not said what it holds. */
+  /** Stream replicas, including those being added; `null` if the server responds but has not reported them. */
   readonly copies: number | null;
-  /** Streams it leads, by its own claim; `null` unless it answers. */
+  /** Streams that it claims to lead; `null` unless it responds. */
   readonly leaders: number | null;
-  /** Bytes of the copies. */
+  /** The total size of the replicas. */
   readonly bytes: Count;
-  /** Streams and consumers with more than one copy, the meta group included; the server's own number. */
+  /** Replicated streams and consumers, including the meta group, as the server reports them. */
   readonly haAssets: number | null;
-  /** Bytes of storage reserved by accounts and streams; the server's own number. */
+  /** Storage bytes reserved by accounts and streams, as the server reports them. */
   readonly reserved: Limit | null;
 }
 
 export const measures = ['copies', 'leaders', 'haAssets', 'bytes', 'reserved'] as const;
 export type Measure = (typeof measures)[number];
 
-/** What each server holds and leads of some rows. */
+/** Each server's replicas, leaders and bytes for a set of rows. */
 export type Holdings = ReadonlyMap<
   ServerName,
   { readonly copies: number; readonly leaders: number; readonly bytes: Count }
 >;
 
-/** Takes some ms of 10,000 streams, and changes with the rows alone. */
+/** Takes a few ms for 10,000 streams, and depends only on the rows. */
 export function holdingsOf(rows: readonly PlacementRow[]): Holdings {
   const sums = new Map<ServerName, { copies: number; leaders: number; bytes: Count }>();
   const sumOf = (server: ServerName) => {
@@ -68,25 +68,25 @@ export function columnTotals(holdings: Holdings, columns: readonly PlacementColu
   });
 }
 
-/** The number behind a measure, for drawing and comparing only; `null`: not known. */
+/** A measure as a number, only for drawing and comparing; `null` if unknown. */
 export function measured(totals: ColumnTotals, measure: Measure): number | null {
   const value = totals[measure];
   return value === null || value === 'unlimited' ? null : approximate(value);
 }
 
 export interface Skew {
-  /** What each server would have if all had the same. */
+  /** Each server's share under an even distribution. */
   readonly fair: number;
   readonly kind: 'even' | 'over' | 'under';
 }
 
-/** A difference of less is not worth a word. */
+/** Smaller deviations are not worth reporting. */
 const tolerance = 0.25;
 
 /**
- * How far each server is from its fair share: the mean of the servers of its cluster that answer and run JetStream. A
- * quarter more or less counts, and for numbers of things only what chance would hardly bring (more than one and the square root).
- * `null`: not known, or nothing to share it with.
+ * Each server's deviation from its fair share: the mean of the responding JetStream servers in its cluster. It must
+ * exceed a quarter and, for counts, what chance would explain (one plus the square root). `null` if unknown, or if
+ * there is no other server to compare with.
  */
 export function skewOf(all: readonly ColumnTotals[], measure: Measure): readonly (Skew | null)[] {
   const shares = new Map<string, { sum: number; servers: number }>();
@@ -116,7 +116,7 @@ function placeOf({ server }: PlacementColumn): string {
   return `${server?.domain ?? ''}\n${server?.cluster ?? ''}`;
 }
 
-/** Servers that are furthest over or under their fair share, for one sentence. */
+/** The servers that are well over or under their fair share, for the summary sentence. */
 export function skewed(all: readonly ColumnTotals[], measure: Measure): readonly ColumnTotals[] {
   const skews = skewOf(all, measure);
   return all.filter((_, index) => {

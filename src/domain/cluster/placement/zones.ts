@@ -3,28 +3,28 @@ import type { ServerModel } from '../model/cluster-model';
 import { zoneKinds } from '../model/zones';
 import type { PlacementRow } from './row';
 
-/** What the loss of one zone would do to a stream. */
+/** How the failure of one zone would affect a stream. */
 export type ZoneSpread =
-  /** One copy: no placement can spread it. */
+  /** R1: no placement can spread it. */
   | { readonly kind: 'single'; readonly zone: string | null }
-  /** Every copy is in one zone. */
+  /** Every replica is in one zone. */
   | { readonly kind: 'oneZone'; readonly zone: string }
-  /** Copies are in several zones, but so many in one that it takes the quorum with it. */
+  /** Replicas are in several zones, but the failure of one would lose quorum. */
   | { readonly kind: 'majority'; readonly zone: string }
   | { readonly kind: 'spread' }
-  /** The zone of a copy is not known, or the stream's own group is not. */
+  /** A replica's zone, or the stream's group, is unknown. */
   | { readonly kind: 'unknown' };
 
 export const spreadKinds = ['oneZone', 'majority', 'unknown', 'single', 'spread'] as const;
 
-/** By which tags the servers fall into zones, for example `az`; clusters apart, since a stream lives in one. */
+/** The tag keys that divide servers into zones, such as `az`. Excludes clusters, since a stream is in only one. */
 export function zoneChoices(servers: readonly ServerModel[]): readonly string[] {
   return zoneKinds(servers)
     .map(({ kind }) => kind)
     .filter((kind) => kind !== 'cluster');
 }
 
-/** Zone of each server by tags of one kind. Servers without such a tag are not in it. */
+/** Each server's zone for one tag key. Omits servers without such a tag. */
 export function zonesOf(servers: readonly ServerModel[], kind: string): ReadonlyMap<ServerName, string> {
   const found = new Map<ServerName, string>();
   for (const zone of zoneKinds(servers).find((known) => known.kind === kind)?.zones ?? [])
@@ -32,7 +32,7 @@ export function zonesOf(servers: readonly ServerModel[], kind: string): Readonly
   return found;
 }
 
-/** Copies of a row in each zone, most first; those of servers without a zone under `null`. */
+/** A row's replicas by zone, largest first; those on servers without a zone are under `null`. */
 export function replicasByZone(
   { cells }: PlacementRow,
   zones: ReadonlyMap<ServerName, string>,
@@ -48,7 +48,7 @@ export function replicasByZone(
   return [...found].sort((a, b) => b[1].length - a[1].length || ((a[0] ?? '') < (b[0] ?? '') ? -1 : 1));
 }
 
-/** By where the copies are, whether their servers answer or not: a silent copy may come back where it was. */
+/** Counts replicas whether or not their servers respond: an unresponsive replica may come back in place. */
 export function spreadOf(row: PlacementRow, zones: ReadonlyMap<ServerName, string>): ZoneSpread {
   const byZone = replicasByZone(row, zones);
   const replicaCount = byZone.reduce((sum, [, servers]) => sum + servers.length, 0);
@@ -57,7 +57,7 @@ export function spreadOf(row: PlacementRow, zones: ReadonlyMap<ServerName, strin
   if (largest === undefined || replicaCount < quorum.of) return { kind: 'unknown' };
   if (replicaCount === 1) return { kind: 'single', zone: largest[0] };
   const [zone, servers] = byZone.find(([name]) => name !== null) ?? largest;
-  // Copies whose zone nobody knows may be in any: what is certain without them is certain.
+  // Replicas of unknown zone could be in any, so conclude only what is certain without them.
   const elsewhere = replicaCount - servers.length;
   const nowhere = byZone.some(([name]) => name === null);
   if (zone !== null && elsewhere === 0) return { kind: 'oneZone', zone };

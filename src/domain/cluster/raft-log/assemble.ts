@@ -8,7 +8,7 @@ import { supportsRaftz } from './raftz-support';
 import { entriesBehind, messagesBehind, writeRate, type FollowerReports, type LeaderReports } from './replica-lag';
 import { raftPosition, raftReport, storeReport } from './replica-reports';
 
-/** The Raft log of a stream's group as of a model. Pure. `null`: no such stream. */
+/** The Raft log of a stream's group, as of a model. Pure. `null` if the stream does not exist. */
 export function assembleRaftLog(facts: ClusterFacts, model: ClusterModel, key: StreamKey): RaftLog | null {
   const stream = model.streams.get(key);
   if (!stream) return null;
@@ -26,14 +26,14 @@ export function assembleRaftLog(facts: ClusterFacts, model: ClusterModel, key: S
   };
 }
 
-/** The leader with its own words. One that says nothing of its store is none to compare with. */
+/** The leader with its own reports; `null` if it has not reported its store, which the comparison needs. */
 function leaderOf(facts: ClusterFacts, model: ClusterModel, stream: StreamModel): LeaderReports | null {
   const { leadership } = stream.group;
   if (leadership.kind !== 'led') return null;
   const store = storeReport(facts, stream, leadership.by);
   if (!store) return null;
   const { stamp, position } = store;
-  // The leader's clock, moved to this browser's.
+  // The offset from the leader's clock to the browser's.
   const shift = position.time - stamp.time;
   const since = leadership.since === null ? null : localMs(leadership.since + shift);
   const raft = raftReport(facts, stream, leadership.by, true, model.now);
@@ -79,7 +79,7 @@ function sourceOf(
   lanes: readonly RaftLogLane[],
 ): RaftLogSource {
   if (lanes.some(({ raft, presence }) => raft !== null && presence.kind === 'answering')) return { kind: 'raftz' };
-  // Before 2.10 servers do not name their groups, so that the version is looked at first.
+  // Servers before 2.10 do not report group names, so check the version first.
   if (!supportsRaftz(model)) return { kind: 'jsz', why: 'tooOld' };
   if (stream.group.name === null) return { kind: 'jsz', why: 'noGroup' };
   const asked = facts.rounds.get('raft')?.[0];
@@ -92,5 +92,5 @@ function byRank(a: RaftLogLane, b: RaftLogLane): number {
   return rank(a) - rank(b) || compareNames(nameOf(a), nameOf(b));
 }
 
-/** Members without a name come last. */
+/** Unnamed peers come last. */
 const nameOf = ({ server, peer }: RaftLogLane) => server ?? `\uffff${peer ?? ''}`;

@@ -6,59 +6,59 @@ import type { RaftNode } from '../../replies/raftz';
 import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
 import type { CatchUp } from '../raft/store-status';
 
-/** The Raft log of one stream's group: where each copy is in it, and in the stream. */
+/** The Raft log of one stream's group: each replica's position in the log and in the stream. */
 export interface RaftLog {
   readonly stream: StreamKey;
   readonly group: string | null;
   readonly source: RaftLogSource;
-  /** The leader's, by its own word. */
+  /** As reported by the leader. */
   readonly term: Count | null;
-  /** Entries that the leader has committed, by its own word. */
+  /** Committed entries, as reported by the leader. */
   readonly committed: Count | null;
-  /** Messages a second that the leader stores, between its last two replies. */
+  /** Messages per second that the leader stored between its last two replies. */
   readonly rate: number | null;
   /** The leader first, then by name. */
   readonly lanes: readonly RaftLogLane[];
 }
 
-/** Where the positions in the log come from. Without RAFTZ there is the leader's word on entries behind, and no more. */
+/** The source of the log positions. Without RAFTZ, only the lag reported by the leader is available. */
 export type RaftLogSource =
   | { readonly kind: 'raftz' }
   | {
       readonly kind: 'jsz';
       /**
-       * `tooOld`: a server is older than 2.10.26. `noGroup`: a single copy. `waiting`: just asked. `notAnswered`: RAFTZ
-       * brought nothing on this group, as for a login that may not ask it.
+       * `tooOld`: a server is older than 2.10.26. `noGroup`: the stream is R1. `waiting`: just requested.
+       * `notAnswered`: RAFTZ returned nothing for this group, for example because the user lacks permission.
        */
       readonly why: 'tooOld' | 'noGroup' | 'waiting' | 'notAnswered';
     };
 
-/** One copy. */
+/** One replica. */
 export interface RaftLogLane {
   readonly server: ServerName | null;
   readonly peer: PeerId | null;
   readonly role: ReplicaModel['role'];
   readonly presence: Presence;
   readonly mark: HealthMark;
-  /** By the copy's own RAFTZ; of a silent copy the last known. */
+  /** From the replica's own RAFTZ; the last known value if it is not responding. */
   readonly raft: RaftPosition | null;
   readonly entries: EntriesBehind;
   readonly messages: MessagesBehind;
-  /** The store's own first and last sequence; of a silent copy the last known. */
+  /** The store's own first and last sequence; the last known values if it is not responding. */
   readonly state: StreamState | null;
   readonly catchUp: CatchUp | null;
-  /** Of a copy that is behind by an exact number; `null`: not known yet. */
+  /** For a replica with an exact lag; `null` if not known yet. */
   readonly trend: LagTrend | null;
-  /** When the copy last said where its store is. */
+  /** When the replica last reported its store position. */
   readonly asOf: LocalMs | null;
 }
 
-/** Does a copy that is behind get nearer to its leader? `still`: it stores nothing at all. */
+/** Whether a lagging replica is catching up. `still`: it stores nothing at all. */
 export type LagTrend = 'gaining' | 'losing' | 'still';
 
-/** Indexes are of log entries, not of messages. */
+/** Indexes count log entries, not messages. */
 export interface RaftPosition {
-  /** Oldest entry still in the log; earlier ones went into a snapshot. */
+  /** The oldest entry still in the log; earlier ones are in a snapshot. */
   readonly first: Count | null;
   readonly applied: Count;
   readonly committed: Count;
@@ -74,7 +74,7 @@ export interface RaftPosition {
   readonly asOf: LocalMs;
 }
 
-/** What waits: commits to be applied, proposals to be sent, entries that came in, answers of followers. */
+/** Queue lengths: commits to apply, proposals to send, incoming entries, and follower responses. */
 interface RaftQueues {
   readonly apply: number;
   readonly proposals: number;
@@ -82,24 +82,29 @@ interface RaftQueues {
   readonly responses: number;
 }
 
-/** Why nothing can be said of a copy. `otherLeadership`: its last word is from under another leader or term. */
+/** Why a replica's lag is unknown. `otherLeadership`: its last report is from another leader's term. */
 type BehindUnknown = 'noLeader' | 'noWord' | 'otherLeadership';
 
-/** Raft log entries behind the leader's committed index. Never messages. */
+/** Lag behind the leader's committed index, in Raft log entries, never messages. */
 export type EntriesBehind =
   | { readonly kind: 'leader' }
   | { readonly kind: 'exact'; readonly entries: Count }
-  /** Silent: what the leader had confirmed of it, against the leader's present index. */
+  /** Not responding: its last replicated index against the leader's current one. */
   | { readonly kind: 'atMost'; readonly entries: Count; readonly asOf: LocalMs }
   | { readonly kind: 'unknown'; readonly why: BehindUnknown };
 
-/** Messages behind the leader's store. Never entries. */
+/** Lag behind the leader's store, in messages, never entries. */
 export type MessagesBehind =
   | { readonly kind: 'leader' }
-  /** `within`: what the time between the two replies may hide, at the present rate. 0 is said only within it. */
+  /**
+   * `within`: the uncertainty due to the time between the two replies, at the current rate. A lag of 0 is only that
+   * precise.
+   */
   | { readonly kind: 'exact'; readonly messages: Count; readonly within: number }
-  /** Silent, or late to say where its store is: its last known position against the leader's present one. Never 0. */
+  /**
+   * Not responding, or late in reporting its store: its last known position against the leader's current one. Never 0.
+   */
   | { readonly kind: 'atMost'; readonly messages: Count; readonly asOf: LocalMs }
-  /** As before, and the leader has stored nothing since its last word. */
+  /** Like `atMost`, but the leader has stored nothing since the replica's last report. */
   | { readonly kind: 'unwritten'; readonly asOf: LocalMs }
   | { readonly kind: 'unknown'; readonly why: BehindUnknown };

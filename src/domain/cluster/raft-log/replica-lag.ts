@@ -9,7 +9,7 @@ import { storeStatus, type CatchUp } from '../raft/store-status';
 import type { EntriesBehind, LagTrend, MessagesBehind } from './raft-log';
 import type { StoreReport } from './replica-reports';
 
-/** What is known of a leader: that it leads, since when by this browser's clock, and its own words. */
+/** A leader, its term's start by the browser's clock, and its own reports. */
 export interface LeaderReports {
   readonly server: ServerName;
   /** `null` before 2.12. */
@@ -18,20 +18,21 @@ export interface LeaderReports {
   readonly raft: RaftReport | null;
 }
 
-/** What is known of a copy that does not lead. */
+/** What is known about a follower. */
 export interface FollowerReports {
   readonly answering: boolean;
-  /** The leader's row on it. */
+  /** From the leader's row. */
   readonly log: LogStatus;
-  /** The leader's row calls it current, with nothing missing. */
+  /** The leader's row shows it as current, without lag. */
   readonly even: boolean;
   readonly store: StoreReport | null;
   readonly raft: RaftReport | null;
 }
 
 /**
- * Is the last word of a copy from under the present leader? Positions of different leaderships are not compared: what
- * was not committed may be taken back. By the terms where both told theirs, else by whom the copy named, and when.
+ * Whether a replica's last report was made under the current leader. Positions from different terms are not compared,
+ * since uncommitted entries may be rolled back. Compares terms if both reported one; otherwise the leader that the
+ * replica named, and when.
  */
 function sameLeadership(leader: LeaderReports, { store, raft }: FollowerReports): boolean {
   if (leader.raft && raft && leader.raft.node.term !== raft.node.term) return false;
@@ -40,7 +41,7 @@ function sameLeadership(leader: LeaderReports, { store, raft }: FollowerReports)
   return leader.since === null || store.stamp.at >= leader.since;
 }
 
-/** Messages that a copy is behind its leader, and how it is catching up. */
+/** A replica's message lag and its progress in catching up. */
 export function messagesBehind(
   leader: LeaderReports,
   follower: FollowerReports,
@@ -64,7 +65,7 @@ export function messagesBehind(
   };
 }
 
-/** By what both stored between their last two replies. */
+/** Compares how much each stored between its last two replies. */
 function trendOf(leader: StorePosition, replica: StorePosition): LagTrend | null {
   const [leaderRate, rate] = [storeRate(leader), storeRate(replica)];
   if (leaderRate === null || rate === null) return null;
@@ -79,8 +80,8 @@ function lastKnownMessageLag(leader: LeaderReports, { position, stamp }: StoreRe
 }
 
 /**
- * Entries of the log that a copy is behind the leader's committed index, by what the leader says that it has confirmed:
- * both numbers are from one reply. Without RAFTZ by the leader's row in JSZ, which says the same.
+ * A replica's lag behind the leader's committed index, in entries. Uses the index that the leader reports as
+ * replicated, so both numbers come from one reply. Without RAFTZ, uses the equivalent leader's row in JSZ.
  */
 export function entriesBehind(
   leader: LeaderReports,
@@ -117,7 +118,7 @@ function byRow(log: LogStatus): Count | null {
   }
 }
 
-/** Messages a second that the leader stores; `null` while there is only one reply. */
+/** Messages per second that the leader stores; `null` until there are two replies. */
 export function writeRate(leader: LeaderReports | null): number | null {
   return leader && storeRate(leader.store.position);
 }

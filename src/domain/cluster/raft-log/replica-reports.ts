@@ -10,17 +10,17 @@ import type { StreamModel } from '../model/cluster-model';
 import { storePosition, type StorePosition } from '../raft/store-position';
 import type { RaftPosition } from './raft-log';
 
-/** All that one server last said of its copy of a stream. */
+/** One server's latest report on its replica of a stream. */
 export interface StoreReport {
   readonly detail: ReportedStream;
   readonly stamp: Stamp;
   readonly position: StorePosition;
 }
 
-/** RAFTZ is asked every 2 s: an older word of a server that answers speaks of a copy that it no longer has. */
+/** RAFTZ is polled every 2 s, so an older report from a responding server is for a replica that it no longer has. */
 const maxRaftReportAge: DurationMs = 10_000;
 
-/** The store's side, by JSZ. */
+/** The store's state, from JSZ. */
 export function storeReport(facts: ClusterFacts, stream: StreamModel, server: ServerName | null): StoreReport | null {
   const known = server === null ? undefined : facts.servers.get(server);
   const listing = known && currentListing(known, stream.account);
@@ -31,7 +31,7 @@ export function storeReport(facts: ClusterFacts, stream: StreamModel, server: Se
   return { detail, stamp, position: storePosition(detail, stamp, previous) };
 }
 
-/** The log's side, by RAFTZ. Of a silent server the last known, however old. */
+/** The log's state, from RAFTZ. For a server that is not responding, the last known one, however old. */
 export function raftReport(
   facts: ClusterFacts,
   stream: StreamModel,

@@ -1,6 +1,6 @@
 import type { RaftLog, RaftLogLane } from './raft-log';
 
-/** What remains when nobody keeps it up to date: where each copy was, and no word on how far behind it is. */
+/** The log once it is no longer updated: keeps each replica's last position, and drops its lag. */
 export function toStaleRaftLog(log: RaftLog): RaftLog {
   return { ...log, term: null, committed: null, rate: null, lanes: log.lanes.map(toStaleLane) };
 }

@@ -2,7 +2,10 @@ import type { ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { Quorum } from './quorum';
 
-/** A server whose own record names itself leader. Nobody else's word counts: survivors name a dead leader for seconds. */
+/**
+ * A server whose own record names it as leader. Other servers' reports do not count: they keep naming a dead leader for
+ * seconds.
+ */
 export interface LeaderClaim {
   readonly server: ServerName;
   /** 2.12 and newer. */
@@ -11,17 +14,17 @@ export interface LeaderClaim {
   readonly at: LocalMs;
 }
 
-/** Who leads a Raft group, by self-claim of an answering server only. */
+/** The leadership of a Raft group. Only a responding server's claim about itself counts. */
 export type Leadership =
   | { readonly kind: 'led'; readonly by: ServerName; readonly since: ServerMs | null }
-  /** Nobody who answers claims to lead; members enough for an election answer. `last`: the last claimant. */
+  /** No responding server claims leadership, but enough peers respond for an election. `last`: the last claimant. */
   | { readonly kind: 'electing'; readonly last: ServerName | null; readonly since: LocalMs }
-  /** Fewer members answer than are needed to elect one. */
+  /** Too few peers respond to elect a leader. */
   | { readonly kind: 'noQuorum'; readonly last: ServerName | null; readonly since: LocalMs }
-  /** No member answered, one that answers has not been read, or our own connection is down. */
+  /** No peer responded, a responding peer has not been polled yet, or Conclave's connection is down. */
   | { readonly kind: 'unknown'; readonly last: ServerName | null };
 
-/** The claim that holds: the later `leader_since`; where one of them does not say, the record received later. */
+/** The winning claim: the later `leader_since` or, if one lacks it, the record received later. */
 export function strongestClaim<T extends LeaderClaim>(claims: readonly T[]): T | null {
   const comparable = claims.every(({ since }) => since !== null);
   return claims.reduce<T | null>(
@@ -37,21 +40,25 @@ function isStronger(a: LeaderClaim, b: LeaderClaim, comparable: boolean): boolea
 }
 
 export interface LeadershipInput {
-  /** Claim of an answering server. */
+  /** The claim of a responding server. */
   readonly claim: LeaderClaim | null;
-  /** Any member answers, and our own connection is live. */
+  /** At least one peer responds, and Conclave's connection is live. */
   readonly known: boolean;
   readonly quorum: Quorum;
-  /** Who led last by what the servers say. The last record of one that died as leader says so for ever, whoever has led since. */
+  /**
+   * The last leader according to the reports. The last record of a server that died as leader claims so forever,
+   * whoever has led since.
+   */
   readonly reportedLeader: ServerName | null;
-  /** When the last known leader was last known to lead, as far as that can be told. */
+  /** Approximately when the last known leader was last seen leading. */
   readonly lostAt: (last: ServerName | null) => LocalMs;
   readonly previous: Leadership | undefined;
 }
 
 /**
- * Who leads. A leader without a quorum goes on calling itself one for 10 to 20 s after its followers died: it is
- * `noQuorum`, since nothing can be accepted.
+ * Determines the leadership. A leader keeps its claim for 10 to 20 s after its followers die; that counts as
+ * `noQuorum`, since it cannot accept writes.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/raft.go#L291
  */
 export function leadershipOf({ claim, known, quorum, reportedLeader, lostAt, previous }: LeadershipInput): Leadership {
   const last = claim?.server ?? lastOf(previous) ?? reportedLeader;
@@ -62,10 +69,13 @@ export function leadershipOf({ claim, known, quorum, reportedLeader, lostAt, pre
   return { kind: 'electing', last, since: since('electing') };
 }
 
-/** An election after a crash takes 4 to 9 s: one that takes longer (ms) is not transient any more. */
+/**
+ * An election after a crash takes 4 to 9 s, so one that takes longer than this (ms) is not transient.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/raft.go#L286
+ */
 const longElection: DurationMs = 15_000;
 
-/** Nobody leads, and that will not pass by itself. */
+/** Whether the group has no leader and will not recover by itself. */
 export function isStuck(leadership: Leadership, now: number): boolean {
   if (leadership.kind === 'electing') return now - leadership.since > longElection;
   return leadership.kind === 'noQuorum';

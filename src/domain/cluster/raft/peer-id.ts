@@ -6,7 +6,10 @@ const length = 8;
 
 const cache = new Map<ServerName, PeerId>();
 
-/** The id that every server gives a peer of this name: `getHash` in its events.go. */
+/**
+ * The peer id that servers derive from a name: `getHash` in events.go.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L1157
+ */
 export function peerIdOf(name: ServerName): PeerId {
   const known = cache.get(name);
   if (known !== undefined) return known;

@@ -2,29 +2,35 @@ import { compare, type Count } from '../../base/count';
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { PeerFacts } from '../../replies/raft';
 
-/** Lamp 1: did the leader hear from this copy within 2.5 s (fresh), 10 s (late), or longer ago (lost)? */
+/** When the leader last saw this replica: within 2.5 s (`fresh`), within 10 s (`late`), or earlier (`lost`). */
 export type ContactStatus =
   | { readonly kind: 'self' }
   | { readonly kind: 'fresh' | 'late' | 'lost'; readonly age: DurationMs }
   | { readonly kind: 'unknown' };
 
-/** Lamp 2: Raft log entries behind, by the leader's row. Entries, never messages. */
+/** Raft log lag, from the leader's row. In entries, never messages. */
 export type LogStatus =
   | { readonly kind: 'leader' }
   | { readonly kind: 'even' }
-  /** Until it is `lasting` the entries are on their way: a poll lands in a burst of writes now and then. */
+  /** Until the lag is `lasting`, the entries count as in flight: a poll sometimes lands in a burst of writes. */
   | { readonly kind: 'behind'; readonly entries: Count; readonly lasting: boolean }
   | { readonly kind: 'unknown'; readonly lastEntries: Count | null };
 
-/** Heartbeats come every 1 s: two missed are normal on a busy host. */
+/**
+ * Heartbeats come every 1 s; missing two is normal on a busy host.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/raft.go#L290
+ */
 const contactFresh: DurationMs = 2_500;
-/** The server's own limit for a lost peer (`current` goes false). */
+/**
+ * The server's own threshold for a lost peer (`current` becomes false).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L11005
+ */
 const contactLate: DurationMs = 10_000;
 
-/** Replies of one round are less apart than that (ms). */
+/** Replies to one poll are less than this far apart (ms). */
 export const maxReplySpread: DurationMs = 1_000;
 
-/** Lamp 1, from the leader's row of a follower. */
+/** A follower's contact status, from the leader's row. */
 export function contactStatus(row: PeerFacts | null): ContactStatus {
   if (!row || row.active === null || row.active < 0) return { kind: 'unknown' };
   const age = row.active;
@@ -33,8 +39,8 @@ export function contactStatus(row: PeerFacts | null): ContactStatus {
 }
 
 /**
- * Lamp 2, from the leader's row of a follower. An idle stream shows `lag: 0` for a dead peer: a copy that is silent, or
- * that the leader does not hear, is never even.
+ * A follower's Raft log status, from the leader's row. An idle stream shows `lag: 0` for a dead peer, so a replica that
+ * is not responding, or not seen by the leader, never counts as in sync.
  */
 export function logStatus(row: PeerFacts | null, answering: boolean): LogStatus {
   if (!row) return { kind: 'unknown', lastEntries: null };
@@ -45,13 +51,13 @@ export function logStatus(row: PeerFacts | null, answering: boolean): LogStatus 
   return behind ? { kind: 'behind', entries: row.lag, lasting: false } : { kind: 'even' };
 }
 
-/** What came of a leader's word that was received then. */
+/** A log status, and when the leader's report was received. */
 interface TimedLogStatus {
   readonly log: LogStatus;
   readonly asOf: LocalMs | null;
 }
 
-/** The same where nothing but the log tells what a follower lacks: `lasting` from the second poll in a row on. */
+/** For groups where only the log shows lag: marks it `lasting` from the second consecutive poll on. */
 export function lastingLogStatus({ log, asOf }: TimedLogStatus, before: TimedLogStatus | undefined): LogStatus {
   if (log.kind !== 'behind' || before?.log.kind !== 'behind') return log;
   return { ...log, lasting: before.log.lasting || before.asOf !== asOf };

@@ -2,33 +2,32 @@ import { subtract } from '../../base/count';
 import { serverMs, type DurationMs, type ServerMs } from '../../base/time';
 import type { StorePosition } from './store-position';
 
-/** Words of one round are less apart than that (ms), also while it is under way. */
+/** Reports from one poll are less than this far apart (ms), even while it is in progress. */
 const maxPollSpread: DurationMs = 3_000;
 
-/** When a server told its positions, and when before that. */
+/** The times of a server's latest and previous position reports. */
 interface ReportTimes {
   readonly time: ServerMs;
   readonly before: { readonly time: ServerMs } | null;
 }
 
 /**
- * Has one copy missed a whole round on streams that the other has answered? A server may answer a sign of life while its
- * JSZ hangs: what it said of its store long ago says nothing of now, and the time in between would hide any number of
- * messages.
+ * Whether one replica missed a whole stream poll that the other responded to. A server may respond to liveness polls
+ * while its JSZ hangs. Its old store position is then stale, and the interval could hide any number of messages.
  */
 export function isLate(replica: Pick<StorePosition, 'time'>, { time, before }: ReportTimes): boolean {
   return replica.time < (before?.time ?? time) - maxPollSpread;
 }
 
-/** Is any of these late, compared with any other? */
+/** Whether any report is late compared with any other. */
 export function isAnyLate(reports: readonly ReportTimes[]): boolean {
   const oldest = Math.min(...reports.map(({ time }) => time));
   return reports.some((report) => isLate({ time: serverMs(oldest) }, report));
 }
 
 /**
- * The words of a leader and of a copy that are of one round: while a round is under way the new word of one meets the old
- * word of the other, and what was stored in between is no lag. Then the one that has answered goes back by a word.
+ * Picks leader and replica positions from the same poll. During a poll, one's new report meets the other's old one, and
+ * messages stored in between are not lag. The one that has already responded is then set back by one report.
  */
 export function alignToSamePoll(
   leader: StorePosition,
@@ -41,7 +40,7 @@ export function alignToSamePoll(
   return { leader, copy: replica };
 }
 
-/** The word before the latest one. What was stored a second until then is taken to be the same. */
+/** The previous position, assuming the same write rate before it. */
 function earlier(position: StorePosition): StorePosition {
   const { before, lastSeq, time } = position;
   if (!before) return position;

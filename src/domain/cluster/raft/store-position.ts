@@ -4,19 +4,19 @@ import type { ReportedStream } from '../../replies/jsz';
 import type { StreamPositions } from '../facts/listing';
 import { alignedTimes, type Stamp } from '../facts/stamp';
 
-/** A copy's own position and the one before, at moments of clocks that can be compared: see `alignedTime`. */
+/** A replica's latest and previous position, with times that are comparable across servers: see `alignedTime`. */
 export interface StorePosition {
   readonly lastSeq: Count;
   readonly firstSeq: Count;
-  /** When its newest message was written, by the clock of the server that led then; `null`: not known. */
+  /** When its newest message was written, by the clock of the leader at that time; `null` if unknown. */
   readonly lastTime: ServerMs | null;
   readonly time: ServerMs;
-  /** Add it to a time by that server's clock to compare it with `time` (ms). */
+  /** Add this to a time by that server's clock to compare it with `time` (ms). */
   readonly shift: DurationMs;
   readonly before: { readonly lastSeq: Count; readonly time: ServerMs } | null;
 }
 
-/** Where a server said that its copy is, with its answer before that one. */
+/** A replica's reported position, with the one from the previous response. */
 export function storePosition(
   { name, state }: Pick<ReportedStream, 'name' | 'state'>,
   stamp: Stamp,
@@ -34,13 +34,13 @@ export function storePosition(
   };
 }
 
-/** Messages a second between the two latest positions; `null` when there are not two, or the store went back. */
+/** Messages per second between the two latest positions; `null` if there are not two, or the store went backwards. */
 export function storeRate({ lastSeq, time, before }: StorePosition): number | null {
   if (!before || time <= before.time || compare(lastSeq, before.lastSeq) < 0) return null;
   return (approximate(subtract(lastSeq, before.lastSeq)) * 1000) / (time - before.time);
 }
 
-/** Messages that the time between two replies may hide, at a rate of messages a second. */
+/** How many messages the time between two replies may hide, at a rate in messages per second. */
 export function uncertainty(rate: number, leader: StorePosition, replica: StorePosition): number {
   return (rate * Math.abs(leader.time - replica.time)) / 1000;
 }

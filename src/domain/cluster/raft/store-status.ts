@@ -3,12 +3,15 @@ import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import { alignToSamePoll } from './same-poll';
 import { storeRate, uncertainty, type StorePosition } from './store-position';
 
-/** Lamp 3: messages behind, by the copy's own `last_seq` against the leader's. Messages, never entries. */
+/** Stream data lag: the replica's own `last_seq` against the leader's. In messages, never entries. */
 export type StoreStatus =
   | { readonly kind: 'leader' }
   | { readonly kind: 'complete' }
   | { readonly kind: 'behind'; readonly messages: Count; readonly catchUp: CatchUp | null }
-  /** A copy that is silent, or answers but has not said for a round where it is: its last known position against the leader's present one. */
+  /**
+   * The replica is not responding, or has not reported its position for a whole poll. Compares its last known position
+   * with the leader's current one.
+   */
   | { readonly kind: 'atMost'; readonly messages: Count; readonly asOf: LocalMs }
   | { readonly kind: 'unknown' };
 
@@ -20,14 +23,17 @@ export interface CatchUp {
   readonly left: DurationMs | null;
 }
 
-/** Copies store a message one after the other, and a poll lands in between: what is missing for less than that (ms) is on its way. */
+/**
+ * Replicas store a message at slightly different times, and a poll can land in between. Messages missing for less than
+ * this (ms) count as in flight.
+ */
 const inFlightTime: DurationMs = 1_000;
-/** So few are taken to be on their way, the newest being young, until the next look. */
+/** Up to this many missing messages count as in flight until the next poll, if the newest is recent. */
 const maxInFlightMessages = 10;
 
 /**
- * Lamp 3 of a follower that answers: its own `last_seq` against the leader's. `evenLog`: the leader's row says that nothing is
- * missing.
+ * A responding follower's store status: its own `last_seq` against the leader's. `isLogInSync`: the leader's row shows
+ * no lag.
  */
 export function storeStatus(leader: StorePosition, replica: StorePosition, isLogInSync: boolean): StoreStatus {
   const then = alignToSamePoll(leader, replica);
@@ -37,7 +43,7 @@ export function storeStatus(leader: StorePosition, replica: StorePosition, isLog
   return { kind: 'behind', messages, catchUp: catchUp(then.leader, then.copy, messages) };
 }
 
-/** Does the copy lack messages that are not just on their way? */
+/** Whether the replica lacks messages that are not merely in flight. */
 function isBehind(leader: StorePosition, replica: StorePosition, messages: Count, isLogInSync: boolean): boolean {
   const { before } = leader;
   if (before && replica.time - before.time >= inFlightTime && compare(before.lastSeq, replica.lastSeq) > 0) return true;
@@ -52,13 +58,15 @@ function isBehind(leader: StorePosition, replica: StorePosition, messages: Count
   return approximate(messages) > written;
 }
 
-/** What a leader took in a burst excuses no copy that did not take it, too, and none that has only come. */
+/**
+ * A burst on the leader does not excuse the lag of a replica that did not store it too, or that was only just added.
+ */
 function slowerRate(leader: StorePosition, replica: StorePosition): number | null {
   const rate = storeRate(leader);
   return rate === null ? null : Math.min(rate, storeRate(replica) ?? 0);
 }
 
-/** Lamp 3 of a silent copy: never complete, since nobody says so now. */
+/** An unresponsive replica's store status. Never in sync, since no current report confirms that. */
 export function lastKnownStoreStatus(
   leader: { readonly lastSeq: Count },
   last: { readonly lastSeq: Count; readonly asOf: LocalMs } | null,
@@ -69,8 +77,8 @@ export function lastKnownStoreStatus(
 }
 
 /**
- * Progress by the store itself. What the leader no longer keeps is not fetched: a copy that ends before the leader's
- * first message has all of those to go, and no more. `left` is known only while it gains on the leader.
+ * Catch-up progress, from the store itself. Messages that the leader no longer has are not fetched, so a replica that
+ * ends before the leader's first message needs only the leader's range. `left` is known only while the lag shrinks.
  */
 function catchUp(leader: StorePosition, replica: StorePosition, messages: Count): CatchUp | null {
   const rate = storeRate(replica);

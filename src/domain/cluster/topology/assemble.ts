@@ -10,14 +10,17 @@ import { markOutliers } from './outliers';
 import { routesOf, routeTable, type RouteTable } from './routes';
 import type { TopologyCluster, TopologyLink, TopologyModel, TopologyServer } from './topology-model';
 
-/** Fresh words of all servers. */
+/** The fresh reports of all servers. */
 interface Tables {
   readonly routes: RouteTable;
   readonly gateways: GatewayTable;
   readonly leafs: LeafTable;
 }
 
-/** How the servers are joined, by their newest words at `now`. Pure; `previous` keeps the identity of what did not change. */
+/**
+ * Builds the topology from the servers' latest reports at `now`. Pure; `previous` preserves the identity of unchanged
+ * objects.
+ */
 export function assembleTopology(source: TopologySource, previous: TopologyModel | null): TopologyModel {
   const tables = { routes: routeTable(source), gateways: gatewayTable(source), leafs: leafTable(source) };
   const gateways = gatewaysOf(source, tables.gateways).toSorted(byEnds);
@@ -33,7 +36,7 @@ export function assembleTopology(source: TopologySource, previous: TopologyModel
   return previous === null ? fresh : kept(previous, fresh);
 }
 
-/** Links are compared with those of the same cluster, or between the same two. */
+/** Links are compared with those in the same cluster, or between the same two clusters. */
 function comparisonGroup({ kind, fromCluster, toCluster }: TopologyLink): string | null {
   return kind === 'leaf' ? null : [kind, ...[fromCluster ?? '', toCluster ?? ''].sort()].join('\n');
 }
@@ -67,7 +70,7 @@ function serverOf(
   return { name, cluster: clusterByServer.get(name) ?? null, presence, mark, asOf: asOfOf(source, tables, name) };
 }
 
-/** The oldest of its three words, when all are fresh. */
+/** The time of the oldest of its three reports, if all are fresh. */
 function asOfOf({ reports }: TopologySource, tables: Tables, name: ServerName): LocalMs | null {
   const routes = (tables.routes.get(name) ?? null) !== null ? reports.routes.get(name) : undefined;
   const gateways = tables.gateways.has(name) ? reports.gateways.get(name) : undefined;
@@ -76,7 +79,7 @@ function asOfOf({ reports }: TopologySource, tables: Tables, name: ServerName): 
   return [routes, gateways, leafs].map(({ stamp }) => stamp.at).reduce((a, b) => (a < b ? a : b));
 }
 
-/** Equal parts of the known model stay the same objects. */
+/** Reuses the unchanged parts of the previous model. */
 function kept(previous: TopologyModel, fresh: TopologyModel): TopologyModel {
   const before = new Map(previous.links.map((link) => [link.key, link]));
   const links = keepList(previous.links, fresh.links, ({ key }) => before.get(key));

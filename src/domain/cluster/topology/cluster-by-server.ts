@@ -5,7 +5,7 @@ import type { TopologySource } from './link-status';
 import type { RouteTable } from './routes';
 import type { TopologyLink } from './topology-model';
 
-/** Cluster of every server that is known, or that a link of others names. */
+/** The cluster of every server that is known, or named by another server's link. */
 export type ClusterByServer = ReadonlyMap<ServerName, ClusterName | null>;
 
 export function clusterByServerOf(
@@ -18,7 +18,7 @@ export function clusterByServerOf(
     if (name !== null && (clusterByServer.get(name) ?? null) === null) clusterByServer.set(name, cluster);
   };
   for (const [name, { cluster }] of source.servers) settle(name, cluster);
-  // Routes join servers of one cluster.
+  // Routes connect servers of the same cluster.
   for (const [name, peers] of routes)
     for (const peer of peers?.keys() ?? []) settle(peer, clusterByServer.get(name) ?? null);
   for (const { from, to, fromCluster, toCluster } of links) {
@@ -28,7 +28,10 @@ export function clusterByServerOf(
   return clusterByServer;
 }
 
-/** Servers of each cluster, clusters and servers by name, those without one last; joined clusters also without any server. */
+/**
+ * Each cluster's servers, both sorted by name, with servers without a cluster last. Includes gateway clusters without
+ * known servers.
+ */
 export function serversByCluster(
   clusterByServer: ClusterByServer,
   gateways: GatewayTable,
@@ -40,7 +43,7 @@ export function serversByCluster(
   return new Map(sorted.map(([cluster, names]) => [cluster, names.sort(compareNaturally)]));
 }
 
-/** `n2` before `n10`; equal only for the same text. */
+/** `n2` before `n10`; returns 0 only for identical strings. */
 export function compareNaturally(a: string, b: string): number {
   return compareNames(a, b) || (a < b ? -1 : a > b ? 1 : 0);
 }

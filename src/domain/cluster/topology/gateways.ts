@@ -5,17 +5,17 @@ import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } f
 import { linkOf, type LinkMeasurement } from './links';
 import type { LinkEndStatus, TopologyLink } from './topology-model';
 
-/** A connection that some end lists: from the server that dialled to one of another cluster. */
+/** A gateway connection listed by either end, from the dialling server to one in another cluster. */
 interface GatewayConnection {
   readonly from: ServerName;
   readonly to: ServerName;
   readonly fromCluster: ClusterName;
   readonly toCluster: ClusterName;
-  /** Of the end that dialled and of the other one; missing where that end does not list it. */
+  /** From the dialling end and from the other; `null` for an end that does not list it. */
   readonly readings: readonly [LinkMeasurement | null, LinkMeasurement | null];
 }
 
-/** Fresh words of all servers on their gateways. */
+/** All servers' fresh gateway reports. */
 export type GatewayTable = ReadonlyMap<ServerName, GatewayReport>;
 
 export function gatewayTable(source: TopologySource): GatewayTable {
@@ -27,7 +27,7 @@ export function gatewayTable(source: TopologySource): GatewayTable {
   return table;
 }
 
-/** Clusters that gateways join: those that speak for themselves and those that others name. */
+/** The clusters joined by gateways: those that report themselves and those that others name. */
 export function joinedClusters(table: GatewayTable): ReadonlySet<ClusterName> {
   const joined = new Set<ClusterName>();
   for (const { own, outbound, inbound } of table.values()) {
@@ -38,8 +38,8 @@ export function joinedClusters(table: GatewayTable): ReadonlySet<ClusterName> {
 }
 
 /**
- * Every server of a joined cluster dials one server of each other joined cluster (they tell each other of all). What some
- * end lists is a link; a server that answers and dials nobody of a cluster misses one.
+ * Every server in a super-cluster dials one server in each other cluster (they discover all by gossip). A connection
+ * listed by either end is a link; a responding server with none to some cluster has a missing link.
  */
 export function gatewaysOf(source: TopologySource, table: GatewayTable): readonly TopologyLink[] {
   const seen = [...seenIn(source, table).values()];
@@ -65,7 +65,7 @@ function seenIn(source: TopologySource, table: GatewayTable): ReadonlyMap<string
   return seen;
 }
 
-/** The other end; `null` for one of a run that has ended. */
+/** The remote server; `null` if the connection is to a previous run. */
 function remoteIn(source: TopologySource, { remoteId }: GatewayFacts): ServerName | null {
   if (remoteId === null) return null;
   const name = remoteOf(source, remoteId, null) ?? serverName(remoteId);
@@ -114,7 +114,10 @@ function missingOf(
   return links;
 }
 
-/** Of a cluster none of whose servers lists the connection: all of them have told, none answers, or some cannot tell. */
+/**
+ * The status of a cluster in which no server lists the connection: all have reported, none responds, or some have no
+ * report.
+ */
 function remoteClusterStatus(source: TopologySource, table: GatewayTable, cluster: ClusterName): LinkEndStatus {
   const members = [...source.servers.values()].filter((server) => server.cluster === cluster);
   if (members.length === 0) return 'outside';

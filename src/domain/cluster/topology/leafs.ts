@@ -4,7 +4,7 @@ import { endStatus, freshReport, type TopologySource } from './link-status';
 import { linkOf, type LinkMeasurement } from './links';
 import type { TopologyLink } from './topology-model';
 
-/** Fresh words of all servers on their leaf connections. */
+/** All servers' fresh leaf node reports. */
 export type LeafTable = ReadonlyMap<ServerName, readonly LeafFacts[]>;
 
 export function leafTable(source: TopologySource): LeafTable {
@@ -16,7 +16,7 @@ export function leafTable(source: TopologySource): LeafTable {
   return table;
 }
 
-/** The connections of one leaf node with one hub, as either end lists them. */
+/** The connections between one leaf node and one hub, as each end lists them. */
 interface LeafConnection {
   readonly leaf: ServerName;
   readonly hub: ServerName;
@@ -25,8 +25,8 @@ interface LeafConnection {
 }
 
 /**
- * What some end lists. Which leaf nodes there should be, no server tells, so that none is ever missing. 2.9 names neither
- * end: what it lists stays with the server that lists it.
+ * The leaf links listed by either end. No server reports which leaf nodes are expected, so none is ever missing. 2.9
+ * names neither end, so its connections are attached to the server that lists them.
  */
 export function leafsOf(source: TopologySource, table: LeafTable): readonly TopologyLink[] {
   const joints = new Map<string, LeafConnection>();
@@ -69,7 +69,7 @@ function jointLink(
   });
 }
 
-/** Neither which end it is nor whom with, is told. */
+/** The report identifies neither the server's role nor the remote end. */
 function namelessLink(source: TopologySource, name: ServerName, entries: readonly LeafFacts[]): TopologyLink {
   const endStatuses = [endStatus(source, name, true), 'outside'] as const;
   const fromCluster = clusterOf(source, name);
@@ -88,7 +88,7 @@ function clusterOf({ servers }: TopologySource, name: ServerName) {
   return servers.get(name)?.cluster ?? null;
 }
 
-/** The hub's end comes first: the accounts by its names. */
+/** The hub's end comes first, so accounts use the hub's names. */
 function readingOf(entries: readonly LeafFacts[]): LinkMeasurement {
   return {
     connections: entries.length,

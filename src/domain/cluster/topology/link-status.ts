@@ -6,19 +6,19 @@ import { isNotResponding } from '../model/presence';
 import { maxLinkReportAge } from './period';
 import type { LinkEndStatus, LinkKind, TopologyLinkState } from './topology-model';
 
-/** What one picture of the topology is made of. */
+/** The inputs for one topology model. */
 export interface TopologySource {
   readonly reports: LinkReports;
   readonly servers: ReadonlyMap<ServerName, ServerModel>;
   readonly now: LocalMs;
 }
 
-/** Who an id or a name stands for; `null`: neither is told. A name nobody knows stands for itself. */
+/** Resolves an id or name to a server; `null` if neither is given. An unknown name is returned as it is. */
 export function remoteOf({ reports }: TopologySource, id: ServerId | null, name: ServerName | null): ServerName | null {
   return (id === null ? undefined : reports.names.get(id)) ?? name;
 }
 
-/** The word of a server that counts: it answers, and said it lately. */
+/** A server's report, if the server responds and the report is recent. */
 export function freshReport<T>(
   { servers, now }: TopologySource,
   reports: ReadonlyMap<ServerName, StampedReport<T>>,
@@ -30,7 +30,7 @@ export function freshReport<T>(
   return now - report.stamp.at <= maxLinkReportAge(servers.size) ? report : null;
 }
 
-/** What a server says of one connection, `lists` being what its fresh word holds; `null`: it has none. */
+/** One server's view of a connection. `lists`: whether its fresh report includes it; `null` without one. */
 export function endStatus({ servers }: TopologySource, name: ServerName | null, lists: boolean | null): LinkEndStatus {
   const server = name === null ? undefined : servers.get(name);
   if (!server) return 'outside';
@@ -38,13 +38,16 @@ export function endStatus({ servers }: TopologySource, name: ServerName | null, 
   return isNotResponding(server.presence) ? 'silent' : 'untold';
 }
 
-/** Whether an entry is of the run that answers now: after a restart the old connection may be listed for a moment. */
+/** Whether an entry refers to the server's current run: the old connection may be listed briefly after a restart. */
 export function isCurrentRun({ servers }: TopologySource, name: ServerName, id: ServerId | null): boolean {
   const known = servers.get(name)?.id ?? null;
   return id === null || known === null || id === known;
 }
 
-/** A gateway is the dialler's own: without one there is none, also where the far cluster cannot be asked. */
+/**
+ * A gateway connection belongs to the dialling server: if that has none, it is missing, even if the remote cluster
+ * cannot be polled.
+ */
 export function stateOf(kind: LinkKind, [a, b]: readonly [LinkEndStatus, LinkEndStatus]): TopologyLinkState {
   if (a === 'listed' || b === 'listed') {
     const other = a === 'listed' ? b : a;
@@ -56,9 +59,9 @@ export function stateOf(kind: LinkKind, [a, b]: readonly [LinkEndStatus, LinkEnd
 }
 
 /**
- * A server passes on what came over a route or gateway to no further one, so that a missing one cuts two servers off from
- * each other: critical. What hangs on a silent server is unknown; a leaf node of another system account never answers us,
- * and the hub that lists it measures its round trip.
+ * Servers do not forward from one route or gateway to another, so a missing link cuts two servers off from each other:
+ * critical. Links to an unresponsive server are unknown. A leaf node in another system account never responds to
+ * Conclave, but the hub that lists it measures its round-trip time.
  */
 export function markOf(
   kind: LinkKind,

@@ -4,7 +4,7 @@ import type { DurationMs } from '../../base/time';
 import { markOf, stateOf } from './link-status';
 import type { LinkEndStatus, LinkKind, TopologyLink } from './topology-model';
 
-/** What one end measures and counts. */
+/** One end's measurements of a link. */
 export interface LinkMeasurement {
   readonly connections: number;
   readonly accounts: readonly AccountId[];
@@ -20,18 +20,18 @@ export interface LinkEnds {
   readonly fromCluster: ClusterName | null;
   readonly toCluster: ClusterName | null;
   readonly endStatuses: readonly [LinkEndStatus, LinkEndStatus];
-  /** Of the ends that list it. */
+  /** From the ends that list the link. */
   readonly readings: readonly LinkMeasurement[];
 }
 
-/** No server or cluster name of NATS holds one. */
+/** No NATS server or cluster name contains this. */
 const separator = '\n';
 
 function linkKey(kind: LinkKind, from: string, to: string): string {
   return [kind, from, to].join(separator);
 }
 
-/** One link from what its two ends say. Both see the same connections, so those are never added up. */
+/** Builds a link from its two ends' reports. Both see the same connections, so their counts are never added. */
 export function linkOf({ readings, ...ends }: LinkEnds): TopologyLink {
   const { kind, from, to, toCluster, endStatuses } = ends;
   const state = stateOf(kind, endStatuses);

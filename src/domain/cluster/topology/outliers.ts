@@ -1,18 +1,20 @@
 import type { DurationMs } from '../../base/time';
 import type { TopologyLink } from './topology-model';
 
-/** So many times what links like it take. */
+/** An outlier takes more than this multiple of the usual round-trip time. */
 const factor = 3;
-/** And at least so much more (ms): a busy machine answers some pings late, and zones lie a millisecond or two apart. */
+/**
+ * It must also be this much slower (ms): a busy machine answers some pings late, and zones are a millisecond or two
+ * apart.
+ */
 const minExcessMs = 5;
 
 /**
- * Marks links whose round trip is far longer than that of their like: routes of one cluster, gateways between the same two
- * clusters. Leaf nodes may be anywhere and are compared with none.
+ * Marks links whose round-trip time far exceeds that of comparable ones: routes in one cluster, or gateways between the
+ * same two clusters. Leaf nodes can be anywhere and are not compared.
  *
- * What is usual is the lower quartile, so that one slow server among three shows: two of three links are then slow. Where
- * more than half of the links are slow and no single server is at the end of all of them, the cluster is spread over
- * distant places, and none is odd.
+ * The baseline is the lower quartile, so that one slow server of three stands out although two of three links are slow.
+ * If more than half the links are slow and share no server, the cluster is geographically spread and none is marked.
  */
 export function markOutliers(
   links: readonly TopologyLink[],

@@ -4,12 +4,12 @@ import { endStatus, freshReport, isCurrentRun, remoteOf, type TopologySource } f
 import { linkOf, type LinkMeasurement } from './links';
 import type { TopologyLink } from './topology-model';
 
-/** What a server says of its routes, by peer; `null`: it has no fresh word. */
+/** Each server's reported routes, by peer; `null` without a fresh report. */
 export type RouteTable = ReadonlyMap<ServerName, ReadonlyMap<ServerName, RouteEntry> | null>;
 
 interface RouteEntry {
   readonly sighting: RoutePeer;
-  /** `false`: of a run of the peer that has ended. */
+  /** `false`: the route is to a previous run of the peer. */
   readonly present: boolean;
 }
 
@@ -26,7 +26,7 @@ function entriesOf(source: TopologySource, routePeers: readonly RoutePeer[]): Re
   const entries = new Map<ServerName, RouteEntry>();
   for (const routePeer of routePeers) {
     const { remoteId, remote } = routePeer;
-    // 2.9 names nobody: an id that never spoke stands for itself.
+    // 2.9 reports no names, so an unknown id serves as the name.
     const name = remoteOf(source, remoteId, remote) ?? serverName(remoteId);
     const present = isCurrentRun(source, name, remoteId);
     if (present || !entries.has(name)) entries.set(name, { sighting: routePeer, present });
@@ -34,7 +34,7 @@ function entriesOf(source: TopologySource, routePeers: readonly RoutePeer[]): Re
   return entries;
 }
 
-/** The full mesh of each cluster: every pair of its servers is a link, whether it is there or not. */
+/** Each cluster's full mesh: every pair of servers is a link, whether connected or not. */
 export function routesOf(
   source: TopologySource,
   table: RouteTable,

@@ -1,6 +1,6 @@
 import type { TopologyLink, TopologyModel, TopologyServer } from './topology-model';
 
-/** What remains when nobody keeps the picture up to date any more: who there was, and no word on how things are. */
+/** The topology once it is no longer updated: keeps the servers and links, and drops their state. */
 export function toStaleTopology(topology: TopologyModel): TopologyModel {
   return { ...topology, servers: topology.servers.map(toStaleServer), links: topology.links.map(toStaleLink) };
 }

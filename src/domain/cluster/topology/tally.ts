@@ -1,17 +1,17 @@
 import type { DurationMs } from '../../base/time';
 import type { TopologyLink, TopologyLinkState } from './topology-model';
 
-/** Links of one kind, counted. */
+/** Totals for links of one kind. */
 export interface LinkTally {
-  /** Those that are, or should be, there. */
+  /** Links that exist or should. */
   readonly of: number;
-  /** As both ends, or the only one that can be asked, list them. */
+  /** Links listed by both ends, or by the only end that can be polled. */
   readonly up: number;
   readonly states: Readonly<Record<TopologyLinkState, number>>;
   readonly outliers: number;
-  /** Connections in them: pooled ones, and those of single accounts. */
+  /** Their connections, both pooled and dedicated to an account. */
   readonly connections: number;
-  /** The middle round trip of those that were measured, and the longest. */
+  /** The median and the longest of the measured round-trip times. */
   readonly rtt: DurationMs | null;
   readonly slowest: DurationMs | null;
 }
@@ -40,17 +40,17 @@ export function linkTallyOf(links: readonly TopologyLink[]): LinkTally {
   };
 }
 
-/** There, and as it should be as far as anybody can be asked. A slow one is there, too. */
+/** Whether the link is up, as far as its ends can be polled. A slow link is up too. */
 export function isUp({ state, mark }: TopologyLink): boolean {
   return state === 'both' || (state === 'oneEnd' && mark === 'ok');
 }
 
-/** What an operator should look at: everything but a link that is there with a usual round trip. */
+/** True unless the link is up with a normal round-trip time. */
 export function hasIssue({ mark }: TopologyLink): boolean {
   return mark !== 'ok';
 }
 
-/** Accounts with a connection of their own count with a route; a leaf connection is of its account. */
+/** A route also counts its dedicated account connections; a leaf connection already belongs to an account. */
 export function connectionsOf({ kind, connections, accounts }: TopologyLink): number {
   return kind === 'route' ? connections + accounts.length : connections;
 }

@@ -4,7 +4,7 @@ import { worstMark } from '../model/marks';
 import { hasIssue } from './tally';
 import type { TopologyLink, TopologyLinkState } from './topology-model';
 
-/** Something about the links that an operator should look at: one link, or a server most of whose trouble is the same. */
+/** A link problem for the operator: a single link, or a server with the same problem on several links. */
 export type TopologyIssue =
   | { readonly kind: 'link'; readonly mark: HealthMark; readonly link: TopologyLink }
   | {
@@ -15,15 +15,15 @@ export type TopologyIssue =
       readonly links: readonly TopologyLink[];
     };
 
-/** What is wrong with a link: its state, or that it is there and slow. */
+/** What is wrong with a link: its state, or that it is up but slow. */
 export type LinkIssueKind = TopologyLinkState | 'slow';
 
-/** So many links of one server with the same trouble are told as one. */
+/** This many links of one server with the same problem are reported as one issue. */
 const minLinksToGroup = 3;
 
 const order: readonly HealthMark[] = ['crit', 'warn', 'busy', 'unknown', 'ok'];
 
-/** What is not as it should be, the worst first: a server that is slow or silent to all is one thing, not sixty. */
+/** Lists link issues, worst first. A server that is slow or unresponsive to all others is one issue, not sixty. */
 export function topologyIssues(links: readonly TopologyLink[]): readonly TopologyIssue[] {
   const withIssues = links.filter(hasIssue);
   const troubles = [...new Set(withIssues.map(issueKindOf))];
@@ -53,7 +53,7 @@ function groupByServer(trouble: LinkIssueKind, links: readonly TopologyLink[]): 
   return [{ kind: 'server', mark, server, trouble, links: own }, ...groupByServer(trouble, rest)];
 }
 
-/** The server with most of them, the first by their order of several. */
+/** The server with the most of these links; the first one on a tie. */
 function busiest(links: readonly TopologyLink[]): readonly [ServerName | null, readonly TopologyLink[]] {
   const byServer = new Map<ServerName, TopologyLink[]>();
   const note = (server: ServerName | null, link: TopologyLink) => {

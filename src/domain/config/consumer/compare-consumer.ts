@@ -19,12 +19,12 @@ import { natsConsumerAdd, natsConsumerEdit } from './nats-command';
 import { validateConsumer } from './validate';
 import { consumerRequest, consumerSettings, readConsumerConfig } from './wire';
 
-/** A consumer that is there, as `CONSUMER.INFO` told it. */
+/** An existing consumer, from `CONSUMER.INFO`. */
 export interface CurrentConsumer extends ParsedConfig<ConsumerConfig> {
   readonly created: string;
 }
 
-/** Holds a consumer's configuration that is asked for against the one that is there (`null`: none is). */
+/** Compares a requested consumer configuration with the current one (`null` if there is none). */
 export function compareConsumerConfig(
   text: string,
   present: CurrentConsumer | null,
@@ -37,7 +37,8 @@ export function compareConsumerConfig(
     created: present?.created ?? '',
   };
   if (reading === null) return { ...emptyComparison, ...current, problems };
-  // An update leaves the pause as it is, whatever it says.
+  // An update never changes the pause, whatever it requests.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L4631
   const config = present === null ? reading.config : { ...reading.config, pauseUntil: present.config.pauseUntil };
   const unknown = mergeUnknownFields(reading.unknown, present?.unknown ?? []);
   const effective = effectiveConsumer(config, environment);
@@ -51,7 +52,7 @@ export function compareConsumerConfig(
     cli: present === null ? natsConsumerAdd(stream, config).text : natsConsumerEdit(stream, config),
     replicas: Number(effective.replicas),
     replicasNow: Number(present?.config.replicas ?? 0),
-    // What is there and cannot be read would be lost, whatever is asked for.
+    // Current values that cannot be parsed would be lost by any update.
     problems: [
       ...problems,
       ...misreadProblems(present?.misread ?? []),
@@ -71,7 +72,10 @@ function markIn(before: ConsumerConfig, after: ConsumerConfig) {
   return (field: string) => changes.find((one) => one.field === field)?.mark ?? ({ kind: 'free' } as const);
 }
 
-/** What is left out is as limits say: those of the account are not read, and servers may not tell theirs. */
+/**
+ * Omitted fields that default to limits that are unknown: the account's are not read, and servers may not report
+ * theirs.
+ */
 function lenientFields(
   { maxAckPending, maxRequestBatch }: ConsumerConfig,
   { serverLimits }: Pick<ConsumerContext, 'serverLimits'>,

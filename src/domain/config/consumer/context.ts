@@ -5,17 +5,17 @@ import type { Limits } from '../stream/context';
 import type { StreamConfig } from '../stream/fields';
 import type { ConsumerConfig } from './fields';
 
-/** What is known when a consumer is made or changed. Each part that is not known (`null`) leaves its rules out. */
+/** The context for creating or updating a consumer. Rules are skipped for anything unknown (`null`). */
 export interface ConsumerContext {
-  /** The lowest in the cluster: see `lowestVersion`. */
+  /** The lowest version in the cluster: see `lowestVersion`. */
   readonly version: Version | null;
-  /** The stream, as its server tells it. */
+  /** The stream's configuration, as reported. */
   readonly stream: StreamConfig;
-  /** All consumers of the stream but those that the servers made for mirrors and sources. */
+  /** The stream's consumers, except the internal ones for mirrors and sources. */
   readonly consumers: readonly { readonly name: ConsumerName; readonly config: ConsumerConfig }[];
   readonly limits: Limits | null;
-  /** What the servers allow themselves. */
+  /** The server-wide limits. */
   readonly serverLimits: ServerLimits | null;
-  /** The consumer that is to be changed; `null`: it is to be created. */
+  /** The consumer being updated; `null` when creating one. */
   readonly edited: ConsumerConfig | null;
 }

@@ -3,7 +3,7 @@ import { consumerFields, isPush, type ConsumerConfig, type ConsumerField } from 
 
 export type ConsumerChange = FieldChange<typeof consumerFields, ConsumerField>;
 
-/** What an edit changes, and which of it cannot be done. */
+/** The changes in an edit, marked with whether they are allowed. */
 export function consumerChanges(before: ConsumerConfig, after: ConsumerConfig): readonly ConsumerChange[] {
   return changesBetween(consumerFields, before, after, (field) => markOf(field, before, after));
 }

@@ -5,7 +5,10 @@ import { cappedBy, limitsFor } from '../stream/context';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 
-/** The configuration as a server will have it (`setConsumerConfigDefaults`, 2.15.1): what it fills in and what it overrules. */
+/**
+ * Applies the server's defaults and overrides (`setConsumerConfigDefaults`, 2.15.1).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L585
+ */
 export function effectiveConsumer(
   config: ConsumerConfig,
   { stream, limits, serverLimits }: Pick<ConsumerContext, 'stream' | 'limits' | 'serverLimits'>,
@@ -36,7 +39,10 @@ export function effectiveConsumer(
 
 const atLeastZero = (value: Count): Count => (value < 0 ? 0 : value);
 
-/** The first step of a back-off takes its place. */
+/**
+ * The first backoff step overrides the ack wait.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L656
+ */
 function ackWait({ ackWait: own, ackPolicy, backoff }: ConsumerConfig): DurationNs {
   const [first] = backoff;
   if (first !== undefined) return first;

@@ -18,7 +18,8 @@ import {
 } from '../schema/shape';
 
 /*
- * Every field of nats-server's `ConsumerConfig` up to 2.15, in the order of a form; sources as for `streamFields`.
+ * Every field of nats-server's `ConsumerConfig` up to 2.15, in form order; sources as for `streamFields`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L88
  */
 
 const free: EditRule = { kind: 'free' };
@@ -66,7 +67,7 @@ export const consumerFields = {
   },
   headersOnly: { ...flag('headers_only'), ...delivery, edit: free },
 
-  /** Left out it is none: what clients call their default, explicit, has to be asked for. */
+  /** Default: none. Explicit, the clients' default, must be requested. */
   ackPolicy: {
     ...choice('ack_policy', { none: '2.9', all: '2.9', explicit: '2.9', flow_control: '2.14' }, 'none'),
     ...acknowledgement,
@@ -76,7 +77,10 @@ export const consumerFields = {
   ackWait: { ...duration('ack_wait'), ...acknowledgement, serverDefault: 30 * second },
   maxDeliver: { ...limit('max_deliver'), ...acknowledgement },
   backoff: { ...durations('backoff'), ...acknowledgement },
-  /** Left out: 1,000 where there are acknowledgements, or what the stream's limits or the account say. */
+  /**
+   * Default: 1,000 if acknowledgements are required, unless stream or account limits set it.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L578
+   */
   maxAckPending: { ...limit('max_ack_pending', 0), ...acknowledgement, serverDefault: 1_000 },
   sampleFrequency: { ...text('sample_freq'), ...acknowledgement },
 
@@ -91,7 +95,7 @@ export const consumerFields = {
   flowControl: { ...flag('flow_control'), ...push, edit: fixed('stored') },
   heartbeat: { ...duration('idle_heartbeat'), ...push, edit: fixed('stored') },
 
-  /** 0 is as many as the stream has. */
+  /** 0 inherits the stream's count. */
   replicas: { ...count('num_replicas'), ...placed },
   memoryStorage: { ...flag('mem_storage'), ...placed, edit: fixed('stored') },
 
@@ -107,11 +111,14 @@ export const consumerFields = {
   priorityGroups: { ...texts('priority_groups', '2.11'), ...priority },
   priorityTimeout: { ...duration('priority_timeout', '2.11'), ...priority, serverDefault: 2 * minute },
 
-  /** Left out: never for a durable consumer, after 5 s without anybody for another. */
+  /**
+   * Default: never for a durable consumer, 5 s of inactivity for an ephemeral one.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L574
+   */
   inactiveThreshold: { ...duration('inactive_threshold'), ...advanced },
   pauseUntil: { ...time('pause_until', '2.11'), ...advanced, edit: limited('otherRequest') },
   metadata: { ...entries('metadata', '2.10'), ...advanced },
-  /** Of the servers' own, for mirrors and sources. */
+  /** Used internally by servers, for mirrors and sources. */
   direct: { ...flag('direct'), ...advanced, edit: fixed('identity') },
   sourcing: { ...flag('sourcing', '2.14'), ...advanced, edit: fixed('identity') },
 } satisfies ConfigFields;
@@ -125,12 +132,12 @@ export function consumerConfig(given: Partial<ConsumerConfig>): ConsumerConfig {
   return { ...defaults(consumerFields), ...given };
 }
 
-/** The name a consumer goes by: a durable one's is both names. */
+/** The consumer's name. For a durable consumer, both fields hold it. */
 export function nameOfConsumer({ name: own, durableName }: Pick<ConsumerConfig, 'name' | 'durableName'>): string {
   return own === '' ? durableName : own;
 }
 
-/** Push: the server sends to a subject. Pull: clients ask. */
+/** Push: the server sends to a subject. Pull: clients request messages. */
 export function isPush({ deliverSubject }: Pick<ConsumerConfig, 'deliverSubject'>): boolean {
   return deliverSubject !== '';
 }

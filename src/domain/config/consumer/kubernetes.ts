@@ -5,7 +5,8 @@ import { resourceName } from '../stream/kubernetes';
 import { consumerFields, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
 
 /*
- * The `Consumer` resource of NACK (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29). It knows durable consumers only.
+ * NACK's `Consumer` resource (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29). It supports only durable
+ * consumers.
  */
 
 const names: ExportFieldNames<typeof consumerFields> = {
@@ -51,7 +52,7 @@ const policies = {
   last_per_subject: 'lastPerSubject',
 } as const;
 
-/** A resource that the JetStream controller makes the consumer of. */
+/** A resource from which the JetStream controller creates the consumer. */
 export function kubernetesConsumer(stream: string, config: ConsumerConfig): ExportedConfig<ConsumerField> {
   const { written, missing } = exportFields(consumerFields, config, names, goDurationJson);
   const { ackPolicy, durableName, priorityPolicy, priorityTimeout, maxAckPending } = config;
@@ -61,16 +62,16 @@ export function kubernetesConsumer(stream: string, config: ConsumerConfig): Expo
     ['durableName', name],
     ['deliverPolicy', policies[config.deliverPolicy]],
     ...(ackPolicy === 'flow_control' ? [] : [['ackPolicy', ackPolicy] as const]),
-    // Left out, the resource says one nanosecond.
+    // The resource defaults to one nanosecond if this is omitted.
     ...(config.ackWait === 0 ? [['ackWait', ''] as const] : []),
-    // Without a time of its own the controller forgets the groups.
+    // Without an explicit TTL the controller drops the groups.
     ...(priorityPolicy === 'pinned_client' && priorityTimeout === 0 ? [['pinnedTtl', '2m'] as const] : []),
     ...written,
   ]);
   const lost: ConsumerField[] = [...missing];
   if (durableName === '') lost.push('durableName');
   if (ackPolicy === 'flow_control') lost.push('ackPolicy');
-  // The controller's number has no sign.
+  // The controller's field is unsigned.
   if (maxAckPending === 'unlimited') lost.push('maxAckPending');
   return {
     text: yamlText({

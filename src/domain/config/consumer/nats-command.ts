@@ -10,15 +10,14 @@ import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type Consu
 import { consumerSettings } from './wire';
 
 /*
- * `nats consumer add` of natscli 0.4.0 (cli/consumer_command.go). Where an option would say something else than is meant,
- * the configuration is handed over as a file, which the tool reads from its standard input. `npm run check:exports` runs all
- * of it on real servers.
+ * `nats consumer add` in natscli 0.4.0 (cli/consumer_command.go). If options cannot express the configuration, it is
+ * passed as a file on standard input. `npm run check:exports` tests all of this on real servers.
  */
 
-/** Options for one field; `null`: it has none for this value. */
+/** The options for one field; `null` if no option can express the value. */
 type CliOptions = readonly string[] | null;
 
-/** The command that creates the consumer, without a question asked. */
+/** The command that creates the consumer without prompting. */
 export function natsConsumerAdd(stream: string, config: ConsumerConfig): NatsCommand<ConsumerField> {
   const defaultConfig = defaults(consumerFields);
   const all: readonly string[] = Object.keys(config);
@@ -34,8 +33,8 @@ export function natsConsumerAdd(stream: string, config: ConsumerConfig): NatsCom
 }
 
 /**
- * The command that gives a consumer this configuration, all fields of it. The tool edits durable consumers only, and none
- * whose back-off brings another wait with it; adding sends the same request.
+ * The command that applies the full configuration to a consumer. The CLI edits only durable consumers, and none whose
+ * backoff implies another ack wait; `add` sends the same request.
  */
 export function natsConsumerEdit(stream: string, config: ConsumerConfig): string {
   if (config.durableName === '' || config.backoff.length > 0) return addByDocument(stream, config);
@@ -58,7 +57,7 @@ const flag = (name: string) => (): CliOptions => [`--${name}`];
 const integerOption = (name: string, value: Count): CliOptions => (value < 0 ? null : [`--${name}=${value}`]);
 const durationOption = (name: string, value: Count): CliOptions =>
   value < 0 ? null : [`--${name}=${goDuration(value)}`];
-/** Said by another field's options, or by the command itself. */
+/** Covered by another field's options, or by the command itself. */
 const noOptions = (): CliOptions => [];
 
 const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => CliOptions>> = {
@@ -66,12 +65,12 @@ const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => CliO
   name: ({ name }) => (looksLikeOption(name) ? null : []),
   description: ({ description }) => [`--description=${description}`],
   filterSubject: ({ filterSubject }) => [`--filter=${filterSubject}`],
-  // One alone would become the other field.
+  // The CLI would put a single filter in `filter_subject` instead.
   filterSubjects: ({ filterSubjects: all }) => (all.length === 1 ? null : all.map((one) => `--filter=${one}`)),
   deliverPolicy: deliverOptions,
   optStartSeq: noOptions,
   optStartTime: noOptions,
-  // For push consumers the tool's own choice wins over the option.
+  // For push consumers the CLI overrides this option.
   replayPolicy: (config) =>
     config.replayPolicy === 'original' && isPush(config) ? null : [`--replay=${config.replayPolicy}`],
   headersOnly: flag('headers-only'),
@@ -83,14 +82,14 @@ const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => CliO
   maxAckPending: ({ maxAckPending }) =>
     maxAckPending === 'unlimited' ? null : integerOption('max-pending', maxAckPending),
   sampleFrequency: ({ sampleFrequency }) => {
-    // Kept as it is written: the tool writes a bare number from 1 to 100.
+    // The server keeps the text verbatim, and the CLI writes only a bare number from 1 to 100.
     return /^(?:[1-9]\d?|100)$/.test(sampleFrequency) ? [`--sample=${sampleFrequency}`] : null;
   },
   maxWaiting: (config) => (isPush(config) ? null : integerOption('max-waiting', config.maxWaiting)),
   maxRequestBatch: ({ maxRequestBatch }) => integerOption('max-pull-batch', maxRequestBatch),
   maxRequestExpires: ({ maxRequestExpires }) => durationOption('max-pull-expire', maxRequestExpires),
   maxRequestMaxBytes: ({ maxRequestMaxBytes }) => integerOption('max-pull-bytes', maxRequestMaxBytes),
-  // Given by `kindOptions`.
+  // Set by `kindOptions`.
   deliverSubject: ({ deliverSubject }) => (deliverSubject.includes('\0') ? null : []),
   deliverGroup: ({ deliverGroup }) => [`--deliver-group=${deliverGroup}`],
   rateLimit: (config) => (isPush(config) ? integerOption('bps', config.rateLimit) : null),
@@ -111,7 +110,7 @@ const optionsOf: Readonly<Record<ConsumerField, (config: ConsumerConfig) => CliO
   sourcing: () => null,
 };
 
-/** A moment can only be given as so long ago. */
+/** The CLI accepts a start time only as a duration before now. */
 function deliverOptions({ deliverPolicy: policy, optStartSeq, optStartTime }: ConsumerConfig): CliOptions {
   switch (policy) {
     case 'by_start_time':
@@ -127,7 +126,7 @@ function deliverOptions({ deliverPolicy: policy, optStartSeq, optStartTime }: Co
   }
 }
 
-/** The groups of an overflow policy get lost in the tool. */
+/** The CLI drops the groups of an overflow policy. */
 function priorityOptions({ priorityPolicy, priorityGroups: groups, priorityTimeout }: ConsumerConfig): CliOptions {
   switch (priorityPolicy) {
     case 'pinned_client':

@@ -6,7 +6,10 @@ import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 import type { ConsumerProblemCollector } from './rules';
 
-/** Acknowledgements and deliveries. `given` is what is asked for, `config` what the server will make of it. */
+/**
+ * Checks acknowledgement and redelivery settings. `given` is the requested configuration, `config` the effective one.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L782
+ */
 export function checkAcks(given: ConsumerConfig, config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   const { backoff, maxDeliver } = config;
   problems.when(given.ackWait < 0, 'ackWaitNegative', 'ackWait');
@@ -22,7 +25,10 @@ export function checkAcks(given: ConsumerConfig, config: ConsumerConfig, problem
   problems.when(!sampled, 'samplingInvalid', 'sampleFrequency', { text: sampling });
 }
 
-/** Acknowledging by flow control, which mirrors and sources use (2.14+). */
+/**
+ * Checks the flow control ack policy, which mirrors and sources use (2.14+).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L758
+ */
 function checkFlow(given: ConsumerConfig, config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   problems.when(!isPush(config), 'flowNeedsPush', ['ackPolicy', 'deliverSubject']);
   problems.when(config.maxAckPending === 'unlimited', 'flowNeedsAckPending', ['maxAckPending', 'ackPolicy']);
@@ -33,7 +39,10 @@ function checkFlow(given: ConsumerConfig, config: ConsumerConfig, problems: Cons
   problems.when(overruled, 'flowHeartbeatOverruled', 'heartbeat');
 }
 
-/** Priority groups of pull consumers (2.11+). */
+/**
+ * Checks the priority groups of pull consumers (2.11+).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L978
+ */
 export function checkPriority(config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   const { priorityPolicy: policy, priorityGroups: groups, priorityTimeout: timeout } = config;
   if (policy === 'none') {
@@ -51,7 +60,10 @@ export function checkPriority(config: ConsumerConfig, problems: ConsumerProblemC
 
 const validGroup = /^[a-zA-Z0-9/_=-]{1,16}$/;
 
-/** Each message of a work queue has one consumer. Servers of a cluster see to that only while it is made. */
+/**
+ * Each message in a work queue may have only one consumer. Clustered servers enforce this only on creation.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L9748
+ */
 export function checkWorkQueue(
   config: ConsumerConfig,
   context: ConsumerContext,
@@ -78,7 +90,8 @@ export function checkWorkQueue(
 
 function checkNewOfQueue(config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   const acknowledged = config.ackPolicy === 'explicit' || config.ackPolicy === 'flow_control';
-  // Pulling without acknowledgements has a refusal of its own.
+  // A pull consumer without acknowledgements gets a separate error.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L812
   const hasOwnError = config.ackPolicy === 'none' && !isPush(config);
   problems.when(!acknowledged && !hasOwnError, 'workQueueNeedsExplicit', 'ackPolicy');
   problems.when(config.deliverPolicy !== 'all', 'workQueueNeedsAll', 'deliverPolicy');
@@ -88,5 +101,5 @@ function filtersOf({ filterSubject: one, filterSubjects: several }: ConsumerConf
   return one === '' ? several : [one, ...several];
 }
 
-/** Without a filter a consumer takes everything. */
+/** A consumer without a filter matches everything. */
 const orAll = (filters: readonly string[]) => (filters.length === 0 ? ['>'] : filters);

@@ -16,7 +16,10 @@ import { effectiveConsumer } from './effective';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerPath } from './fields';
 import type { ConsumerProblemCollector } from './rules';
 
-/** Names, texts, numbers beyond the wire, and what is newer than the servers. */
+/**
+ * Checks names, text sizes, integer ranges, and fields newer than the servers.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L703
+ */
 export function checkIdentity(
   config: ConsumerConfig,
   context: ConsumerContext,
@@ -97,7 +100,10 @@ function checkRanges(config: ConsumerConfig, problems: ConsumerProblemCollector)
   }
 }
 
-/** From 2.12 on a negative number is as good as none; before, it is refused. */
+/**
+ * From 2.12 on, a negative value is treated as unset; older servers reject it.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L594
+ */
 function checkNegative(config: ConsumerConfig, problems: ConsumerProblemCollector): void {
   const ofPull = isPush(config) ? [] : (['maxRequestBatch', 'maxRequestExpires'] as const);
   for (const field of ['maxWaiting', ...ofPull] as const) problems.when(config[field] < 0, 'negativeNotTaken', field);
@@ -106,7 +112,11 @@ function checkNegative(config: ConsumerConfig, problems: ConsumerProblemCollecto
   problems.when(fewer, 'backoffLongerThanDeliveries', ['maxDeliver', 'backoff'], { steps: backoff.length });
 }
 
-/** Copies, and how many consumers there may be. */
+/**
+ * Checks the replica count and the limits on the number of consumers.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L721
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L9597
+ */
 export function checkCapacity(
   config: ConsumerConfig,
   context: ConsumerContext,
@@ -125,7 +135,7 @@ export function checkCapacity(
   if (edited !== null || consumers.some(({ name }) => name === nameOfConsumer(config))) return;
   const replicasOf = (one: ConsumerConfig) => Number(one.replicas || maxReplicas);
   const own = limits === null ? null : limitsFor(limits, replicasOf(config));
-  // A limit for a number of copies counts the consumers that have as many.
+  // A tier's limit counts only the consumers with that replica count.
   const counted =
     limits?.kind === 'tiered' ? consumers.filter((one) => replicasOf(one.config) === replicasOf(config)) : consumers;
   const isFree = own !== null && !isLimit(stream.maxConsumers) && !isLimit(own.maxConsumers);

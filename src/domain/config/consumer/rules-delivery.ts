@@ -6,7 +6,10 @@ import type { ConsumerContext } from './context';
 import { isPush, type ConsumerConfig, type ConsumerPath } from './fields';
 import type { ConsumerProblemCollector } from './rules';
 
-/** Push or pull, and what goes with each. `config` is as the server will have it. */
+/**
+ * Checks the push or pull settings. `config` is the effective configuration.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L792
+ */
 export function checkDelivery(
   config: ConsumerConfig,
   context: ConsumerContext,
@@ -81,7 +84,10 @@ function checkPending(config: ConsumerConfig, context: ConsumerContext, problems
   problems.when(exceeds(idle, longest), 'inactiveBeyondStream', 'inactiveThreshold', { most: goDuration(longest) });
 }
 
-/** Which subjects, and from where. */
+/**
+ * Checks the subject filters and the start position.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L863
+ */
 export function checkFilters(
   config: ConsumerConfig,
   context: ConsumerContext,
@@ -107,13 +113,16 @@ export function checkFilters(
   checkStart(config, problems);
 }
 
-/** Filters of which one holds the other are refused; before 2.12.5 also those that overlap in part. */
+/**
+ * Servers reject a filter that contains another; before 2.12.5, partial overlaps too.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L884
+ */
 function isSubsetEitherWay({ version }: ConsumerContext): (a: string, b: string) => boolean {
   const strict = !supportsRelease(version, '2.12.5');
   return strict ? subjectsOverlap : (a, b) => isSubset(a, b) || isSubset(b, a);
 }
 
-/** 2.9 refuses a filter for what the stream does not take in; later ones wait for it in vain. */
+/** 2.9 rejects a filter outside the stream's subjects; later versions accept it, but it never matches. */
 function checkWithinStream(
   subject: string,
   path: ConsumerPath,

@@ -4,7 +4,10 @@ import { effectiveConsumer } from './effective';
 import { isPush, type ConsumerConfig } from './fields';
 import type { ConsumerProblemCollector } from './rules';
 
-/** Fields that no update changes (`checkNewConsumerConfig`). */
+/**
+ * Fields that an update cannot change (`checkNewConsumerConfig`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L2466
+ */
 const fixed = [
   'deliverPolicy',
   'optStartSeq',
@@ -18,12 +21,12 @@ const fixed = [
   'sourcing',
 ] as const;
 
-/** What an update may not do. `config` is as the server will have it. */
+/** Checks for changes that an update may not make. `config` is the effective configuration. */
 export function checkEdit(config: ConsumerConfig, context: ConsumerContext, problems: ConsumerProblemCollector): void {
   if (context.edited === null) return;
   const before = effectiveConsumer(context.edited, context);
   for (const field of fixed) {
-    // Turning a push consumer into a pull one changes this on the way: the one reason is enough.
+    // Switching between push and pull also changes this field; one error is enough.
     if (field === 'maxWaiting' && isPush(config) !== isPush(before)) continue;
     problems.when(config[field] !== before[field], 'fieldChanged', field, { before: String(before[field]) });
   }

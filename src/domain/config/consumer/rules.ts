@@ -8,7 +8,7 @@ import {
 } from '../schema/problem';
 import type { ConsumerPath } from './fields';
 
-/** What may be wrong with a consumer's configuration, each with the code of the server's refusal (2.15.1). */
+/** The validation rules for a consumer configuration, with the server's error codes (2.15.1). */
 export const consumerRules = {
   nameHasSeparator: serverError(10017),
   nameHasPathSeparator: serverError(10127),
@@ -97,7 +97,7 @@ export const consumerRules = {
 export type ConsumerRule = keyof typeof consumerRules;
 export type ConsumerProblem = ValidationProblem<ConsumerRule, ConsumerPath>;
 
-/** What the rules of consumers have found so far. */
+/** Collects the problems found by the consumer rules. */
 export class ConsumerProblemCollector extends ProblemCollector<ConsumerRule, ConsumerPath> {
   constructor() {
     super(consumerRules);

@@ -2,7 +2,7 @@ import { durationNs, minute, second } from '../schema/duration';
 import type { SinceRelease } from '../schema/field';
 import { consumerConfig, type ConsumerConfig } from './fields';
 
-/** A proven set of settings for one purpose: a beginning, all of which may be changed. */
+/** Proven settings for one use case, as an editable starting point. */
 export interface ConsumerTemplate {
   readonly since: SinceRelease;
   readonly make: (name: string) => ConsumerConfig;
@@ -11,9 +11,9 @@ export interface ConsumerTemplate {
 const durable = (name: string, given: Partial<ConsumerConfig>) => consumerConfig({ durableName: name, name, ...given });
 
 export const consumerTemplates = {
-  /** Workers that ask for messages and acknowledge each. */
+  /** Workers that pull messages and acknowledge each one. */
   workers: { since: '2.9', make: (name) => durable(name, { ackPolicy: 'explicit' }) },
-  /** The same, with longer and longer waits before a message is tried again, and an end to it. */
+  /** The same, with increasing delays between redeliveries and a limit on them. */
   patientWorkers: {
     since: '2.9',
     make: (name) =>
@@ -23,11 +23,11 @@ export const consumerTemplates = {
         maxDeliver: 5,
       }),
   },
-  /** One reader in order, as fast as it goes, that keeps its own place. */
+  /** A single in-order reader at full speed, which tracks its own position. */
   reader: { since: '2.9', make: (name) => durable(name, { ackPolicy: 'none' }) },
-  /** Only what comes from now on. */
+  /** Only new messages. */
   fromNowOn: { since: '2.9', make: (name) => durable(name, { ackPolicy: 'explicit', deliverPolicy: 'new' }) },
-  /** One client at a time, the next one when it falls silent. */
+  /** One client at a time; another takes over when it goes idle. */
   oneAtATime: {
     since: '2.11',
     make: (name) => durable(name, { ackPolicy: 'explicit', priorityPolicy: 'pinned_client', priorityGroups: ['main'] }),

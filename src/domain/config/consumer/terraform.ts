@@ -7,8 +7,8 @@ import { resourceLabel } from '../stream/terraform';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
 
 /*
- * The resource `jetstream_consumer` of Terraform's provider `nats-io/jetstream` (main of 2026-07-03): durable consumers, and
- * durations in whole seconds.
+ * The `jetstream_consumer` resource of the Terraform provider `nats-io/jetstream` (main of 2026-07-03). It supports
+ * only durable consumers, and durations in whole seconds.
  */
 
 const names: ExportFieldNames<typeof consumerFields> = {
@@ -50,7 +50,7 @@ const starts = {
   last_per_subject: 'deliver_last_per_subject',
 } as const;
 
-/** A resource that Terraform makes the consumer of. */
+/** A resource from which Terraform creates the consumer. */
 export function terraformConsumer(stream: string, config: ConsumerConfig): ExportedConfig<ConsumerField> {
   const refused = refusedBy(config);
   const { written, missing } = exportFields(consumerFields, { ...config, ...refused }, names, wholeSeconds);
@@ -61,7 +61,7 @@ export function terraformConsumer(stream: string, config: ConsumerConfig): Expor
     ['durable_name', name],
   ];
   if (policy !== 'by_start_sequence' && policy !== 'by_start_time') own.push([starts[policy], true]);
-  // The provider's own choices are 30 s and 20,000: said here, or they would be taken.
+  // Set explicitly, or the provider would apply its own defaults of 30 s and 20,000.
   const wait = wholeSeconds(config.ackWait);
   own.push(['ack_wait', wait ?? 30], ['max_ack_pending', maxAckPending === 'unlimited' ? -1 : maxAckPending]);
   const lost: ConsumerField[] = [...missing];
@@ -76,7 +76,7 @@ export function terraformConsumer(stream: string, config: ConsumerConfig): Expor
   return { text: hclText({ head, attributes: [...own, ...written], blocks: [] }), missing: lost };
 }
 
-/** What the provider's own checks refuse besides others, at its default. */
+/** Resets the fields that the provider rejects in combination with others. */
 function refusedBy(config: ConsumerConfig): Partial<Pick<ConsumerConfig, 'maxWaiting' | 'priorityTimeout'>> {
   return {
     ...(isPush(config) && config.maxWaiting !== 0 ? { maxWaiting: 0 } : {}),

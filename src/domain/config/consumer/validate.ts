@@ -8,8 +8,9 @@ import { checkDelivery, checkFilters } from './rules-delivery';
 import { checkEdit } from './rules-edit';
 
 /**
- * All that a server would refuse in a configuration, and what is worth a thought, before it is sent: by the rules of
- * nats-server 2.15.1 (`checkConsumerCfg`, `checkNewConsumerConfig`, `jsClusteredConsumerRequest`).
+ * Finds what a server would reject, plus warnings, before a configuration is sent. Follows nats-server 2.15.1
+ * (`checkConsumerCfg`, `checkNewConsumerConfig`, `jsClusteredConsumerRequest`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L703
  */
 export function validateConsumer(config: ConsumerConfig, context: ConsumerContext): readonly ConsumerProblem[] {
   const problems = new ConsumerProblemCollector();

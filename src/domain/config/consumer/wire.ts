@@ -4,19 +4,19 @@ import { writeConfig, type JsonObject } from '../schema/write';
 import { consumerFields, type ConsumerConfig } from './fields';
 
 /**
- * Reads a consumer's configuration as a server tells it, or from what `nats consumer add --config` takes: a configuration,
- * or the whole output of `nats consumer info --json`, which holds one.
+ * Parses a consumer configuration from a server, or as `nats consumer add --config` accepts it: bare, or within the
+ * output of `nats consumer info --json`.
  */
 export function readConsumerConfig(json: unknown): ParsedConfig<ConsumerConfig> {
   return readConfig(consumerFields, isRecord(json) && isRecord(json['config']) ? json['config'] : json);
 }
 
-/** The configuration within the body of CONSUMER.CREATE; an update, too, holds all fields. */
+/** The configuration in the body of CONSUMER.CREATE. An update also contains all fields. */
 export function consumerSettings(config: ConsumerConfig, unknown: readonly UnknownField[] = []): JsonObject {
   return writeConfig(consumerFields, config, unknown);
 }
 
-/** The body of CONSUMER.CREATE. `action` is understood from 2.10 on: an older server makes or changes, as it finds. */
+/** The body of CONSUMER.CREATE. `action` is supported from 2.10 on; older servers create or update as needed. */
 export function consumerRequest(
   stream: string,
   config: ConsumerConfig,

@@ -1,30 +1,29 @@
 import { count, type Count } from '../../base/count';
 import type { ConsumerConfig } from '../consumer/fields';
 
-/** A message of the made-up stream in which deliveries are shown. */
+/** A message in the example stream that illustrates deliveries. */
 interface Example {
   readonly sequence: number;
-  /** One of two. */
   readonly subject: 'a' | 'b';
-  /** It came after the consumer was made. */
+  /** Published after the consumer was created. */
   readonly isLater: boolean;
 }
 
-/** What becomes of it: `order` from 1 on; `null`: it is not delivered. */
+/** What happens to an example message. `order` starts at 1; `null`: not delivered. */
 export interface ExampleDelivery {
   readonly example: Example;
   readonly order: number | null;
   readonly why: 'delivered' | 'before' | 'filtered' | 'notLast';
 }
 
-/** Eight messages that were there before, two that come later. */
+/** Eight existing messages and two published later. */
 const examples: readonly Example[] = (['a', 'b', 'a', 'a', 'b', 'a', 'b', 'a', 'b', 'a'] as const).map(
   (subject, index) => ({ sequence: index + 1, subject, isLater: index >= 8 }),
 );
 
 /**
- * Which of them a consumer delivers, by its deliver policy. A filter takes `a` and leaves `b`: what the filter is does not
- * matter for the picture. A start is drawn in the middle, whatever it is.
+ * Which example messages a consumer delivers under its deliver policy. Any filter is shown as matching `a` and not `b`,
+ * and any start position is shown in the middle.
  */
 export function previewDeliveries({
   deliverPolicy,
@@ -45,7 +44,7 @@ export function previewDeliveries({
   });
 }
 
-/** Where a given sequence or time is drawn. */
+/** Where a start sequence or start time is shown. */
 const exampleStartSequence = 5;
 
 function startPredicate(
@@ -70,16 +69,15 @@ function startPredicate(
   }
 }
 
-/** When a message that nobody acknowledges is delivered again. */
+/** When an unacknowledged message is redelivered. */
 export interface RedeliverySchedule {
-  /** Time since the first delivery (ns), of the second, third, ... one; as many as are drawn. */
+  /** The time of each redelivery shown, since the first delivery (ns). */
   readonly again: readonly Count[];
-  /** It is given up after these; `false`: it goes on, every `every` ns. */
+  /** Delivery stops after these. If `false`, it repeats every `every` ns. */
   readonly ends: boolean;
   readonly every: Count;
 }
 
-/** Deliveries that are drawn at most. */
 const maxRedeliveriesShown = 6;
 
 export function redeliverySchedule({ ackWait, backoff, maxDeliver }: ConsumerConfig): RedeliverySchedule {

@@ -14,15 +14,15 @@ import {
 } from './units';
 
 /**
- * A field while it is typed: texts, as numbers are typed with their units; lists as lines; switches; parts as objects.
- * Plain JSON, so that it can be kept over a reload.
+ * A field's form value: strings (numbers with their units, lists as lines), booleans for switches, objects for parts.
+ * Plain JSON, so that it survives a reload.
  */
 export type Draft = string | boolean | null | readonly Draft[] | { readonly [key: string]: Draft };
 export type Drafts = Readonly<Record<string, Draft>>;
 
-/** What cannot be read of what was typed; the field is at its default meanwhile. */
+/** Input that cannot be parsed. The field uses its default until that is fixed. */
 export interface DraftFault {
-  /** Dotted, as the problems of a configuration name their fields. */
+  /** A dotted path, as in validation problems. */
   readonly path: string;
   readonly fault: UnitFault | 'keyTwice' | 'keyMissing';
 }
@@ -32,7 +32,7 @@ export interface ReadDrafts<Config> {
   readonly faults: readonly DraftFault[];
 }
 
-/** A configuration as it is typed. */
+/** Converts a configuration to form values. */
 export function draftsOf(fields: Shapes, config: Readonly<Record<string, unknown>>): Drafts {
   return Object.fromEntries(Object.entries(fields).map(([key, shape]) => [key, draftOf(shape, config[key])]));
 }
@@ -70,7 +70,7 @@ export function draftOf(shape: Shape, value: unknown): Draft {
   }
 }
 
-/** Typed for "no limit" where an empty field says something else. */
+/** The input for "no limit" in fields where empty means something else. */
 const unlimitedWord = 'unlimited';
 
 function limitText(defaultValue: unknown, value: unknown, write: (value: Count) => string): string {
@@ -78,7 +78,10 @@ function limitText(defaultValue: unknown, value: unknown, write: (value: Count) 
   return value === 'unlimited' ? unlimitedWord : isCount(value) ? write(value) : '';
 }
 
-/** What was typed as a configuration. Never throws: drafts may come out of a store, and be of another release of this page. */
+/**
+ * Parses form values into a configuration. Never throws: drafts may come from storage, saved by another Conclave
+ * release.
+ */
 export function readDrafts<F extends Shapes>(fields: F, drafts: unknown): ReadDrafts<ConfigOf<F>> {
   const reader = new DraftReader();
   const config: unknown = reader.fields(fields, drafts, '');
@@ -158,7 +161,7 @@ class DraftReader {
   }
 }
 
-/** One entry of a list for each line that is not empty; blanks at the ends are not meant. */
+/** One trimmed list entry per non-empty line. */
 function linesOf(draft: unknown): readonly string[] {
   if (typeof draft !== 'string') return [];
   return draft
@@ -167,7 +170,7 @@ function linesOf(draft: unknown): readonly string[] {
     .filter((line) => line !== '');
 }
 
-/** Several lengths of time, apart by blanks or commas. */
+/** Splits a list of durations on spaces or commas. */
 export function wordsOf(draft: unknown): readonly string[] {
   return typeof draft === 'string' ? draft.split(/[\s,;]+/).filter((word) => word !== '') : [];
 }
@@ -179,7 +182,7 @@ function isUnlimited(draft: unknown): boolean {
 const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const isCount = (value: unknown): value is Count => typeof value === 'number' || typeof value === 'bigint';
 
-/** Drafts out of a store: each field that is of its kind, the others as in `otherwise`. */
+/** Restores saved drafts. Fields of the wrong type fall back to `otherwise`. */
 export function restoreDrafts(fields: Shapes, stored: unknown, otherwise: Drafts): Drafts {
   const from = isRecord(stored) ? stored : {};
   return Object.fromEntries(
@@ -187,7 +190,7 @@ export function restoreDrafts(fields: Shapes, stored: unknown, otherwise: Drafts
   );
 }
 
-/** `undefined`: not of the field's kind. */
+/** Returns `undefined` if the draft has the wrong type. */
 function restoreDraft(shape: Shape, draft: unknown): Draft | undefined {
   switch (shape.kind) {
     case 'flag':
@@ -221,7 +224,7 @@ function restoreDraft(shape: Shape, draft: unknown): Draft | undefined {
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : '');
 
-/** Fields at their defaults: what a part is when it is added. */
+/** All fields at their defaults, for a newly added part. */
 export function blankDrafts(fields: Shapes): Drafts {
   return draftsOf(fields, Object.fromEntries(Object.entries(fields).map(([key, shape]) => [key, shape.default])));
 }

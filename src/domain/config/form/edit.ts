@@ -5,24 +5,24 @@ import { draftOf, draftsOf, readDrafts, type Draft, type DraftFault, type Drafts
 import { isConflict, mergeValue, type MergeResult } from './merge';
 
 /*
- * An edit of what is there. Others change it meanwhile: only the fields that were typed are the edit, and they are carried
- * over to what is there now.
+ * Edits an existing configuration that others may change concurrently. The edit consists of only the fields that the
+ * user changed, and is rebased onto the current configuration.
  */
 
-/** What is typed, and what it began with. */
+/** The form values and their starting point. */
 export interface ConfigEdit<F extends ConfigFields> {
-  /** As it was when the form was opened: by it is told what others changed since. */
+  /** The configuration when the form was opened, used to detect changes by others. */
   readonly opened: ConfigOf<F>;
-  /** What each field is typed over: what is there, but for a field that conflicts until somebody chooses. */
+  /** The value that each field is edited from: the current one, except for fields with an unresolved conflict. */
   readonly base: ConfigOf<F>;
   readonly drafts: Drafts;
 }
 
-/** A field that was changed on both sides, in ways that do not go together. */
+/** A field that both sides changed in incompatible ways. */
 export interface EditConflict {
   readonly field: string;
   readonly before: unknown;
-  /** What the field becomes by each choice. What does go together is in both. */
+  /** The resulting value for each choice. Compatible changes are included in both. */
   readonly choices: MergeResult;
 }
 
@@ -30,7 +30,7 @@ export function beginEdit<F extends ConfigFields>(fields: F, present: ConfigOf<F
   return { opened: present, base: present, drafts: draftsOf(fields, present) };
 }
 
-/** The fields that were typed, as they are typed. */
+/** The drafts of the fields that the user changed. */
 export function typedFields<F extends ConfigFields>(
   fields: F,
   { base, drafts }: Omit<ConfigEdit<F>, 'opened'>,
@@ -39,7 +39,7 @@ export function typedFields<F extends ConfigFields>(
   return Object.fromEntries(Object.entries(drafts).filter(([field, draft]) => !deepEqual(draft, untouched[field])));
 }
 
-/** The configuration that is wanted: a field that was not typed is exactly what it was. */
+/** The resulting configuration. Untouched fields keep their exact values. */
 export function editedConfig<F extends ConfigFields>(
   fields: F,
   edit: Omit<ConfigEdit<F>, 'opened'>,
@@ -53,7 +53,7 @@ export function editedConfig<F extends ConfigFields>(
   return { config, faults: read.faults.filter(({ path }) => fieldOf(path) in typed) };
 }
 
-/** The same edit of what is there now. What conflicts, or cannot be read, stays as it is typed. */
+/** Rebases the edit onto the current configuration. Conflicting or unparsable fields stay as entered. */
 export function rebaseEdit<F extends ConfigFields>(
   fields: F,
   edit: ConfigEdit<F>,
@@ -79,7 +79,6 @@ export function conflictsOf<F extends ConfigFields>(
     .map(({ field, sides, merged }) => ({ field, before: sides.before, choices: merged }));
 }
 
-/** Settles a conflict. */
 export function resolveConflict<F extends ConfigFields>(
   fields: F,
   edit: ConfigEdit<F>,
@@ -100,7 +99,7 @@ export function resolveConflict<F extends ConfigFields>(
 
 type MergedField = ReturnType<typeof mergedFields>[number];
 
-/** All fields but those of which the text cannot be read. */
+/** All fields except those whose input cannot be parsed. */
 function mergedFields<F extends ConfigFields>(fields: F, edit: ConfigEdit<F>, present: ConfigOf<F>) {
   const { config, faults } = editedConfig(fields, edit);
   const unread = new Set(faults.map(({ path }) => fieldOf(path)));

@@ -1,16 +1,19 @@
 import { approximate, type Count, type Limit } from '../../base/count';
 
-/** What a stream is going to take, at a rate and a size that somebody states. */
+/** A stream's projected storage for a given message rate and size. */
 export interface StorageEstimate {
-  /** Bytes a day of one copy. */
+  /** Bytes per day, per replica. */
   readonly bytesPerDay: number;
-  /** Bytes of one copy once its limits hold it; `null`: no limit of the whole does. */
+  /** Bytes per replica once a limit is reached; `null` if there is no stream-wide limit. */
   readonly settled: number | null;
-  /** Each subject has a limit: without one of the whole it grows with their number, else until the disk is full. */
+  /**
+   * There is a per-subject limit. Without a stream-wide one, size then grows with the number of subjects instead of
+   * until the disk is full.
+   */
   readonly isLimitedPerSubject: boolean;
-  /** Which of the limits is met first. */
+  /** The limit that is reached first. */
   readonly by: 'maxBytes' | 'maxMsgs' | 'maxAge' | null;
-  /** Until that limit is met (s); `null`: no limit, or no messages. */
+  /** Seconds until that limit is reached; `null` without a limit or without messages. */
   readonly fullAfter: number | null;
 }
 
@@ -21,14 +24,17 @@ interface StreamLimits {
   readonly maxMsgsPerSubject: Limit;
 }
 
-/** Bytes that a message of the file store takes beside subject, headers and body (2.15: 22 of record, 8 of checksum). */
+/**
+ * File store overhead per message, besides subject, headers and body (2.15: 22 bytes of record, 8 of checksum).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L9693
+ */
 const recordBytes = 30;
 
 const secondsOfDay = 86_400;
 
 /**
- * `rate`: messages a second; `size`: bytes of one with its subject and headers. Interest and work queues drop messages
- * sooner than their limits do.
+ * `rate`: messages per second; `size`: bytes per message, including subject and headers. Interest and work queue
+ * streams remove messages before their limits do.
  */
 export function estimateStorage(
   { maxAge, maxBytes, maxMsgs, maxMsgsPerSubject }: StreamLimits,

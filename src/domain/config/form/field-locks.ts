@@ -3,8 +3,8 @@ import type { ConfigFields, ConfigOf, EditRestriction, Field } from '../schema/f
 import { supportsRelease } from '../schema/release';
 
 /**
- * Why a field of what is there cannot be changed to anything else; `null`: it can, at least to something. Drawn before
- * anything is typed: what becomes of a change that is typed is told by its mark.
+ * Why a field of an existing asset cannot be changed at all; `null` if some change is possible. Shown before any input;
+ * the effect of a specific change is its `ChangeMark`.
  */
 function lockOf(edit: Field['edit'], before: unknown, version: Version | null): EditRestriction | null {
   if (edit.kind === 'free') return null;
@@ -30,7 +30,7 @@ function lockOf(edit: Field['edit'], before: unknown, version: Version | null): 
   }
 }
 
-/** Locks of all fields of what is to be edited; none while something is made. */
+/** The locked fields of the asset being edited; none when creating one. */
 export function locksOf<F extends ConfigFields>(
   fields: F,
   before: ConfigOf<F> | null,

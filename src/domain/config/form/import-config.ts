@@ -13,30 +13,30 @@ const catalogues = { stream: streamFields, consumer: consumerFields } as const;
 export type Asset = keyof typeof catalogues;
 export type ConfigFor<What extends Asset> = ConfigOf<(typeof catalogues)[What]>;
 
-/** Why a text is nothing to start from. */
+/** Why a text cannot be imported. */
 export type ImportFault =
   | { readonly kind: 'empty' }
-  /** Of a file: it cannot be opened, or its encoding is none of Unicode and nobody can tell which. */
+  /** The file cannot be opened, or is in an unidentifiable non-Unicode encoding. */
   | { readonly kind: 'noFile' | 'notUnicode' }
-  /** More than 1 MiB, or deeper than 32 levels: no configuration is. */
+  /** Over 1 MiB or more than 32 levels deep, which no configuration is. */
   | { readonly kind: 'tooLong' | 'tooDeep' }
   | ({ readonly kind: 'notJson' } & JsonFault)
-  /** JSON, and not an object. */
+  /** Valid JSON, but not an object. */
   | { readonly kind: 'notObject' }
-  /** The answer of a server that says no. */
+  /** A server error response. */
   | { readonly kind: 'refusal' }
   | { readonly kind: 'other'; readonly what: OtherDocument }
-  /** An object, and not one field of it is of a configuration. */
+  /** An object without any configuration field. */
   | { readonly kind: 'nothingKnown' }
-  /** What holds something else than it should: read as left out, it would be at its default without a word. */
+  /** Fields with invalid values, which would otherwise silently fall back to their defaults. */
   | { readonly kind: 'misread'; readonly misread: readonly InvalidField[] };
 
 export interface ImportedConfig<Config> extends Pick<ParsedConfig<Config>, 'config' | 'unknown'> {
-  /** Fields that are not at their defaults. */
+  /** Number of fields that differ from their defaults. */
   readonly set: number;
 }
 
-/** A configuration from a text that was pasted or dropped; what it does not know of it is kept beside it. */
+/** Imports a configuration from pasted or dropped text. Unknown fields are returned separately. */
 export function importConfig<What extends Asset>(
   text: string,
   what: What,
@@ -60,7 +60,7 @@ export function importConfig<What extends Asset>(
   return ok({ config, unknown, set });
 }
 
-/** Byte order marks and hard spaces come along from files and web pages. Those within texts stay. */
+/** Replaces byte order marks and non-breaking spaces from files and web pages, except inside strings. */
 function normalizeWhitespace(text: string): string {
   return text.replace(/"(?:[^"\\]|\\.)*"|[^\S \t\n\r]/g, (part) => (part.startsWith('"') ? part : ' '));
 }

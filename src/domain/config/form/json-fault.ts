@@ -1,14 +1,14 @@
-/** Where a text stops being JSON: line and column from 1, as editors count them. */
+/** The position of a JSON syntax error. Line and column start at 1, as in editors. */
 export interface JsonFault {
   readonly line: number;
   readonly column: number;
-  /** The character that does not belong there; empty: the text ends too early. */
+  /** The unexpected character; empty if the text ends too early. */
   readonly found: string;
 }
 
 /**
- * The first place at which a text cannot be JSON any more (RFC 8259). Browsers tell it each in words of their own, and
- * some not at all. `null`: it is JSON.
+ * Finds the first syntax error (RFC 8259); `null` for valid JSON. Browsers each word the position differently, and some
+ * omit it.
  */
 export function jsonFault(text: string): JsonFault | null {
   const scanner = new Scanner(text);
@@ -20,7 +20,7 @@ export function jsonFault(text: string): JsonFault | null {
   return { line: lines.length, column: (lines.at(-1) ?? '').length + 1, found };
 }
 
-/** Each reader returns where it failed, or `null`; `#at` is then behind what was read. */
+/** Each method returns the error position, or `null` after advancing `#at` past what it read. */
 class Scanner {
   readonly #text: string;
   #at = 0;
@@ -36,7 +36,7 @@ class Scanner {
     return this.#at === this.#text.length ? null : this.#at;
   }
 
-  /** Not recursive: a text of brackets alone must not exhaust the stack. */
+  /** Iterative, so that deeply nested input cannot overflow the stack. */
   #values(): number | null {
     const open: ('{' | '[')[] = [];
     for (;;) {
@@ -58,7 +58,10 @@ class Scanner {
     }
   }
 
-  /** After a value: closes what ends here. `null`: all is read; a number: failed there; `more`: a value follows. */
+  /**
+   * Closes the containers that end after a value. Returns `null` when done, `more` if a value follows, or the error
+   * position.
+   */
   #close(open: ('{' | '[')[]): number | null | 'more' {
     for (;;) {
       const kind = open.at(-1);
@@ -95,7 +98,7 @@ class Scanner {
     return true;
   }
 
-  /** How much of a broken literal can be read: the fault of an unfinished string is where it breaks off. */
+  /** The valid length of a malformed literal, so that an unterminated string is reported where it breaks off. */
   #readable(): number {
     beginning.lastIndex = this.#at;
     return beginning.exec(this.#text)?.[0].length ?? 0;

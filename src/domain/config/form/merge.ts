@@ -3,18 +3,18 @@ import { deepEqual } from '../../base/equality';
 import type { Shape } from '../schema/field';
 import { sourceIdentities } from './source-identity';
 
-/** One value, changed on two sides. */
+/** The inputs of a three-way merge of one value. */
 export interface MergeSides {
-  /** What both began with. */
+  /** The common base. */
   readonly before: unknown;
   readonly typed: unknown;
-  /** What is there now. */
+  /** The current value. */
   readonly present: unknown;
 }
 
 /**
- * What becomes of it. Both values are alike where the changes go together. Where they do not, each holds all changes of both
- * sides, and in what conflicts that of its own side.
+ * The two values are equal if the changes are compatible. Otherwise each has all changes from both sides, with
+ * conflicts resolved in favour of its own side.
  */
 export interface MergeResult {
   readonly typed: unknown;
@@ -27,7 +27,7 @@ export function isConflict({ typed, present }: MergeResult): boolean {
   return !deepEqual(typed, present);
 }
 
-/** Merges a value of a configuration: as a whole, or part by part where parts mean something on their own. */
+/** Merges a configuration value as a whole, or piece by piece where the pieces are independent. */
 export function mergeValue(shape: Shape, sides: MergeSides): MergeResult {
   const whole = mergeWhole(sides);
   if (!isConflict(whole)) return whole;
@@ -36,12 +36,12 @@ export function mergeValue(shape: Shape, sides: MergeSides): MergeResult {
     case 'texts':
       return mergeLists(sides, (lists) => lists.map((list) => list.map(String))) ?? whole;
     case 'parts':
-      // Transforms apply one after the other: what one side makes of them is no part of what the other does.
+      // Transforms apply in order, so changes from the two sides cannot be combined.
       return shape.part === 'source' ? (mergeLists(sides, sourceIdentities) ?? whole) : whole;
     case 'entries':
       return mergeRecords(sides, mergeWhole);
     case 'part':
-      // Each limit holds by itself. Of all other parts the fields belong together.
+      // Consumer limits are independent of each other; in all other parts the fields belong together.
       return shape.part === 'consumerLimits' && Object.values(sides).every(isRecord)
         ? mergeRecords(sides, mergeWhole)
         : whole;
@@ -60,7 +60,7 @@ export function mergeValue(shape: Shape, sides: MergeSides): MergeResult {
   }
 }
 
-/** `undefined`, here and below: it is not there. */
+/** Here and below, `undefined` means absent. */
 function mergeWhole({ before, typed, present }: MergeSides): MergeResult {
   if (deepEqual(typed, before)) return both(present);
   return deepEqual(present, before) ? both(typed) : { typed, present };
@@ -75,7 +75,10 @@ function mergeRecords({ before, typed, present }: MergeSides, merge: (sides: Mer
   return { typed: Object.fromEntries(merged.typed), present: Object.fromEntries(merged.present) };
 }
 
-/** Lists whose items are told apart by names. `null`: a name is there twice, so that nobody can tell which item was changed. */
+/**
+ * Merges lists whose items are identified by name. Returns `null` if a name repeats, since the changed item is then
+ * ambiguous.
+ */
 function mergeLists(
   { before, typed, present }: MergeSides,
   namesOf: (lists: readonly (readonly unknown[])[]) => readonly (readonly string[])[],
@@ -95,7 +98,7 @@ function mergeEntries(
   { before, typed, present }: Three<Entries>,
   merge: (sides: MergeSides) => MergeResult,
 ): { readonly typed: Entries; readonly present: Entries } {
-  // Their order means nothing to a server: it stays as it is, unless it is what was changed.
+  // Servers ignore the order, so keep the current one unless the user changed it.
   const [first, then] = isReordered(before, typed) ? [typed, present] : [present, typed];
   const names = [...new Set([...first.keys(), ...then.keys()])];
   const merged = names.map((name) => {

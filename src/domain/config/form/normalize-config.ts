@@ -6,12 +6,12 @@ import { parseBytes, parseDuration } from './units';
 type JsonRecord = Readonly<Record<string, unknown>>;
 
 /**
- * A configuration as people and other tools write it, in the form that servers take: `"24h"`, `"3"`, `"File"`, `maxAge`. Only
- * what can mean one thing is changed; the rest stays, to be refused by name.
+ * Converts a configuration as people and other tools write it (`"24h"`, `"3"`, `"File"`, `maxAge`) to the server's
+ * format. Only unambiguous values are converted; the rest is left for validation to report.
  */
 export function normalizeConfig(fields: Shapes, json: JsonRecord): JsonRecord {
   const shapes = new Map(Object.values(fields).map((shape) => [folded(shape.wire), shape]));
-  // Servers take names in any case, and the last of two that are the same.
+  // Servers match field names case-insensitively, and the last duplicate wins.
   return Object.fromEntries(
     Object.entries(json).map(([key, value]) => {
       const shape = shapes.get(folded(key));
@@ -20,7 +20,7 @@ export function normalizeConfig(fields: Shapes, json: JsonRecord): JsonRecord {
   );
 }
 
-/** How many of the names are those of fields. */
+/** Counts the keys that name a known field. */
 export function countKnownFields(fields: Shapes, json: JsonRecord): number {
   const names = new Set(Object.values(fields).map(({ wire }) => folded(wire)));
   return Object.keys(json).filter((key) => names.has(folded(key))).length;
@@ -41,7 +41,7 @@ function normalizeValue(shape: Shape, value: unknown): unknown {
     case 'limit':
       return normalizeInteger(value);
     case 'byteLimit':
-      // To the tools of NATS a kB has 1024 bytes, to most others 1000.
+      // A kB is 1024 bytes in NATS tools and 1000 in most others, so only binary units are converted.
       return typeof value === 'string' && /\d\s*[kmgtp]ib$/i.test(value)
         ? parsed(value, parseBytes)
         : normalizeInteger(value);
@@ -68,7 +68,7 @@ function normalizeValue(shape: Shape, value: unknown): unknown {
   }
 }
 
-/** A fraction may have been written with more digits. */
+/** Fractions are not converted: the original may have had more digits. */
 function normalizeText(value: unknown): unknown {
   return Number.isInteger(value) || typeof value === 'bigint' || typeof value === 'boolean' ? String(value) : value;
 }

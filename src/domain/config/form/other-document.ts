@@ -1,16 +1,16 @@
 import { isRecord } from '../../../lib/is-record';
 import { err, ok, type Result } from '../../../lib/result';
 
-/** What is no configuration, and yet of those who have one: it is told by name. */
+/** Documents that users are likely to paste instead of a configuration, recognised so that the error can name them. */
 export type OtherDocument =
   | 'natsCommand'
   | 'kubernetes'
   | 'terraform'
-  /** What the `nats` tool prints for people. */
+  /** Human-readable `nats` CLI output. */
   | 'report'
-  /** As `nats stream ls --json` prints it. */
+  /** Output of `nats stream ls --json`. */
   | 'names'
-  /** As `STREAM.LIST` and `CONSUMER.LIST` answer it. */
+  /** A `STREAM.LIST` or `CONSUMER.LIST` response. */
   | 'several'
   | 'streamConfig'
   | 'consumerConfig';
@@ -22,7 +22,7 @@ const texts: readonly (readonly [OtherDocument, RegExp])[] = [
   ['report', /^(?:[╭┌]|Information for (?:Stream|Consumer) |\d\d:\d\d:\d\d Sending request )/m],
 ];
 
-/** What a text is that is not JSON; `null`: nothing that is known. */
+/** Identifies a non-JSON text; `null` if it is not recognised. */
 export function detectOtherDocument(text: string): OtherDocument | null {
   return texts.find(([, pattern]) => pattern.test(text))?.[0] ?? null;
 }
@@ -30,13 +30,12 @@ export function detectOtherDocument(text: string): OtherDocument | null {
 type JsonRecord = Readonly<Record<string, unknown>>;
 type NoConfig =
   | { readonly kind: 'notObject' }
-  /** The answer of a server that says no, as `nats ... --json` hands it on. */
+  /** A server error response, as printed by `nats ... --json`. */
   | { readonly kind: 'refusal' }
   | { readonly kind: 'other'; readonly what: OtherDocument };
 
 /**
- * The configuration within what is written around it: by `nats stream info --json`, in `backup.json`, in answers of the API
- * copied whole, and in lists that hold one.
+ * Unwraps the configuration from `nats stream info --json`, `backup.json`, a full API response, or a single-item list.
  */
 export function extractConfig(json: unknown): Result<JsonRecord, NoConfig> {
   if (Array.isArray(json)) return onlyOneOf(json);

@@ -8,8 +8,8 @@ import { draftsOf, readDrafts, restoreDrafts, type Draft } from './draft';
 import { typedFields, type ConfigEdit } from './edit';
 
 /*
- * An edit as it is kept in the browser: the fields that were typed, and what it began with as a server tells it, so that
- * another release reads it as well.
+ * Serialises an edit for browser storage: the changed fields, and the starting configurations in wire format so that
+ * other releases can read them.
  */
 
 export function toSavedEdit<F extends ConfigFields>(fields: F, edit: ConfigEdit<F>) {
@@ -17,7 +17,7 @@ export function toSavedEdit<F extends ConfigFields>(fields: F, edit: ConfigEdit<
   return { drafts: typedFields(fields, edit), start: { opened: text(edit.opened), base: text(edit.base) } };
 }
 
-/** `null`: it does not say what it began with. */
+/** Returns `null` if the starting configurations are missing. */
 export function readSavedEdit<F extends ConfigFields>(
   fields: F,
   { drafts, start }: { readonly drafts: unknown; readonly start?: unknown },
@@ -31,19 +31,19 @@ export function readSavedEdit<F extends ConfigFields>(
   return { opened, base, drafts: restoreDrafts(fields, drafts, draftsOf(fields, base)) };
 }
 
-/** A field in which an old draft differs from what is there. */
+/** A field in which a legacy draft differs from the current configuration. */
 export interface LegacyDraftField {
   readonly field: string;
   readonly present: unknown;
   readonly typed: unknown;
   readonly draft: Draft;
-  /** What is typed there cannot be read. */
+  /** The draft value cannot be parsed. */
   readonly isUnread: boolean;
 }
 
 /**
- * What a draft of the first release holds otherwise than what is there. That one kept every field of the form and not what it
- * began with: nobody can tell which of them was typed.
+ * Compares a draft from the first release with the current configuration. That release saved every field but not the
+ * starting point, so the user's own changes cannot be identified.
  */
 export function legacyDraftFields<F extends ConfigFields>(
   fields: F,

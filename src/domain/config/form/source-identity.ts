@@ -1,8 +1,8 @@
 import { isRecord } from '../../../lib/is-record';
 
 /**
- * Names by which the sources of several versions of a list are told apart: the stream and where it is, and the filter as well
- * where a stream is there more than once.
+ * Keys that identify sources across versions of a list: the stream and its location, plus the filter if a stream
+ * appears more than once.
  */
 export function sourceIdentities(lists: readonly (readonly unknown[])[]): readonly (readonly string[])[] {
   const short = lists.map((list) => list.map((item) => nameOf(item, ['name', 'external'])));

@@ -2,22 +2,20 @@ import { err, ok, type Result } from '../../../lib/result';
 import { count, type Count } from '../../base/count';
 import { isTime } from '../schema/read';
 
-/*
- * Numbers as people type them, read exactly. What is read is shown back, so that a unit that was meant otherwise is seen.
- */
+/* Parses numbers with units, without rounding. The form echoes the result, so that a misread unit is noticed. */
 
 export type UnitFault =
   | 'notNumber'
-  /** A length of time without a unit: `30` may be anything. */
+  /** A duration without a unit: `30` is ambiguous. */
   | 'unitMissing'
   | 'unknownUnit'
-  /** Less than the smallest unit, as half a byte. */
+  /** A fraction of the smallest unit, such as half a byte. */
   | 'notWhole'
   | 'notTime';
 
 type Units = Readonly<Record<string, bigint>>;
 
-/** In powers of 1024, as NATS itself and its tools count; `kB`, `MB`, ... are those of 1000. */
+/** Powers of 1024, as in NATS and its tools, except for `kB`, `MB`, ..., which are powers of 1000. */
 const byteUnits: Units = {
   b: 1n,
   k: 1024n,
@@ -39,7 +37,7 @@ const byteUnits: Units = {
 
 const countUnits: Units = { k: 1000n, m: 1000n ** 2n, g: 1000n ** 3n };
 
-/** Go's units, and days, weeks and years of 365 days as the `nats` tool has them. A month is no length of time. */
+/** Go's units, plus the `nats` CLI's days, weeks and 365-day years. Months have no fixed length. */
 const timeUnits: Units = {
   ns: 1n,
   us: 1000n,
@@ -66,7 +64,7 @@ export function parseCount(text: string): Result<Count, UnitFault> {
 
 /** `90s`, `1h30m`, `7d`, `0`. */
 export function parseDuration(text: string): Result<Count, UnitFault> {
-  // To the `nats` tool `1M` is a month.
+  // The `nats` CLI reads `1M` as a month.
   if (/\d\s*M(?![a-zA-Z])/.test(text)) return err('unknownUnit');
   const plain = text.trim().toLowerCase();
   if (/^[+-]?0+$/.test(plain)) return ok(0);
@@ -95,7 +93,7 @@ function withUnit(text: string, units: Units): Result<Count, UnitFault> {
   return value.ok ? ok(count(sign === '-' ? -value.value : value.value)) : value;
 }
 
-/** A decimal number of some unit, if that is a whole number. */
+/** Multiplies a decimal amount by a unit; fails unless the result is an integer. */
 function times(amount: string, unit: bigint | undefined): Result<bigint, UnitFault> {
   if (unit === undefined) return err('unknownUnit');
   const [whole = '', fraction = ''] = amount.split('.');
@@ -104,7 +102,7 @@ function times(amount: string, unit: bigint | undefined): Result<bigint, UnitFau
   return product % scale === 0n ? ok(product / scale) : err('notWhole');
 }
 
-/** So that {@link parseBytes} reads the same again: `10GiB`, `1000`. */
+/** The inverse of {@link parseBytes}: `10GiB`, `1000`. */
 export function bytesText(value: Count): string {
   return inUnits(value, [
     ['TiB', 1024n ** 4n],
@@ -114,7 +112,7 @@ export function bytesText(value: Count): string {
   ]);
 }
 
-/** So that {@link parseDuration} reads the same again, in the largest unit that is exact: `36h`, `30d`, `100ms`. */
+/** The inverse of {@link parseDuration}, in the largest exact unit: `36h`, `30d`, `100ms`. */
 export function durationText(value: Count): string {
   if (BigInt(value) === 0n) return '0';
   return inUnits(value, [
@@ -135,7 +133,7 @@ function inUnits(value: Count, units: readonly (readonly [string, bigint])[]): s
   return found === undefined ? String(exact) : `${exact / found[1]}${found[0]}`;
 }
 
-/** A moment: RFC 3339 as it is; without a zone, or without seconds, as people write it, it is of UTC. */
+/** Parses RFC 3339. Seconds and time zone are optional; the default zone is UTC. */
 export function parseTimestamp(text: string): Result<string, UnitFault> {
   const plain = text.trim();
   const parts = /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d(?:\.\d{1,9})?)?)?\s*(Z|[+-]\d\d:\d\d)?$/i.exec(plain);

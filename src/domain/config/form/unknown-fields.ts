@@ -4,8 +4,8 @@ import type { UnknownField } from '../schema/read';
 import { sourceIdentities } from './source-identity';
 
 /**
- * The fields of what is there that this console does not know, at their places in another configuration of it. What stands
- * in an item of a list goes where the item goes, and goes with it.
+ * Maps the current configuration's unknown fields to their paths in an edited one. A field inside a list item moves, or
+ * is removed, with that item.
  */
 export function relocateUnknownFields<F extends ConfigFields>(
   fields: F,

@@ -1,4 +1,4 @@
-/** RFC 3339 in one form, to the nanosecond: the same moment may be written in several ways. */
+/** Normalises an RFC 3339 timestamp for comparison, to the nanosecond: one instant can be written in several ways. */
 export function canonicalTime(text: string): string {
   const [, fraction = ''] = /\.(\d+)/.exec(text) ?? [];
   const seconds = Date.parse(text.replace(/\.\d+/, ''));

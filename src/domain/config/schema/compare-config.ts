@@ -11,60 +11,63 @@ import type { InvalidField, ParsedConfig, UnknownField } from './read';
 import { isObject, writeConfig, type Json, type JsonObject } from './write';
 
 /**
- * A configuration as JSON, integers exact: `jsonText(streamRequest(config, unknown))`. Text, so that it can be compared and
- * written down as it is. Fields that this console does not know are kept; metadata that servers write themselves is never sent.
+ * A configuration as JSON with exact integers: `jsonText(streamRequest(config, unknown))`. Text, so that it can be
+ * compared and logged verbatim. Unknown fields are preserved; server-managed metadata is never sent.
  */
 export type ConfigText = string;
 
-/** One field that differs, in the servers' names; values as JSON, `null`: left out. */
+/** A changed field, by wire name. Values are JSON; `null`: omitted. */
 export interface ConfigChange {
   readonly field: string;
   readonly before: string | null;
   readonly after: string | null;
-  /** It cannot be taken back later. */
+  /** The change cannot be undone. */
   readonly isFinal: boolean;
 }
 
-/** What a server would refuse: the code of a rule of `stream-config` or `consumer-config`, and the field to blame in the server's name. */
+/**
+ * Something that a server would reject: a rule code from `stream-config` or `consumer-config`, and the field's wire
+ * name.
+ */
 export interface ConfigProblem {
   readonly rule: string;
   readonly field: string;
 }
 
-/** A configuration that is asked for, held against the one that is there. */
+/** A requested configuration compared with the current one. */
 export interface ConfigComparison {
-  /** The one that is there, as text in one order; `null`: nothing of that name. */
+  /** The current configuration as text in canonical order; `null` if the asset does not exist. */
   readonly present: ConfigText | null;
-  /** When it was made, as told: another one of the same name is another one. */
+  /** The reported creation time, which distinguishes assets with the same name. */
   readonly created: string;
-  /** What is sent: the whole configuration; `null`: what is asked for is none. */
+  /** The full configuration to send; `null` if the requested one is invalid. */
   readonly body: ConfigText | null;
   readonly cli: string;
   readonly name: string;
-  /** Copies that are asked for, and (0: not there) that are configured now. */
+  /** The requested replica count, and the current one (0 if the asset does not exist). */
   readonly replicas: number;
   readonly replicasNow: number;
-  /** From what is there to what a server makes of what is asked for. */
+  /** From the current configuration to the effective requested one. */
   readonly changes: readonly ConfigChange[];
-  /** Fields in which what is there is not as asked for, by the servers' names. */
+  /** The fields whose current value differs from the request, by wire name. */
   readonly differing: readonly string[];
   readonly problems: readonly ConfigProblem[];
-  /** It is asked to be sealed, and is not. */
+  /** The request seals a stream that is not sealed yet. */
   readonly seals: boolean;
-  /** Copies are made or dropped: another number of them, or another placement. */
+  /** Replicas are added or removed, because their count or placement changes. */
   readonly moves: boolean;
-  /** Messages that a tighter limit deletes; `null`: some, or not known how many. */
+  /** Messages that a tighter limit deletes; `null`: an unknown number. */
   readonly messages: Count | null;
-  /** Servers that could take a copy. */
+  /** Servers that could take a replica. */
   readonly candidates: readonly ServerName[];
 }
 
 /*
- * A configuration that is asked for, held against the one that is there: what differs, and whether what was told
- * afterwards is what was asked for. Fields go by the servers' names, as they stand in requests and refusals.
+ * Compares a requested configuration with the current one: what differs, and whether the configuration reported
+ * afterwards matches the request. Fields use their wire names, as in requests and errors.
  */
 
-/** Of what is asked for nothing can be said. */
+/** The result when the requested configuration cannot be read. */
 export const emptyComparison: ConfigComparison = {
   present: null,
   created: '',
@@ -82,7 +85,7 @@ export const emptyComparison: ConfigComparison = {
   messages: 0,
 };
 
-/** Reads what is asked for; problems where it is no configuration. */
+/** Parses the requested configuration, and lists problems if it is invalid. */
 export function readRequestedConfig<Config>(
   text: string,
   read: (json: unknown) => ParsedConfig<Config>,
@@ -93,14 +96,14 @@ export function readRequestedConfig<Config>(
   return { reading, problems: misreadProblems(reading.misread) };
 }
 
-/** What holds something else than it should, or a word of a newer server. */
+/** Problems for fields with the wrong type, or with an enum value from a newer server. */
 export function misreadProblems(misread: readonly InvalidField[]): readonly ConfigProblem[] {
   return misread.map(({ path, why }) => ({ rule: why, field: path.join('.') }));
 }
 
 /**
- * The unknown fields that are asked for, and those that are there: an update that left one out would reset it. Not those in
- * items of lists: only who asks knows where an item went.
+ * Combines the requested and current unknown fields, since an update that omits one resets it. Skips those inside list
+ * items: only the caller knows where an item moved.
  */
 export function mergeUnknownFields(
   requested: readonly UnknownField[],
@@ -111,7 +114,7 @@ export function mergeUnknownFields(
   return [...requested, ...present.filter((one) => !given.has(pathText(one)) && !isInItem(one))];
 }
 
-/** What differs, in the catalogue's order and then what is not in it. `final`: the fields whose change is. */
+/** Lists the differences: catalogue fields in order, then unknown fields. `markOf` identifies irreversible changes. */
 export function configChanges<F extends Shapes>(
   fields: F,
   before: ParsedConfig<ConfigOf<F>>,
@@ -139,7 +142,9 @@ export function configChanges<F extends Shapes>(
   return [...known, ...unknown];
 }
 
-/** Fields in which what is told is not what was asked for. `lenient`: those that depend on what was not read. */
+/**
+ * Fields whose reported value differs from the requested one. `lenient`: fields that depend on data that was not read.
+ */
 export function differingFields<F extends Shapes>(
   fields: F,
   expected: Pick<ParsedConfig<ConfigOf<F>>, 'config' | 'unknown'>,
@@ -156,7 +161,7 @@ export function differingFields<F extends Shapes>(
   return [...known, ...unknown];
 }
 
-/** What a server would refuse, each with its field in the servers' names. */
+/** The problems that a server would reject, each with its field's wire name. */
 export function blockingProblems(
   fields: Shapes,
   problems: readonly ValidationProblem<string, string>[],
@@ -184,7 +189,7 @@ function differingKeys<F extends Shapes>(fields: F, a: ConfigOf<F>, b: ConfigOf<
   });
 }
 
-/** Servers write a moment in their own way. */
+/** Servers reformat timestamps. */
 function canonical(shape: Shape, value: unknown): unknown {
   if (shape.kind === 'time') return typeof value === 'string' ? canonicalTime(value) : value;
   if (shape.kind === 'part') return canonicalPart(shape.fields, value);
@@ -202,12 +207,12 @@ function valueText(written: JsonObject, wire: string): string | null {
   return value === undefined ? null : oneLine(value);
 }
 
-/** Line breaks within texts are escaped: those of the layout alone go. */
+/** Removes only layout line breaks; those in strings are escaped. */
 function oneLine(json: Json): string {
   return jsonText(json).replace(/\n\s*/g, '');
 }
 
-/** An unknown value as JSON, by way of an object that holds it. */
+/** Converts an unknown value to JSON by wrapping it in an object. */
 function plain(value: unknown): Json {
   const wrapper = writeConfig({}, {}, [{ path: ['value'], value }]);
   return isObject(wrapper) ? (wrapper['value'] ?? null) : null;

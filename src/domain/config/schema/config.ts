@@ -2,19 +2,19 @@ import { invariant } from '../../../lib/invariant';
 import { isRecord } from '../../../lib/is-record';
 import type { ConfigOf, Shape, Shapes } from './field';
 
-/** Every field at its default: what `{}` means to a server. */
+/** Every field at its default: how a server interprets `{}`. */
 export function defaults<F extends Shapes>(fields: F): ConfigOf<F> {
   const config: unknown = Object.fromEntries(Object.entries(fields).map(([key, shape]) => [key, shape.default]));
   assertConfig(fields, config);
   return config;
 }
 
-/** Throws unless `value` is what the catalogue describes: for what our own code put together. */
+/** Throws unless `value` matches the field catalogue. For configurations that our own code builds. */
 export function assertConfig<F extends Shapes>(fields: F, value: unknown): asserts value is ConfigOf<F> {
   invariant(isConfig(fields, value), 'a configuration does not fit its catalogue');
 }
 
-/** Is it of the catalogue's form, with every field? That the values are good is another question. */
+/** Whether the value has every field of the catalogue, with the right type. Does not validate the values. */
 export function isConfig<F extends Shapes>(fields: F, value: unknown): value is ConfigOf<F> {
   if (!isRecord(value)) return false;
   const known = Object.entries<Shape>(fields);
@@ -53,7 +53,7 @@ function matchesShape(shape: Shape, value: unknown): boolean {
   }
 }
 
-/** An integer that a `number` holds exactly, or a `bigint`. */
+/** A safe integer or a `bigint`. */
 export function isInteger(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || (typeof value === 'number' && Number.isSafeInteger(value));
 }

@@ -1,12 +1,12 @@
 import { deepEqual } from '../../base/equality';
 import type { ConfigFields, ConfigOf, EditRule } from './field';
 
-/** What becomes of a change when it is sent. */
+/** How the server treats a change. */
 export type ChangeMark =
   | { readonly kind: 'free' }
-  /** The server refuses it; or, as `noEffect`, takes it and does nothing. */
+  /** The server rejects it or, for `noEffect`, accepts and ignores it. */
   | { readonly kind: 'cannotChange'; readonly why: ImmutableReason }
-  /** It is taken, and no later change takes back what it does. */
+  /** The server accepts it, and it cannot be reversed. */
   | { readonly kind: 'cannotUndo'; readonly why: IrreversibleReason };
 
 type ImmutableReason = Exclude<EditRule, { readonly kind: 'free' }>['why'];
@@ -16,7 +16,7 @@ type IrreversibleReason =
   | 'staysOn'
   /** Messages beyond the new limit are deleted at once. */
   | 'deletesMessages'
-  /** A mirror becomes a stream of its own. */
+  /** The mirror becomes an independent stream. */
   | 'endsMirror';
 
 /** One field that differs. */

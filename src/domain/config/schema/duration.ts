@@ -8,7 +8,7 @@ export const minute = 60 * second;
 export const hour = 60 * minute;
 export const day = 24 * hour;
 
-/** A number of some unit, exactly. */
+/** Multiplies an amount by a unit without rounding. */
 export function durationNs(amount: number, unit: number): DurationNs {
   return count(BigInt(amount) * BigInt(unit));
 }
@@ -22,7 +22,7 @@ const units = [
   ['ns', 1n],
 ] as const;
 
-/** In Go's form, which every tool of NATS reads: `1h30m`, `100ms`, `0s`. Exact. */
+/** Formats exactly, in the Go syntax that all NATS tools accept: `1h30m`, `100ms`, `0s`. */
 export function goDuration(value: DurationNs): string {
   let rest = BigInt(value);
   if (rest === 0n) return '0s';
@@ -35,7 +35,7 @@ export function goDuration(value: DurationNs): string {
   return text;
 }
 
-/** Whole seconds; `null` where it is not a number of them. */
+/** Converts to seconds; `null` if that leaves a fraction. */
 export function wholeSeconds(value: DurationNs): Count | null {
   const exact = BigInt(value);
   return exact % 1_000_000_000n === 0n ? count(exact / 1_000_000_000n) : null;

@@ -7,10 +7,10 @@ import { goDuration } from './duration';
 import type { Shape, Shapes } from './field';
 import type { Json } from './write';
 
-/** Go's text for durations, as Kubernetes resources hold it. */
+/** A Go duration string, as used in Kubernetes resources. */
 export const goDurationJson = (value: DurationNs): Json => goDuration(value);
 
-/** A value in the form of another tool; `null`: the tool has none. Parts are the caller's matter. */
+/** Converts a value to another tool's format; `null` if the tool cannot express it. The caller handles nested parts. */
 export function exportValue(shape: Shape, value: unknown, duration: (value: DurationNs) => Json | null): Json | null {
   switch (shape.kind) {
     case 'name':
@@ -57,10 +57,10 @@ function exportEntries(value: unknown): Json | null {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, typeof item === 'string' ? item : '']));
 }
 
-/** The names that a tool has for fields; `null` for those that it does not know. Parts are not among them. */
+/** A tool's names for the fields; `null` for unsupported ones. Excludes nested parts. */
 export type ExportFieldNames<F extends Shapes> = Readonly<Partial<Record<keyof F & string, string | null>>>;
 
-/** All fields that are named and set, by the tool's names, and those that are set and have no form. */
+/** The fields that are set, under the tool's names, and those that are set but cannot be expressed. */
 export function exportFields<F extends Shapes>(
   fields: F,
   config: Readonly<Record<keyof F, unknown>>,

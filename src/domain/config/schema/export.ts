@@ -1,13 +1,13 @@
-/** A configuration in the form of another tool. */
+/** A configuration in another tool's format. */
 export interface ExportedConfig<Field extends string> {
   readonly text: string;
-  /** Fields that are set and that the tool has no form for: what it makes is another configuration. */
+  /** Fields that are set but that the tool cannot express, so it would create a different configuration. */
   readonly missing: readonly Field[];
 }
 
-/** The `nats` command line. */
+/** A `nats` CLI command. */
 export interface NatsCommand<Field extends string> {
   readonly text: string;
-  /** Fields without an option of their own, for which the whole configuration is given as a file. */
+  /** Fields without a CLI option, which force passing the whole configuration as a file. */
   readonly byFile: readonly Field[];
 }

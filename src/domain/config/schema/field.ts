@@ -1,12 +1,12 @@
 import type { Count, Limit } from '../../base/count';
 import type { DurationNs } from '../../base/time';
 
-/** The release line of nats-server in which a field, or a word for it, first works. */
+/** The nats-server release that first supports a field or one of its values. */
 export type SinceRelease = '2.9' | '2.10' | '2.11' | '2.12' | '2.12.5' | '2.14' | '2.15';
 
 /**
- * What a field holds and how it is written. `default` is what a server takes where the field is left out; lists, parts and
- * flags are then empty, absent and off. Durations are nanoseconds, bytes are bytes; `limit` is -1 where there is none.
+ * A field's type and wire name. `default` is what the server assumes when the field is omitted: empty for lists, absent
+ * for parts, off for flags. Durations are in nanoseconds and sizes in bytes; a `limit` of -1 means unlimited.
  */
 export type Shape = { readonly wire: string; readonly since: SinceRelease } & (
   | { readonly kind: 'name' | 'text' | 'subject'; readonly default: string }
@@ -15,12 +15,12 @@ export type Shape = { readonly wire: string; readonly since: SinceRelease } & (
   | { readonly kind: 'limit' | 'byteLimit'; readonly default: Limit }
   | { readonly kind: 'duration'; readonly default: number }
   | { readonly kind: 'durations'; readonly default: readonly number[] }
-  /** RFC 3339, kept as it is written: it may be exact to the nanosecond. */
+  /** RFC 3339, kept as text to preserve nanoseconds. */
   | { readonly kind: 'time'; readonly default: null }
   | { readonly kind: 'flag'; readonly default: false }
-  /** Names and texts of the user's own. */
+  /** User-defined keys and values. */
   | { readonly kind: 'entries'; readonly default: Readonly<Record<string, string>> }
-  /** One of some words, each with the release that brought it. */
+  /** An enum; each value has the release that introduced it. */
   | { readonly kind: 'choice'; readonly options: Readonly<Record<string, SinceRelease>>; readonly default: string }
   | { readonly kind: 'part'; readonly part: PartName; readonly fields: Shapes; readonly default: null }
   | { readonly kind: 'parts'; readonly part: PartName; readonly fields: Shapes; readonly default: readonly never[] }
@@ -28,7 +28,7 @@ export type Shape = { readonly wire: string; readonly since: SinceRelease } & (
 
 export type Shapes = Readonly<Record<string, Shape>>;
 
-/** Fields that belong together, for a form to show them so. */
+/** Nested objects, whose fields a form shows together. */
 export type PartName =
   | 'placement'
   | 'source'
@@ -53,26 +53,29 @@ export type FieldGroup =
   | 'priority'
   | 'advanced';
 
-/** Why a field cannot be changed at will once the stream or consumer is there. */
+/** Why a field cannot be changed freely after the stream or consumer is created. */
 export type EditRestriction =
-  /** It is what the asset is known by, or how it is stored: another one has to be made. */
+  /** Defines the asset's identity or storage: changing it requires a new asset. */
   | 'identity'
   | 'stored'
-  /** Where a consumer began cannot be moved; resetting it is another command (2.14+). */
+  /** A consumer's start position is fixed; resetting is a separate command (2.14+). */
   | 'started'
-  /** Between limits and interest only, and from 2.10 on. */
+  /**
+   * Only between limits and interest retention, and only from 2.10.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2299
+   */
   | 'notWorkQueue'
-  /** May be turned on, never off. */
+  /** Can be enabled but never disabled. */
   | 'onlyOn'
-  /** May be taken away (2.12+), which makes a stream of its own of a mirror; not changed. */
+  /** Can be removed (2.12+), which promotes a mirror to an independent stream, but not changed. */
   | 'onlyRemoved'
-  /** Accepted, but without an effect after creation. */
+  /** Accepted, but ignored after creation. */
   | 'noEffect'
-  /** From the given release on. */
+  /** Editable from the given release on. */
   | 'sinceRelease'
-  /** To another subject while nobody listens on the present one; never between push and pull. */
+  /** Can move to another subject while the current one has no subscribers; never between push and pull. */
   | 'whileUnbound'
-  /** By a request of its own (`CONSUMER.PAUSE`). */
+  /** Changed by a separate request (`CONSUMER.PAUSE`). */
   | 'otherRequest';
 
 export type EditRule =
@@ -80,22 +83,24 @@ export type EditRule =
   | { readonly kind: 'fixed'; readonly why: EditRestriction }
   | { readonly kind: 'limited'; readonly why: EditRestriction; readonly since?: SinceRelease };
 
-/** Where a field stands in the form and what may become of it later. */
+/** Where a field appears in the form and how it can be edited later. */
 interface FieldTraits {
   readonly group: FieldGroup;
   readonly edit: EditRule;
-  /** What it does, once set, no later change takes back. */
+  /** Once set, its effect cannot be undone. */
   readonly irreversible: boolean;
-  /** Written even when it is at its default, since clients and people read the absence differently. */
+  /** Written even at its default, because clients and people interpret its absence differently. */
   readonly always?: boolean;
-  /** What the server puts in place of "left out" where it is one fixed value, for a hint: in the unit of the field. */
+  /**
+   * The value that the server substitutes when the field is omitted, if constant. Shown as a hint, in the field's unit.
+   */
   readonly serverDefault?: number;
 }
 
 export type Field = Shape & FieldTraits;
 export type ConfigFields = Readonly<Record<string, Field>>;
 
-/** The value that a shape describes. */
+/** The value type for a shape. */
 type ValueOf<S> = S extends { readonly kind: 'name' | 'text' | 'subject' }
   ? string
   : S extends { readonly kind: 'subjects' | 'texts' }
@@ -122,8 +127,8 @@ type ValueOf<S> = S extends { readonly kind: 'name' | 'text' | 'subject' }
                         ? readonly ConfigOf<Inner>[]
                         : never;
 
-/** The configuration that a catalogue describes. */
+/** The configuration type for a field catalogue. */
 export type ConfigOf<F> = { readonly [Key in keyof F]: ValueOf<F[Key]> };
 
-/** A field, or a part within it, in the dotted form of a form library: `mirror.name`, `sources.1.filterSubject`. */
+/** A dotted path to a field or nested field, as in form libraries: `mirror.name`, `sources.1.filterSubject`. */
 export type PathIn<F> = (keyof F & string) | `${keyof F & string}.${string}`;

@@ -1,14 +1,14 @@
 import { printable } from '../../../lib/plain-json';
 import { isList, isObject, type Json } from './write';
 
-/** A block of Terraform's language: attributes, and blocks within it. */
+/** A Terraform (HCL) block with its attributes and nested blocks. */
 export interface HclBlock {
   readonly head: readonly string[];
   readonly attributes: readonly (readonly [string, Json])[];
   readonly blocks: readonly HclBlock[];
 }
 
-/** The kind of a block stands plain, its labels in quotation marks. */
+/** The block type is unquoted; its labels are quoted. */
 export function hclText({ head, attributes, blocks }: HclBlock, indent = ''): string {
   const [kind = '', ...labels] = head;
   const inner = `${indent}  `;
@@ -29,14 +29,17 @@ function valueText(value: Json, indent: string): string {
   return `{\n${lines.join('\n')}\n${indent}}`;
 }
 
-/** Templates within a text (`\${`, `%{`) are written twice, so that none begins; other escapes are JSON's, but for two. */
+/**
+ * Doubles the first character of template openers (`${`, `%{`) to escape them. Other escapes match JSON's, with two
+ * exceptions.
+ */
 function quoted(text: string): string {
   return printable(JSON.stringify(text))
     .replace(/\\./g, (escape) => unknownEscapes.get(escape) ?? escape)
     .replace(/[$%]\{/g, (start) => `${start.charAt(0)}${start}`);
 }
 
-/** Backspace and form feed have no letter in Terraform's language. */
+/** HCL has no short escapes for backspace and form feed. */
 const unknownEscapes: ReadonlyMap<string, string> = new Map([
   ['\\b', '\\u0008'],
   ['\\f', '\\u000c'],

@@ -2,7 +2,7 @@ import { maxDepth } from '../../../lib/max-depth';
 import { err, ok, type Result } from '../../../lib/result';
 import { isList, isObject, type Json } from './write';
 
-/** JSON with two blanks of indentation and exact integers, which `JSON.stringify` has no form for. */
+/** JSON with two-space indentation and exact big integers, which `JSON.stringify` cannot write. */
 export function jsonText(json: Json, indent = ''): string {
   if (typeof json === 'bigint') return String(json);
   const inner = `${indent}  `;
@@ -17,15 +17,15 @@ export function jsonText(json: Json, indent = ''): string {
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }
 
-/** Characters of a pasted configuration, and bytes of a file, that are still read. */
+/** Maximum size of a configuration: characters if pasted, bytes if a file. */
 export const maxConfigTextLength = 1024 * 1024;
 const textOrBracket = /"(?:[^"\\]|\\.)*"|[{}[\]]/g;
 const textOrNumber = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 
-/** Parses what a person pastes or opens. Integers beyond 2^53 come as `bigint`, never rounded. */
+/** Parses pasted or uploaded JSON. Integers beyond 2^53 become `bigint` and are never rounded. */
 export function parseJsonText(text: string): Result<unknown, 'tooLong' | 'tooDeep' | 'notJson'> {
   if (text.length > maxConfigTextLength) return err('tooLong');
-  // Parsers, and whoever handles what they return, call themselves for each level.
+  // The parser and the code that uses its result recurse once per level.
   if (isTooDeep(text)) return err('tooDeep');
   try {
     const mark = integerMarkerFor(text);
@@ -52,7 +52,10 @@ function isTooDeep(text: string): boolean {
   return false;
 }
 
-/** What no text within the message begins with, so that no text passes for an integer. Throws where it is not JSON. */
+/**
+ * A prefix that no string in the document starts with, so that no string is mistaken for an integer. Throws on invalid
+ * JSON.
+ */
 function integerMarkerFor(text: string): string {
   const texts: string[] = [];
   JSON.parse(text, (_key, value: unknown) => {

@@ -1,23 +1,23 @@
 import type { Count } from '../../base/count';
 
-/** What a sentence about a problem is made of. */
+/** A value for a placeholder in a problem's message. */
 export type ProblemParameter = string | Count | readonly string[];
 
 /**
- * Something that is wrong, or worth a thought, before a configuration is sent. `error`: the server refuses it, or does
- * something else than is asked. `warning`: it is accepted, and may not be what is meant.
+ * A problem found before a configuration is sent. `error`: the server would reject it, or do something other than
+ * requested. `warning`: accepted, but possibly unintended.
  */
 export interface ValidationProblem<Rule extends string, Path extends string> {
   readonly rule: Rule;
   readonly severity: 'error' | 'warning';
-  /** The fields to blame, the first one before the others. */
+  /** The offending fields, the main one first. */
   readonly fields: readonly [Path, ...Path[]];
-  /** `err_code` of the server's refusal. `null`: it does not refuse, or has no code of its own for it. */
+  /** The server's `err_code`; `null` if it accepts the configuration or has no specific code. */
   readonly code: number | null;
   readonly parameters: Readonly<Record<string, ProblemParameter>>;
 }
 
-/** Severity and code of every rule: the table that a set of rules is written against. */
+/** The severity and error code of each rule in a rule set. */
 export type RuleTable = Readonly<
   Record<string, { readonly severity: 'error' | 'warning'; readonly code: number | null }>
 >;
@@ -26,7 +26,7 @@ export const serverError = (code: number) => ({ severity: 'error', code }) as co
 export const clientError = { severity: 'error', code: null } as const;
 export const warningOnly = { severity: 'warning', code: null } as const;
 
-/** Collects what the rules of one table find. */
+/** Collects the problems found by one table's rules. */
 export class ProblemCollector<Rule extends string, Path extends string> {
   readonly found: ValidationProblem<Rule, Path>[] = [];
   readonly #table: Readonly<Record<Rule, { severity: 'error' | 'warning'; code: number | null }>>;
@@ -35,7 +35,7 @@ export class ProblemCollector<Rule extends string, Path extends string> {
     this.#table = table;
   }
 
-  /** `code` only where it differs from the table's, which depends on the version or on what is limited. */
+  /** Pass `code` only to override the table's, when it depends on the version or on what is limited. */
   add(
     rule: Rule,
     fields: Path | readonly [Path, ...Path[]],
@@ -46,7 +46,7 @@ export class ProblemCollector<Rule extends string, Path extends string> {
     this.found.push({ rule, severity, fields: typeof fields === 'string' ? [fields] : fields, code, parameters });
   }
 
-  /** {@link add}, if the condition holds. */
+  /** Calls {@link add} if the condition is true. */
   when(
     condition: boolean,
     rule: Rule,

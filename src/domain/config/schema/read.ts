@@ -5,29 +5,32 @@ import { assertConfig, defaults } from './config';
 import type { ConfigOf, Shape, Shapes } from './field';
 import { isServerMetadata } from './server-metadata';
 
-/** A place in JSON, in its own names. */
+/** A path into JSON, by wire names. */
 export type JsonPath = readonly (string | number)[];
 
-/** A field that this console does not know, for example of a newer server. Kept, since an edit that left it out would reset it. */
+/**
+ * A field that Conclave does not know, for example from a newer server. Preserved, because an update that omits it
+ * would reset it.
+ */
 export interface UnknownField {
   readonly path: JsonPath;
   readonly value: unknown;
 }
 
-/** A field that is known and holds something else than it should; it was read as left out. */
+/** A known field with an invalid value. It is treated as omitted. */
 export interface InvalidField {
   readonly path: JsonPath;
   readonly why: 'notText' | 'notInteger' | 'notFlag' | 'notList' | 'notObject' | 'notTime' | 'unknownWord';
 }
 
-/** What was read. Sending `config` alone would lose what `unknown` holds. */
+/** The parse result. Sending `config` alone would lose the fields in `unknown`. */
 export interface ParsedConfig<Config> {
   readonly config: Config;
   readonly unknown: readonly UnknownField[];
   readonly misread: readonly InvalidField[];
 }
 
-/** Reads a configuration as a server or a file holds it. Absent, `null` and Go's zero value are the same. */
+/** Parses a configuration from a server or a file. Absent, `null` and Go's zero value are equivalent. */
 export function readConfig<F extends Shapes>(fields: F, json: unknown): ParsedConfig<ConfigOf<F>> {
   const reader = new ConfigReader();
   const config: unknown = reader.object(fields, json, []);
@@ -86,13 +89,13 @@ class ConfigReader {
     }
   }
 
-  /** An empty placement or set of limits is the same as none; an empty mirror is not, and is refused. */
+  /** An empty placement or set of consumer limits equals none; an empty mirror does not, and is rejected. */
   #part(shape: Extract<Shape, { kind: 'part' }>, value: Readonly<Record<string, unknown>>, path: JsonPath): unknown {
     const before = this.unknown.length;
     const read = this.object(shape.fields, value, path);
     const vanishes = shape.part === 'placement' || shape.part === 'consumerLimits';
     if (!vanishes || !deepEqual(read, defaults(shape.fields))) return read;
-    // Nothing but what is not known: it is kept as a whole, since there is no part to put it back into.
+    // The part has only unknown fields. Preserve it whole, since there is no parsed part to restore them into.
     if (this.unknown.length > before) this.unknown.splice(before, Infinity, { path, value });
     return null;
   }
@@ -117,11 +120,12 @@ class ConfigReader {
 
   #integer(value: unknown): Count | undefined {
     if (typeof value === 'bigint') return count(value);
-    // Beyond 2^53 a plain parser has rounded it; powers of ten, as durations are, survive that. There is one zero.
+    // A plain parser has already rounded values beyond 2^53; powers of ten, as in durations, survive that. Also
+    // normalises -0.
     return typeof value === 'number' && Number.isInteger(value) ? count(BigInt(value)) : undefined;
   }
 
-  /** Zero is "left out"; what is below -1 stays, to be told. */
+  /** Zero means omitted. Values below -1 are kept so that validation can report them. */
   #limit(value: unknown, fallback: Limit): Limit | undefined {
     const read = this.#integer(value);
     if (read === undefined) return undefined;
@@ -141,10 +145,10 @@ class ConfigReader {
 
 const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** RFC 3339 with at most nanoseconds, and a date and an hour that exist. */
+/** RFC 3339 with at most nanosecond precision and a valid date and hour. */
 export function isTime(value: unknown): value is string {
   if (typeof value !== 'string' || !rfc3339.test(value) || Number.isNaN(Date.parse(value))) return false;
-  // The 30th of February is read as a day in March, and 24:00 as the next day's beginning; servers refuse both.
+  // `Date` rolls 30 February over into March and 24:00 into the next day; servers reject both.
   const local = value.slice(0, 'yyyy-mm-ddThh:mm:ss'.length);
   return new Date(`${local}Z`).toISOString().startsWith(local);
 }

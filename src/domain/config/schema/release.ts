@@ -17,12 +17,15 @@ function release(minor: number, patch = 0): Version {
   return { major: 2, minor, patch, pre: '' };
 }
 
-/** `null`, no version known, is taken for the newest: the server has the last word. */
+/** An unknown version (`null`) counts as the newest, which leaves the decision to the server. */
 export function supportsRelease(version: Version | null, since: SinceRelease): boolean {
   return version === null || compareVersions({ ...version, pre: '' }, releases[since]) >= 0;
 }
 
-/** The same for what came with a patch of several lines, each given as `[minor, patch]`: lines between and below lack it. */
+/**
+ * Like {@link supportsRelease}, for a fix shipped in several release lines, each given as `[minor, patch]`. Lines
+ * between and below them lack it.
+ */
 export function hasFix(
   version: Version | null,
   ...fixes: readonly (readonly [minor: number, patch: number])[]
@@ -32,18 +35,21 @@ export function hasFix(
   return own === undefined ? fixes.every(([minor]) => minor < version.minor) : version.patch >= own[1];
 }
 
-/** Servers refuse fields that they do not know from 2.12 on; older ones drop them without a word. */
+/**
+ * Servers reject unknown fields from 2.12 on; older ones drop them silently.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L1214
+ */
 export function codeOfUnknownField(version: Version | null): number | null {
   return supportsRelease(version, '2.12') ? 10025 : null;
 }
 
-/** A field, or a word in it, that is set and newer than the servers. */
+/** A field or enum value that is set but newer than the servers. */
 export interface UnsupportedField {
   readonly path: string;
   readonly since: SinceRelease;
 }
 
-/** All that is set in a configuration and that a server of `version` does not know. */
+/** Everything set in a configuration that a server of `version` does not support. */
 export function unsupportedFields(
   fields: Shapes,
   config: unknown,

@@ -1,9 +1,7 @@
 import type { Limit } from '../../base/count';
 import type { PartName, Shapes, SinceRelease } from './field';
 
-/*
- * Makes the entries of a catalogue, so that each is one line. `wire` is the name in the server's JSON.
- */
+/* Helpers for one-line catalogue entries. `wire` is the field's name in the server's JSON. */
 
 type Empty = readonly never[];
 const none: Empty = [];
@@ -32,7 +30,7 @@ export const flag = (wire: string, since: SinceRelease = '2.9') =>
 export const entries = (wire: string, since: SinceRelease = '2.9') =>
   ({ kind: 'entries', wire, since, default: nothing }) as const;
 
-/** -1 on the wire is "no limit"; where the server takes 0 for the same, that is the default. */
+/** -1 on the wire means unlimited. That is the default wherever the server also treats 0 as unlimited. */
 export const limit = (wire: string, defaultValue: Limit = 'unlimited') =>
   ({ kind: 'limit', wire, since: '2.9', default: defaultValue }) as const;
 export const byteLimit = (wire: string) => ({ kind: 'byteLimit', wire, since: '2.9', default: 'unlimited' }) as const;

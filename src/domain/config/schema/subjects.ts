@@ -1,31 +1,49 @@
 /*
- * Subjects and names as nats-server reads them (2.15: `sublist.go`, `jetstream_api.go`). What is sent goes through the
- * stricter builder of `transport/subject.ts`; a test holds that every name allowed here is a token there.
+ * Subjects and names as nats-server parses them (2.15: `sublist.go`, `jetstream_api.go`). Outgoing subjects go through
+ * the stricter builder in `transport/subject.ts`; a test checks that every name allowed here is a valid token there.
  */
 
-/** Bytes that a name may have (`JSMaxNameLen`). */
+/**
+ * `JSMaxNameLen`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L363
+ */
 export const maxNameBytes = 255;
-/** Bytes that a description may have (`JSMaxDescriptionLen`). */
+/**
+ * `JSMaxDescriptionLen`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L355
+ */
 export const maxDescriptionBytes = 4096;
-/** Bytes that all keys and values of metadata may have together (`JSMaxMetadataLen`). */
+/**
+ * Total size of all metadata keys and values (`JSMaxMetadataLen`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L359
+ */
 export const maxMetadataBytes = 131_072;
 
-/** The length that the server counts. */
+/** The length as the server measures it. */
 export function utf8Bytes(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** `isValidAssetName`: names of streams and consumers. */
+/**
+ * Validates a stream or consumer name, like `isValidAssetName`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2787
+ */
 export function isAssetName(name: string): boolean {
   return name !== '' && !/[ \t\r\n\f.*>\\/]/.test(name);
 }
 
-/** Characters that a server takes in a name and that cannot be sent as a token of a subject: controls, half characters, other white space. */
+/**
+ * False for names that a server accepts but that cannot be sent as a subject token: control characters, lone
+ * surrogates, other whitespace.
+ */
 export function isSendable(name: string): boolean {
   return !/[\s\p{Cc}\p{Cs}]/u.test(name);
 }
 
-/** `IsValidSubject`: no empty token, `>` at the end only, no white space. */
+/**
+ * Like `IsValidSubject`: no empty token, `>` only at the end, no whitespace.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/sublist.go#L1205
+ */
 export function isSubject(subject: string): boolean {
   const tokens = subject.split('.');
   return tokens.every(
@@ -33,7 +51,7 @@ export function isSubject(subject: string): boolean {
   );
 }
 
-/** Without a wildcard token. */
+/** True if no token is a wildcard. */
 export function isLiteral(subject: string): boolean {
   return !subject.split('.').some(isWildcard);
 }
@@ -43,7 +61,7 @@ export function isPublishSubject(subject: string): boolean {
 }
 
 /**
- * `isReservedDestination`: subjects that servers themselves answer or act on.
+ * Like `isReservedDestination`: subjects that servers handle themselves.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/client.go#L4449-L4479
  */
 export function isReservedSubject(subject: string): boolean {
@@ -52,7 +70,10 @@ export function isReservedSubject(subject: string): boolean {
   return first === '$JS' && (['API', 'ACK', 'FC', 'SNAPSHOT', 'EVENT'].includes(second) || third === 'API');
 }
 
-/** `SubjectsCollide`: is there a subject that both match? */
+/**
+ * Whether some subject matches both, like `SubjectsCollide`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/sublist.go#L1339
+ */
 export function subjectsOverlap(a: string, b: string): boolean {
   if (a === b) return true;
   const left = a.split('.');
@@ -66,7 +87,10 @@ export function subjectsOverlap(a: string, b: string): boolean {
   return short.every((token, index) => canMatch(token, long[index] ?? ''));
 }
 
-/** `subjectIsSubsetMatch`: does `wide` match all that `narrow` matches? */
+/**
+ * Whether `wide` matches everything that `narrow` matches, like `subjectIsSubsetMatch`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/sublist.go#L1440
+ */
 export function isSubset(narrow: string, wide: string): boolean {
   return isSubsetOf(narrow.split('.'), wide.split('.'));
 }
@@ -78,7 +102,8 @@ function isSubsetOf(narrow: readonly string[], wide: readonly string[]): boolean
     if (token === '>') return true;
     if (own === '' || own === '>') return false;
     if (own === '*' && token !== '*') return false;
-    // The server looks at the first character only.
+    // The server checks only the first character.
+    // https://github.com/nats-io/nats-server/blob/v2.14.5/server/sublist.go#L1488
     if (!token.startsWith('*') && own !== token) return false;
   }
   return narrow.length === wide.length;
@@ -91,7 +116,7 @@ function canMatch(a: string, b: string): boolean {
   return a === b || /^[*>]/.test(a) || /^[*>]/.test(b);
 }
 
-/** A subject of the first list and one of the second that overlap; `null`: none do. */
+/** The first overlapping pair of subjects, one from each list; `null` if there is none. */
 export function overlapBetween(
   first: readonly string[],
   second: readonly string[],

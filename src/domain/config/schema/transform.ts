@@ -2,22 +2,29 @@ import type { Version } from '../../base/version';
 import { supportsRelease } from './release';
 
 /*
- * Subject transforms as nats-server checks them (2.15: `subject_transform.go`, `ValidateMapping`, `NewSubjectTransform`).
+ * Validates subject transforms as nats-server does (2.15: `subject_transform.go`, `ValidateMapping`,
+ * `NewSubjectTransform`).
  */
 
-/** What is wrong with a transform; `token` is the part of the destination at fault. */
+/** Why a transform is invalid; `token` is the offending part of the destination. */
 export type TransformFault =
   | { readonly kind: 'badDestination' | 'unknownFunction' | 'badArguments' | 'noSuchWildcard'; readonly token: string }
-  /** Source and destination end differently (`>`), or the destination has a wildcard of its own. */
+  /** Only one of source and destination ends in `>`, or the destination contains a wildcard. */
   | { readonly kind: 'wildcardsDiffer'; readonly token: string };
 
 const callPattern = /^\{\{[\t\n\f\r ]*([A-Za-z]+)[\t\n\f\r ]*\(([^\n]*)\)[\t\n\f\r ]*\}\}$/;
-/** Each of its words may begin with a capital, and has no other. */
+/**
+ * Only the first letter of each word may be upper case.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/subject_transform.go#L30
+ */
 const functionNamePattern =
   /^(?:[pP]artition|[wW]ildcard|[rR]andom|[lL]eft|[rR]ight|[sS]plit|(?:[sS]plit|[sS]lice)[fF]rom(?:[lL]eft|[rR]ight))$/;
 const isCall = (token: string) => token.length > 4 && token.startsWith('{{') && token.endsWith('}}');
 
-/** How many arguments each takes: a wildcard of the source first, then a number, or a text for `split`. */
+/**
+ * The argument count of each function: a source wildcard index, then a number (a string for `split`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/subject_transform.go#L237
+ */
 const functions: Readonly<Record<string, { readonly arguments: number; readonly text?: true }>> = {
   wildcard: { arguments: 1 },
   splitfromleft: { arguments: 2 },
@@ -30,10 +37,13 @@ const functions: Readonly<Record<string, { readonly arguments: number; readonly 
   right: { arguments: 2 },
 };
 
-/** Refused in mappings before 2.15, though the transform itself knows them. */
+/** Rejected in mappings before 2.15, although the transform itself supports them. */
 const mappingFunctionsSince215 = new Set(['left', 'right']);
 
-/** A mapping of a stream, a mirror or a source. `null`: none. An empty destination leaves subjects as they are. */
+/**
+ * Validates the mapping of a stream, mirror or source; `null` if valid. An empty destination leaves subjects unchanged.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/sublist.go#L1271
+ */
 export function mappingFault(source: string, destination: string, version: Version | null): TransformFault | null {
   if (destination === '') return null;
   for (const token of destination.split('.')) {
@@ -48,7 +58,10 @@ export function mappingFault(source: string, destination: string, version: Versi
   return transformFault(source, destination);
 }
 
-/** A transform as such, as republishing uses it. */
+/**
+ * Validates a bare transform, as used by republish.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/subject_transform.go#L81
+ */
 export function transformFault(source: string, destination: string): TransformFault | null {
   if (destination === '') return null;
   const from = source === '' ? '>' : source;
@@ -66,7 +79,10 @@ export function transformFault(source: string, destination: string): TransformFa
   return null;
 }
 
-/** As `subjectInfo`: white space is not looked at here. */
+/**
+ * Like `subjectInfo`, which does not check for whitespace.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/subject_transform.go#L666
+ */
 function hasGoodTokens(tokens: readonly string[]): boolean {
   return tokens.every((token, index) => token !== '' && (token !== '>' || index === tokens.length - 1));
 }
@@ -90,7 +106,7 @@ interface WildcardUse {
   readonly indexes: readonly number[];
 }
 
-/** `null`: the token is a plain one. */
+/** Returns `null` for a literal token. */
 function wildcardsUsed(token: string): WildcardUse | 'unknownFunction' | 'badArguments' | null {
   if (/^\$[+-]?\d+$/.test(token)) return { name: 'wildcard', indexes: [Number(token.slice(1))] };
   if (!isCall(token)) return null;
@@ -116,7 +132,7 @@ function allNumbers(values: readonly (number | null)[]): values is readonly numb
   return values.every((value) => value !== null);
 }
 
-/** A whole number of 32 bits; blanks around it are cut. */
+/** Parses a 32-bit integer, ignoring surrounding spaces. */
 function integer(text: string): number | null {
   const cut = text.replace(/^ +| +$/g, '');
   const value = Number(cut);

@@ -4,15 +4,14 @@ import type { ConfigOf, Shape, Shapes } from './field';
 import type { JsonPath, UnknownField } from './read';
 import { isServerMetadata } from './server-metadata';
 
-/** JSON before it is text. Integers beyond 2^53 are a `bigint`: `jsonText` writes them. */
+/** A JSON value. Integers beyond 2^53 are `bigint`s, which `jsonText` can write. */
 export type Json = string | number | bigint | boolean | null | readonly Json[] | { readonly [key: string]: Json };
 
-/** A JSON object. */
 export type JsonObject = Readonly<Record<string, Json>>;
 
 /**
- * The configuration as a request holds it. What is at its default is left out, which servers of every version take for the
- * same; `unknown` is what `readConfig` did not know, put back where it was.
+ * Converts a configuration for a request. Fields at their default are omitted, which every server version treats the
+ * same. `unknown`, from `readConfig`, is restored to its original paths.
  */
 export function writeConfig<F extends Shapes>(
   fields: F,
@@ -48,7 +47,7 @@ function userMetadata(entries: Readonly<Record<string, unknown>>): readonly (rea
   );
 }
 
-/** Any value that JSON has a form for; `null` for the rest. */
+/** Converts a value to JSON; `null` for anything that JSON cannot represent. */
 function plain(value: unknown): Json {
   if (Array.isArray(value)) return list(value).map(plain);
   if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item)]));
@@ -58,7 +57,7 @@ function plain(value: unknown): Json {
 
 const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** Only where the object that held it is still there: a removed mirror takes its unknown fields with it. */
+/** Restores a value only if its parent still exists: removing a mirror also removes its unknown fields. */
 function restoreUnknown(json: Json, path: JsonPath, value: unknown): Json {
   const [step, ...rest] = path;
   if (step === undefined) return merged(plain(value), json);
@@ -69,12 +68,12 @@ function restoreUnknown(json: Json, path: JsonPath, value: unknown): Json {
   return { ...json, [step]: restoreUnknown(json[step] ?? null, rest, value) };
 }
 
-/** What is known of a part wins over what was kept of it as a whole. */
+/** Known fields of a part override the preserved original. */
 function merged(kept: Json, known: Json): Json {
   return isObject(kept) && isObject(known) ? { ...kept, ...known } : kept;
 }
 
-/** Told apart from an object for the compiler. */
+/** A type guard that distinguishes arrays from objects. */
 export function isList(json: Json): json is readonly Json[] {
   return Array.isArray(json);
 }

@@ -2,12 +2,12 @@ import { printable } from '../../../lib/plain-json';
 import { isList, isObject, type Json } from './write';
 
 /**
- * YAML of plain objects and lists, for a Kubernetes resource. Texts are written as JSON strings wherever YAML could read
- * them as something else, which every YAML reader takes.
+ * Writes plain objects and lists as YAML, for a Kubernetes resource. Ambiguous strings are written as JSON strings,
+ * which every YAML parser accepts.
  */
 export function yamlText(json: Json, indent = ''): string {
   const inner = `${indent}  `;
-  // The first field of an object, or item of a list, stands on the line of its dash.
+  // An item's first field or element goes on the same line as its dash.
   if (isList(json) && json.length > 0)
     return json.map((item) => `${indent}- ${yamlText(item, inner).slice(inner.length)}`).join('\n');
   if (isObject(json) && hasFields(json))
@@ -29,7 +29,7 @@ function scalar(value: string | number | bigint | boolean | null): string {
 }
 
 const plain = /^[A-Za-z_][A-Za-z0-9_./-]*$/;
-/** Words that a reader of YAML 1.1 takes for something else than a text. */
+/** Words that YAML 1.1 parsers do not read as strings. */
 const reserved = /^(?:true|false|yes|no|on|off|null|y|n|nan|inf)$/i;
 
 function plainOrQuoted(text: string): string {

@@ -5,8 +5,8 @@ import type { BucketKind } from './bucket-names';
 import { streamConfig, type StreamConfig } from './fields';
 
 /*
- * Buckets as clients make them (nats.go `jetstream/kv.go` and `object.go`, which the `nats` tool uses, and nats.ws 1.30.3):
- * streams by name and layout alone, so that every client recognises them.
+ * Buckets as clients create them (nats.go `jetstream/kv.go` and `object.go`, which the `nats` CLI uses, and nats.ws
+ * 1.30.3). They are streams with a conventional name and layout, which every client recognises.
  */
 
 const free: EditRule = { kind: 'free' };
@@ -31,7 +31,7 @@ const others = {
   metadata: { ...entries('metadata', '2.10'), ...advanced },
 } as const;
 
-/** What a key-value bucket is asked for. */
+/** The settings of a key-value bucket. */
 export const keyValueFields = {
   ...common,
   history: { ...count('history', '2.9', 1), ...limits },
@@ -40,16 +40,16 @@ export const keyValueFields = {
   ...others,
 } satisfies ConfigFields;
 
-/** What an object store is asked for. */
+/** The settings of an object store. */
 export const objectFields = { ...common, ...others } satisfies ConfigFields;
 
 export type KeyValueConfig = ConfigOf<typeof keyValueFields>;
 export type ObjectConfig = ConfigOf<typeof objectFields>;
 
-/** Revisions of a key that clients allow at most. */
+/** The most revisions per key that clients allow. */
 export const maxKeyHistory = 64;
 
-/** Clients also send the duplicate window that servers fill in anyway, and fail where a server allows less. */
+/** Clients also send the duplicate window, which servers default anyway, and so fail if a server's limit is lower. */
 export function keyValueStream(config: KeyValueConfig): StreamConfig {
   const { name: bucket, history, maxValueSize, markerTtl } = config;
   return {
@@ -86,7 +86,7 @@ function shared({ description, storage, replicas, ttl, maxBytes, compression, pl
   };
 }
 
-/** The field of a bucket that a field of its stream comes from; what has none is the name's matter. */
+/** Maps a stream field to the bucket field that it derives from, falling back to the name. */
 export function bucketPath(path: string): string {
   const [field = '', ...rest] = path.split('.');
   const own = bucketFieldByStreamField[field] ?? (Object.hasOwn(keyValueFields, field) ? field : 'name');
@@ -101,10 +101,10 @@ const bucketFieldByStreamField: Readonly<Record<string, string>> = {
   allowMsgTtl: 'markerTtl',
 };
 
-/** What clients refuse, beside what servers do. */
+/** Rules that clients enforce, in addition to the servers'. */
 export type BucketRule = 'bucketName' | 'historyRange';
 
-/** Names as clients take them, and revisions as many as they allow. */
+/** Checks the name and the history size as clients do. */
 export function bucketProblems(config: {
   readonly name: string;
   readonly history?: KeyValueConfig['history'];
@@ -119,7 +119,7 @@ export function bucketProblems(config: {
   ];
 }
 
-/** Fields, beginning and stream of each kind. */
+/** The default configuration of each kind of bucket. */
 export const emptyBuckets = { keyValue: defaults(keyValueFields), objects: defaults(objectFields) } satisfies Record<
   BucketKind,
   unknown

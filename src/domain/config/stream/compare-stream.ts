@@ -24,25 +24,25 @@ import { messagesDeletedBy, type StoredData } from './stored-data';
 import { validateStream } from './validate';
 import { readStreamConfig, streamRequest } from './wire';
 
-/** A stream that is there, as `STREAM.INFO` told it. */
+/** An existing stream, from `STREAM.INFO`. */
 export interface CurrentStream {
-  /** As it came, integers exact. */
+  /** The raw configuration, with exact integers. */
   readonly config: unknown;
   readonly created: string;
   readonly stored: StoredData;
 }
 
-/** What else is known of where it is to be. */
+/** What is known about the stream's account and cluster. */
 export interface StreamEnvironment {
   readonly version: Version | null;
   /** The other streams of the account. */
   readonly streams: readonly ExistingStream[];
   readonly room: PlacementScope;
-  /** Servers with a copy of it. */
+  /** The servers that have a replica. */
   readonly members: readonly ServerName[];
 }
 
-/** Holds a stream's configuration that is asked for against the one that is there (`null`: none is). */
+/** Compares a requested stream configuration with the current one (`null` if there is none). */
 export function compareStreamConfig(
   text: string,
   present: CurrentStream | null,
@@ -57,7 +57,7 @@ export function compareStreamConfig(
   if (reading === null) return { ...emptyComparison, ...reported, problems };
   const { config } = reading;
   const request = streamRequest(config, mergeUnknownFields(reading.unknown, current?.unknown ?? []));
-  // What stood in a part that goes is not asked for any more.
+  // Unknown fields inside a removed part are no longer requested.
   const { unknown } = readStreamConfig(request);
   const context = contextOf(current, environment);
   const effective = effectiveIn(context, config);
@@ -69,7 +69,7 @@ export function compareStreamConfig(
     cli: current === null ? natsStreamAdd(config).text : natsStreamEdit(config),
     replicas: Number(effective.replicas),
     replicasNow: current === null ? 0 : Number(current.config.replicas),
-    // What is there and cannot be read would be lost, whatever is asked for.
+    // Current values that cannot be parsed would be lost by any update.
     problems: [
       ...problems,
       ...misreadProblems(current?.misread ?? []),
@@ -80,7 +80,7 @@ export function compareStreamConfig(
       current === null
         ? []
         : differingFields(streamFields, { config: effective, unknown }, current, [
-            // Follows the origin's setting, which may be of an account that is not read.
+            // Follows the upstream's setting, which may be in an account that is not read.
             ...(config.mirror === null ? [] : (['mirrorDirect'] as const)),
             ...(isLowered(config, effective, current.config, environment) ? (['duplicateWindow'] as const) : []),
           ]),
@@ -100,7 +100,10 @@ function contextOf(current: ParsedConfig<StreamConfig> | null, environment: Stre
   return { version, streams, limits: null, room, edited };
 }
 
-/** Has a server filled in less than usual? Up to 2.10 it does not tell the limit by which it does. */
+/**
+ * Whether the server applied a shorter default window than usual. Up to 2.10 it does not report the limit that causes
+ * this.
+ */
 function isLowered(
   requested: StreamConfig,
   usual: StreamConfig,
@@ -132,7 +135,9 @@ function changed(
   };
 }
 
-/** Messages that tighter limits delete at once: each takes the oldest, so that the one that takes most tells. */
+/**
+ * Messages that tighter limits delete immediately. Each limit removes the oldest, so the total is the largest count.
+ */
 function deleted(marks: readonly StreamChange[], after: StreamConfig, stored: StoredData): Count | null {
   let highest: Count = 0;
   for (const { field, mark } of marks) {

@@ -7,13 +7,13 @@ import type { ServerLimits } from '../../replies/jsz';
 import type { StreamConfig } from './fields';
 import type { StoredData } from './stored-data';
 
-/** A stream that the account has, as far as it was read. */
+/** One of the account's streams, as far as its configuration was read. */
 export interface ExistingStream {
   readonly name: StreamName;
   readonly config: StreamConfig;
 }
 
-/** The limits of an account for streams of one number of replicas, as `$JS.API.INFO` tells them. */
+/** An account's limits for one replica count, from `$JS.API.INFO`. */
 export interface AccountLimits {
   /** Bytes. */
   readonly maxMemory: Limit;
@@ -21,57 +21,61 @@ export interface AccountLimits {
   readonly maxStreams: Limit;
   readonly maxConsumers: Limit;
   readonly maxAckPending: Limit;
-  /** Bytes of one stream; 0 and less is no limit. */
+  /** Bytes per stream; 0 or less means no limit. */
   readonly memoryMaxStreamBytes: Limit;
   readonly storageMaxStreamBytes: Limit;
   readonly maxBytesRequired: boolean;
 }
 
-/** One set of limits, or one for each number of replicas (`R1`, `R3`, ...); then what has no tier cannot be made. */
+/**
+ * One set of limits, or one tier per replica count (`R1`, `R3`, ...). With tiers, a stream that has no tier cannot be
+ * created.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2369
+ */
 export type Limits =
   | { readonly kind: 'flat'; readonly limits: AccountLimits }
   | { readonly kind: 'tiered'; readonly tiers: ReadonlyMap<number, AccountLimits> };
 
-/** The servers that a stream may be put on. */
+/** The servers that a stream may be placed on. */
 export interface PlacementScope {
   readonly fit: PlacementContext;
   readonly domain: DomainName;
-  /** Where whoever sends the request is connected, which is tried first. `null`: not known. */
+  /** The cluster that the requester is connected to, which is tried first; `null` if unknown. */
   readonly cluster: ClusterName | null;
 }
 
-/** The stream that is to be changed. */
+/** The stream being updated. */
 export interface EditedStream {
   readonly config: StreamConfig;
-  /** Servers with a copy of it. */
+  /** The servers that have a replica. */
   readonly members: readonly ServerName[];
   readonly consumers: readonly {
     readonly name: ConsumerName;
     readonly inactiveThreshold: DurationNs;
     readonly maxAckPending: Limit;
   }[];
-  /** Left out: not known. */
+  /** Omitted if unknown. */
   readonly stored?: StoredData;
 }
 
-/** What is known when a stream is made or changed. Each part that is not known (`null`) leaves its rules out. */
+/** The context for creating or updating a stream. Rules are skipped for anything unknown (`null`). */
 export interface StreamContext {
-  /** The lowest in the cluster: see `lowestVersion`. */
+  /** The lowest version in the cluster: see `lowestVersion`. */
   readonly version: Version | null;
   /** All streams of the account. */
   readonly streams: readonly ExistingStream[];
   readonly limits: Limits | null;
   readonly room: PlacementScope | null;
-  /** `null`: it is to be created. */
+  /** `null` when creating a stream. */
   readonly edited: EditedStream | null;
 }
 
-/** The limits that servers set themselves, by the word of the meta leader, which decides. `null`: not known. */
+/** The server-wide limits as reported by the meta leader, which enforces them; `null` if unknown. */
 export function serverLimits({ fit, domain }: Pick<PlacementScope, 'fit' | 'domain'>): ServerLimits | null {
   return fit.options.get(domain)?.limits ?? null;
 }
 
-/** 0 and less stand for none. */
+/** 0 or less means no limit. */
 export function isLimit(limit: Limit): limit is Count {
   return limit !== 'unlimited' && limit > 0;
 }
@@ -80,7 +84,7 @@ export function exceeds(value: Limit, limit: Limit): boolean {
   return value !== 'unlimited' && isLimit(limit) && compare(value, limit) > 0;
 }
 
-/** A default, as limits lower it. */
+/** Caps a default at the given limits. */
 export function cappedBy(defaultValue: Count, ...limits: readonly Limit[]): Count {
   return limits.reduce<Count>((least, one) => (isLimit(one) && exceeds(least, one) ? one : least), defaultValue);
 }
@@ -89,7 +93,10 @@ export function streamFinder({ streams }: Pick<StreamContext, 'streams'>) {
   return (name: string): StreamConfig | null => streams.find((stream) => stream.name === name)?.config ?? null;
 }
 
-/** The limits that hold for a number of replicas; `null`: this account has no tier for it. */
+/**
+ * The limits for a replica count; `null` if the account has no tier for it.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2369
+ */
 export function limitsFor(limits: Limits, replicas: number): AccountLimits | null {
   return limits.kind === 'flat' ? limits.limits : (limits.tiers.get(Math.max(1, replicas)) ?? null);
 }

@@ -10,7 +10,7 @@ export type StreamChange = FieldChange<typeof streamFields, StreamField>;
 const free: ChangeMark = { kind: 'free' };
 const deletes: ChangeMark = { kind: 'cannotUndo', why: 'deletesMessages' };
 
-/** What an edit changes, and which of it cannot be done, or not be undone. `stored`: `null` where it is not known. */
+/** The changes in an edit, marked if they are not allowed or irreversible. `stored`: `null` if unknown. */
 export function streamChanges(
   before: StreamConfig,
   after: StreamConfig,
@@ -59,7 +59,7 @@ function limitedMark(
   }
 }
 
-/** A limit that becomes tighter is applied at once to what is there, whatever `discard` says. */
+/** A tighter limit applies to existing messages immediately, regardless of `discard`. */
 function losesMessages(field: StreamField, before: StreamConfig, after: StreamConfig): boolean {
   if (field === 'maxAge') return tighter(before.maxAge || 'unlimited', after.maxAge || 'unlimited');
   const counts = field === 'maxMsgs' || field === 'maxBytes' || field === 'maxMsgsPerSubject';

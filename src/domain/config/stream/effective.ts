@@ -7,22 +7,23 @@ import { supportsRelease } from '../schema/release';
 import { cappedBy, serverLimits, streamFinder, type StreamContext } from './context';
 import type { StreamConfig } from './fields';
 
-/** What of the cluster changes what a server makes of a configuration. */
+/** The cluster state that affects a stream's effective configuration. */
 export interface EffectiveContext {
   readonly version: Version | null;
-  /** The stream of that name in the account; `null`: none, or not known. */
+  /** Looks up a stream in the account; `null` if it is missing or unknown. */
   readonly find: (name: string) => StreamConfig | null;
-  /** What is left out is at most that. `null`: not known. */
+  /** These cap the defaults; `null` if unknown. */
   readonly serverLimits: ServerLimits | null;
 }
 
 /**
- * The configuration as a server will have it: what it fills in and what it changes without a word (`checkStreamCfg`,
- * 2.15.1). Compared with what a server then tells, it shows what an older one has dropped.
+ * Applies the server's defaults and silent adjustments (`checkStreamCfg`, 2.15.1). Comparing the result with a server's
+ * report shows which fields an older one dropped.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1642
  */
 export function effectiveStream(config: StreamConfig, context: EffectiveContext): StreamConfig {
   const { mirror, sources } = config;
-  // Without a name there is nothing to name the subject after: that is what is refused.
+  // Without a name there is no default subject; the missing name is the error.
   const named = mirror === null && sources.length === 0 && config.subjects.length === 0 && config.name !== '';
   const subjects = named ? [config.name] : config.subjects;
   const rollsUp = config.subjectDeleteMarkerTtl > 0 || config.allowMsgSchedules;
@@ -42,7 +43,7 @@ export function effectiveStream(config: StreamConfig, context: EffectiveContext)
   });
 }
 
-/** The same by what is known when a stream is made or changed. */
+/** {@link effectiveStream} for a {@link StreamContext}. */
 export function effectiveIn(
   context: Pick<StreamContext, 'version' | 'streams' | 'room'>,
   config: StreamConfig,
@@ -52,7 +53,7 @@ export function effectiveIn(
   return effectiveStream(config, { version, find: streamFinder(context), serverLimits: limits });
 }
 
-/** What servers take for something else, and other tools refuse: limits below -1, and no copies at all. */
+/** Normalises values that servers reinterpret and other tools reject: limits below -1, and zero replicas. */
 export function normalizeForTools(config: StreamConfig): StreamConfig {
   return {
     ...config,
@@ -65,7 +66,10 @@ export function normalizeForTools(config: StreamConfig): StreamConfig {
   };
 }
 
-/** Zero and what is below -1 is no limit. */
+/**
+ * Zero and values below -1 mean no limit.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1695
+ */
 function noLimit(limit: Limit): Limit {
   return limit !== 'unlimited' && limit <= 0 ? 'unlimited' : limit;
 }
@@ -88,7 +92,10 @@ function limitsNothing(limits: StreamConfig['consumerLimits']): boolean {
   return limits !== null && limits.inactiveThreshold === 0 && limits.maxAckPending === 0;
 }
 
-/** From everything to everything is taken for "as the transform does", if that is of the only subject (2.12+). */
+/**
+ * Republishing `>` to `>` means "use the transform's destination", if the transform covers the only subject (2.12+).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2229
+ */
 function republish({ republish: given, subjectTransform, subjects }: StreamConfig): StreamConfig['republish'] {
   if (given === null) return null;
   const source = given.source === '' ? '>' : given.source;
@@ -99,7 +106,10 @@ function republish({ republish: given, subjectTransform, subjects }: StreamConfi
   return { ...given, source: subjectTransform.destination, destination: subjectTransform.destination };
 }
 
-/** Sealing changes other fields with it. */
+/**
+ * Sealing also changes other fields.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2351
+ */
 function applySeal(config: StreamConfig): StreamConfig {
   if (!config.sealed) return config;
   return { ...config, maxAge: 0, discard: 'new', denyDelete: true, denyPurge: true, allowRollup: false };

@@ -4,7 +4,10 @@ import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-mode
 import type { ExistingStream } from './context';
 import { readStreamConfig } from './wire';
 
-/** The streams of an account whose configuration the picture has: as far as it keeps one, which is enough to tell overlaps. */
+/**
+ * The account's streams whose configuration is in the model. The model keeps only part of it, but enough to detect
+ * overlaps.
+ */
 export function existingStreams(
   { streams }: ClusterModel,
   place: { readonly account: AccountId; readonly domain: DomainName },

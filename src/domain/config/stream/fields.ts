@@ -20,8 +20,9 @@ import {
 import { sourceFields, transformFields } from './source-fields';
 
 /*
- * Every field of nats-server's `StreamConfig` up to 2.15, in the order of a form. Defaults, releases and what may be
- * changed are those of `checkStreamCfg` and `configUpdateCheck`; each was created, read back and edited on 2.10.27 and 2.15.1.
+ * Every field of nats-server's `StreamConfig` up to 2.15, in form order. Defaults, releases and edit rules follow
+ * `checkStreamCfg` and `configUpdateCheck`; each field was created, read back and edited on 2.10.27 and 2.15.1.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L52
  */
 
 const free: EditRule = { kind: 'free' };
@@ -89,7 +90,10 @@ export const streamFields = {
   denyPurge: { ...flag('deny_purge'), ...protection },
   sealed: { ...flag('sealed'), ...protection },
 
-  /** Left out: the shorter of two minutes and `maxAge`; nothing for mirrors, nor for sources from 2.14 on. */
+  /**
+   * Default: two minutes, or `maxAge` if shorter. None for mirrors, or for streams with sources from 2.14 on.
+   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1732
+   */
   duplicateWindow: { ...duration('duplicate_window'), ...publishing, serverDefault: 2 * minute },
   noAck: { ...flag('no_ack'), ...publishing },
   allowRollup: { ...flag('allow_rollup_hdrs'), ...publishing },
@@ -123,7 +127,7 @@ export const streamFields = {
 } satisfies ConfigFields;
 
 export type StreamField = keyof typeof streamFields;
-/** A stream's configuration; what is left out of a request is at its default here. */
+/** A stream's configuration. Fields omitted from a request have their defaults here. */
 export type StreamConfig = ConfigOf<typeof streamFields>;
 export type StreamPath = PathIn<typeof streamFields>;
 

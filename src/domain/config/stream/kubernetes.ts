@@ -6,9 +6,7 @@ import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
 import type { StreamSourceConfig } from './source-fields';
 
-/*
- * The `Stream` resource of NACK (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29).
- */
+/* NACK's `Stream` resource (jetstream.nats.io/v1beta2, deploy/crds.yml of 2026-04-29). */
 
 const names: ExportFieldNames<typeof streamFields> = {
   name: 'name',
@@ -45,7 +43,7 @@ const names: ExportFieldNames<typeof streamFields> = {
   metadata: 'metadata',
 };
 
-/** A resource that the JetStream controller makes the stream of. */
+/** A resource from which the JetStream controller creates the stream. */
 export function kubernetesStream(given: StreamConfig): ExportedConfig<StreamField> {
   const config = normalizeForTools(given);
   const { written, missing } = exportFields(streamFields, config, names, goDurationJson);
@@ -84,7 +82,7 @@ function partsOf({ placement, mirror, sources, subjectTransform, republish, cons
     written.push(['subjectTransform', { source: subjectTransform.source, dest: subjectTransform.destination }]);
   if (republish) {
     written.push(['republish', { source: republish.source, destination: republish.destination }]);
-    // The type of the controller knows it, the schema of the resource does not and drops it.
+    // The controller's type has this field, but the resource schema does not, and drops it.
     if (republish.headersOnly) missing.push('republish');
   }
   return { written, missing };
@@ -109,7 +107,7 @@ function sourceSpec({
   };
 }
 
-/** Resources are named as hosts are: small letters, digits and dashes, at most 63. */
+/** Resource names follow host name rules: lower-case letters, digits and dashes, at most 63 characters. */
 export function resourceName(name: string): string {
   const plain = name
     .toLowerCase()

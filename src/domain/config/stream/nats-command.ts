@@ -13,15 +13,14 @@ import { sourceFields, type StreamSourceConfig } from './source-fields';
 import { streamRequest } from './wire';
 
 /*
- * `nats stream add` of natscli 0.4.0 (cli/stream_command.go). Where an option would say something else than is meant, the
- * configuration is handed over as a file, which the tool reads from its standard input. `npm run check:exports` runs all of
- * it on real servers.
+ * `nats stream add` in natscli 0.4.0 (cli/stream_command.go). If options cannot express the configuration, it is passed
+ * as a file on standard input. `npm run check:exports` tests all of this on real servers.
  */
 
-/** Options for one field; `null`: it has none for this value. */
+/** The options for one field; `null` if no option can express the value. */
 type CliOptions = readonly string[] | null;
 
-/** The command that creates the stream, without a question asked. */
+/** The command that creates the stream without prompting. */
 export function natsStreamAdd(given: StreamConfig): NatsCommand<StreamField> {
   const config = normalizeForTools(given);
   const defaultConfig = defaults(streamFields);
@@ -35,10 +34,10 @@ export function natsStreamAdd(given: StreamConfig): NatsCommand<StreamField> {
   return { text: shellCommand(['nats', 'stream', 'add', config.name, '--defaults'], words), byFile };
 }
 
-/** The command that gives a stream this configuration, all fields of it. */
+/** The command that applies the full configuration to a stream. */
 export function natsStreamEdit(config: StreamConfig): string {
   const words = ['nats', 'stream', 'edit'];
-  // The tool asks whether the stream of a bucket is meant, in spite of `--force`: its standard input stays free for that.
+  // The CLI asks for confirmation on a bucket's stream despite `--force`, so standard input must stay free.
   const asks = bucketOf(config.name)?.kind === 'keyValue';
   return byDocument(words, withNames([config.name], ['--force']), config, asks ? 3 : 0);
 }
@@ -62,7 +61,7 @@ function fieldsWithOptions(config: StreamConfig): readonly StreamField[] {
   return all.filter((key): key is StreamField => key in optionsOf);
 }
 
-/** Asked for, or set to something of the tool's own, unless they are given. */
+/** Unless these are given, the CLI prompts for them or applies its own default. */
 const always = { subjects: true, allowDirect: true, sources: true } as const;
 
 const flag = (name: string) => (): CliOptions => [`--${name}`];
@@ -100,7 +99,7 @@ const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => CliOptio
   mirror: ({ mirror }) => (mirror === null ? [] : sourceOption('mirror', mirror)),
   sources: ({ sources, duplicateWindow }) => [
     ...sources.flatMap((one) => sourceOption('source', one)),
-    // The tool would ask for two minutes, which the server does not take for granted with sources.
+    // The CLI would request two minutes, which is not the server's default for a stream with sources.
     ...(sources.length > 0 && duplicateWindow === 0 ? ['--dupe-window=0s'] : []),
   ],
   subjectTransform: ({ subjectTransform: transform }) =>
@@ -127,7 +126,7 @@ const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => CliOptio
   allowAtomicPublish: flag('allow-batch'),
   allowBatchPublish: flag('allow-fast'),
   allowMsgSchedules: flag('allow-schedules'),
-  // On by the tool's own choice.
+  // The CLI enables this by default.
   allowDirect: ({ allowDirect }) => [allowDirect ? '--allow-direct' : '--no-allow-direct'],
   mirrorDirect: flag('allow-mirror-direct'),
   compression: ({ compression }) => [`--compression=${compression}`],
@@ -136,14 +135,14 @@ const optionsOf: Readonly<Record<StreamField, (config: StreamConfig) => CliOptio
   metadata: ({ metadata }) => metadataOptions(metadata),
 };
 
-/** The tool asks for subjects where none are given, and takes a comma or a blank for the end of one. */
+/** The CLI prompts for subjects if none are given, and splits them on commas and spaces. */
 function subjectOptions({ name, subjects, mirror, sources }: StreamConfig): CliOptions {
   if (subjects.some((one) => one === '' || /[,\s]/.test(one))) return null;
   if (subjects.length === 0) return mirror === null && sources.length === 0 ? [`--subjects=${name}`] : [];
   return subjects.map((one) => `--subjects=${one}`);
 }
 
-/** The tool takes keys up to the first colon or equals sign. */
+/** The CLI ends a key at the first colon or equals sign. */
 export function metadataOptions(metadata: Readonly<Record<string, string>>): CliOptions {
   const entries = Object.entries(metadata);
   if (entries.some(([key]) => key === '' || /[:=]/.test(key))) return null;
@@ -162,7 +161,7 @@ const unitsOfBytes = [
   ['', 1n],
 ] as const;
 
-/** The tool reads 32 bits before the unit. */
+/** The CLI parses the number before the unit as 32 bits. */
 function byteOption(name: string, value: Limit): CliOptions {
   if (value === 'unlimited') return [`--${name}=-1`];
   const bytes = BigInt(value);

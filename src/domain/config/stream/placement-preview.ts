@@ -9,29 +9,30 @@ import {
 import type { PlacementScope } from './context';
 import type { StreamConfig } from './fields';
 
-/** One server, and what keeps it from a copy. */
+/** One server, and what prevents it from taking a replica. */
 export interface PlacementCandidate {
   readonly server: ServerName;
   readonly obstacles: readonly PlacementObstacle[];
 }
 
-/** Where the copies of a stream that is to be made, or moved, could go. */
+/** Where the replicas of a new or moved stream could be placed. */
 export interface PlacementForecast {
-  /** The cluster that could hold the most of them; `null`: no server is known. */
+  /** The cluster that could hold the most replicas; `null` if no server is known. */
   readonly cluster: ClusterName | null;
   /** Every server of that cluster. */
   readonly candidates: readonly PlacementCandidate[];
-  /** Copies that could be placed on servers that answer. */
+  /** Replicas that fit on responding servers. */
   readonly sure: number;
-  /** Further ones on servers that do not answer, which the meta leader counts for some minutes yet. */
+  /** Further replicas that fit on unresponsive servers, which the meta leader still considers for a few minutes. */
   readonly silent: number;
-  /** Further ones on servers of which too little is known. */
+  /** Further replicas that may fit on servers of unknown state. */
   readonly unknown: number;
 }
 
 /**
- * The best cluster for a stream as the meta leader would look for one: the cluster that is asked for, or else any, that of
- * whoever asks first. `held` are servers that have a copy and keep it.
+ * Picks the best cluster as the meta leader would: the requested one, or else any, starting with the requester's.
+ * `currentHolders` already have a replica and keep it.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8142
  */
 export function previewPlacement(
   config: StreamConfig,
@@ -95,7 +96,7 @@ function previewInCluster(
   };
 }
 
-/** How many of them differ in the unique tag; all of them where there is none. */
+/** The number of distinct unique tags among the candidates, or of candidates if there is no unique tag. */
 function differing(candidates: readonly { readonly server: ServerModel }[], prefix: string | null): number {
   if (prefix === null) return candidates.length;
   return new Set(candidates.map(({ server }) => tagOf(server, prefix)?.toLowerCase())).size;

@@ -16,7 +16,10 @@ import { effectiveIn } from './effective';
 import { streamFields, type StreamConfig, type StreamPath } from './fields';
 import type { StreamProblemCollector } from './problem-collector';
 
-/** Name, description, metadata, and what is newer than the servers. */
+/**
+ * Checks the name, description, metadata, and fields newer than the servers.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1649
+ */
 export function checkIdentity(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   checkName(config.name, problems);
   if (context.edited !== null) {
@@ -46,7 +49,10 @@ function checkName(name: string, problems: StreamProblemCollector): void {
   problems.when(bytes > maxNameBytes, 'nameTooLong', 'name', { bytes, most: maxNameBytes });
 }
 
-/** A request for what is there already is answered as if it had been made; anything else of that name is refused. */
+/**
+ * Creating a stream identical to an existing one succeeds; any other configuration with that name is rejected.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8253
+ */
 function checkUse(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const used = context.streams.find(({ name }) => name === config.name);
   if (used === undefined) return;
@@ -62,7 +68,7 @@ const int64 = 9_223_372_036_854_775_807n;
 export const uint64 = 18_446_744_073_709_551_615n;
 const int32 = 2_147_483_647n;
 
-/** Integers that the server's JSON cannot hold. */
+/** Checks for integers outside the range of the server's field. */
 export function checkRange(
   value: Count | 'unlimited',
   maxAllowed: bigint,
@@ -77,7 +83,10 @@ export function checkRange(
   });
 }
 
-/** Limits, ages and windows. */
+/**
+ * Checks limits, ages and windows.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1726
+ */
 export function checkLimits(config: StreamConfig, { room }: StreamContext, problems: StreamProblemCollector): void {
   for (const field of ['maxMsgs', 'maxBytes', 'maxMsgsPerSubject', 'maxMsgSize', 'maxConsumers'] as const) {
     const value = config[field];
@@ -102,7 +111,10 @@ export function checkLimits(config: StreamConfig, { room }: StreamContext, probl
   }
 }
 
-/** `StreamMaxReplicas`. */
+/**
+ * `StreamMaxReplicas`.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L711
+ */
 export const maxReplicas = 5;
 
 function checkReplicas(replicas: Count, problems: StreamProblemCollector): void {
@@ -126,7 +138,10 @@ function checkTimes({ maxAge, duplicateWindow: window }: StreamConfig, problems:
   problems.when(beyond, 'duplicateWindowBeyondMaxAge', ['duplicateWindow', 'maxAge'], { maxAge: goDuration(maxAge) });
 }
 
-/** What excludes what. */
+/**
+ * Checks for incompatible features.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1765
+ */
 export function checkFeatures(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const { denyPurge, allowRollup, subjectDeleteMarkerTtl: marker, allowMsgSchedules } = config;
   problems.when(denyPurge && allowRollup, 'rollupNeedsPurge', ['allowRollup', 'denyPurge']);
@@ -150,7 +165,8 @@ export function checkFeatures(config: StreamConfig, context: StreamContext, prob
 
 function checkCounter(config: StreamConfig, problems: StreamProblemCollector): void {
   problems.when(config.discard === 'new', 'counterWithDiscardNew', ['allowMsgCounter', 'discard']);
-  // Delete markers turn TTLs on, and the server checks once more what it has made of the request.
+  // Delete markers enable TTLs, and the server validates the adjusted configuration again.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1774
   const ttlField = config.allowMsgTtl ? 'allowMsgTtl' : 'subjectDeleteMarkerTtl';
   const hasTtl = config.allowMsgTtl || config.subjectDeleteMarkerTtl > 0;
   problems.when(hasTtl, 'counterWithTtl', ['allowMsgCounter', ttlField]);

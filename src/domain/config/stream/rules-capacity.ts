@@ -14,7 +14,10 @@ import { previewPlacement } from './placement-preview';
 import type { StreamProblemCollector } from './problem-collector';
 import { maxReplicas } from './rules-basic';
 
-/** Servers and the account's limits. `config` is as the server will have it. */
+/**
+ * Checks server capacity and account limits. `config` is the effective configuration.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8194
+ */
 export function checkCapacity(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const { room, limits, edited } = context;
   if (room !== null) {
@@ -24,7 +27,10 @@ export function checkCapacity(config: StreamConfig, context: StreamContext, prob
   if (limits !== null) checkAccount(config, limits, context, problems);
 }
 
-/** How many servers are to be found, and beside which. `null`: the update chooses none. */
+/**
+ * How many servers must be found, and which already hold a replica; `null` if the update places none.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8478
+ */
 function replicasToPlace(config: StreamConfig, edited: EditedStream | null) {
   const replicas = Math.max(1, Number(config.replicas));
   if (edited === null) return { replicas, held: [] };
@@ -41,7 +47,7 @@ function checkPlacement(
   problems: StreamProblemCollector,
 ): void {
   const choice = replicasToPlace(config, edited);
-  // A number that no cluster could have is another rule's matter.
+  // Another rule reports a replica count above the maximum.
   if (choice === null || room.fit.servers.size === 0 || config.replicas > maxReplicas) return;
   const { sure, silent: notResponding, unknown, cluster, candidates } = previewPlacement(config, room, choice.held);
   if (sure >= choice.replicas) return;
@@ -71,7 +77,11 @@ function checkPlacement(
   );
 }
 
-/** An update that reserves more is also weighed on the meta leader itself, whether or not it holds a copy (2.10 to 2.15). */
+/**
+ * An update that reserves more is also checked against the meta leader's own storage, even if it holds no replica (2.10
+ * to 2.15).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2408
+ */
 function checkMetaLeader(
   config: StreamConfig,
   room: PlacementScope,
@@ -96,7 +106,7 @@ function unreserved({ totals }: ServerModel, storage: StreamConfig['storage']): 
   return limit === 'unlimited' || reserved === 'unlimited' ? null : subtract(limit, reserved);
 }
 
-/** Bytes that are reserved for a copy. */
+/** Bytes reserved per replica. */
 function bytesOf({ maxBytes }: Pick<StreamConfig, 'maxBytes'>): Count {
   return maxBytes === 'unlimited' || maxBytes <= 0 ? 0 : maxBytes;
 }
@@ -128,7 +138,7 @@ function checkAccount(
   if (checkStreamBytes(config, own, problems)) checkReservation(config, own, limits, alike, problems);
 }
 
-/** False: the stream alone is too large, or not limited where it has to be. */
+/** Returns false if the stream alone is too large, or lacks a required size limit. */
 function checkStreamBytes(config: StreamConfig, own: AccountLimits, problems: StreamProblemCollector): boolean {
   const bytes = bytesOf(config);
   const maxAllowed = positive(config.storage === 'memory' ? own.memoryMaxStreamBytes : own.storageMaxStreamBytes);
@@ -139,7 +149,10 @@ function checkStreamBytes(config: StreamConfig, own: AccountLimits, problems: St
   return !missing && !beyond;
 }
 
-/** What all streams reserve together, each copy of a stream counted unless the limits are by number of replicas. */
+/**
+ * Checks the total reservation of all streams. Every replica counts, unless the limits are tiered.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2488
+ */
 function checkReservation(
   config: StreamConfig,
   own: AccountLimits,
@@ -154,14 +167,15 @@ function checkReservation(
   const reserved = alike
     .filter(({ config: other }) => other.storage === config.storage)
     .reduce<Count>((sum, { config: other }) => add(sum, needed(other)), 0);
-  // Without a limit of its own a stream counts as one byte when it is made.
+  // A stream without a size limit counts as one byte on creation.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2490
   const mine = bytesOf(config) === 0 ? 1 : needed(config);
   if (compare(add(reserved, mine), maxAllowed) <= 0) return;
   const rule = config.storage === 'memory' ? 'accountMemory' : 'accountStorage';
   problems.add(rule, ['maxBytes', 'replicas'], { reserved, needed: needed(config), most: maxAllowed });
 }
 
-/** In an account's limits 0 and less stand for none. */
+/** In account limits, 0 or less means no limit. */
 function positive(limit: Limit): Count | null {
   return limit === 'unlimited' || limit <= 0 ? null : limit;
 }

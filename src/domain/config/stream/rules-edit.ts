@@ -7,7 +7,10 @@ import type { StreamConfig, StreamField } from './fields';
 import type { StreamProblemCollector } from './problem-collector';
 import type { StreamRule } from './rules';
 
-/** What an update may not do (`configUpdateCheck`). `config` is as the server will have it. */
+/**
+ * Checks for changes that an update may not make (`configUpdateCheck`). `config` is the effective configuration.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2282
+ */
 export function checkEdit(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const { edited, version } = context;
   if (edited === null) return;
@@ -50,7 +53,10 @@ function checkRetention(
   else problems.when(!supportsRelease(context.version, '2.10'), 'retentionChanged', 'retention', parameters);
 }
 
-/** Limits for consumers that those there already exceed. */
+/**
+ * Checks for consumer limits that existing consumers already exceed.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2470
+ */
 function checkConsumers(
   { consumerLimits: limits }: StreamConfig,
   edited: EditedStream,

@@ -10,7 +10,10 @@ import type { StreamSourceConfig } from './source-fields';
 
 type SourcePath = 'mirror' | `sources.${number}`;
 
-/** Mirrors and sources. */
+/**
+ * Checks mirrors and sources.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1867
+ */
 export function checkSources(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const { mirror, sources } = config;
   const isNew = context.edited === null;
@@ -27,7 +30,10 @@ export function checkSources(config: StreamConfig, context: StreamContext, probl
   checkCycle(config, context, problems);
 }
 
-/** A mirror is what its origin is, and nothing of its own. */
+/**
+ * A mirror only replicates its upstream, and can have no input of its own.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1868
+ */
 function checkMirrorAlone(config: StreamConfig, problems: StreamProblemCollector): void {
   problems.when(config.firstSeq > 0, 'mirrorWithFirstSeq', ['firstSeq', 'mirror']);
   problems.when(config.subjects.length > 0, 'mirrorWithSubjects', ['subjects', 'mirror']);
@@ -46,7 +52,8 @@ function checkSource(
   problems: StreamProblemCollector,
 ): void {
   const isMirror = path === 'mirror';
-  // The name of a mirror elsewhere is not looked at; a source's always is.
+  // The server skips the name check for an external mirror, but never for a source.
+  // https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1931
   const named = isAssetName(source.name);
   const checked = !isMirror || source.external === null;
   if (!named && checked) problems.add(isMirror ? 'mirrorNameInvalid' : 'sourceNameInvalid', `${path}.name`);
@@ -91,7 +98,10 @@ function checkTransforms(
   }
 }
 
-/** A consumer made beforehand already holds where to start and what to take. */
+/**
+ * A pre-created consumer already defines the start position and the filter.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1891
+ */
 function checkConsumer(source: StreamSourceConfig, path: SourcePath, problems: StreamProblemCollector): void {
   const { consumer } = source;
   if (consumer === null) return;
@@ -122,7 +132,10 @@ function checkUpstream(
   problems.add(rule, ['maxMsgSize', `${path}.name`], { stream: name, least: theirs });
 }
 
-/** Two sources of one stream need different filters or transforms. */
+/**
+ * Two sources for the same stream need different filters or transforms.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1994
+ */
 function checkDuplicate(
   source: StreamSourceConfig,
   before: readonly StreamSourceConfig[],
@@ -139,7 +152,10 @@ function checkDuplicate(
   problems.when(before.map(place).includes(place(source)), 'sourceConsumerTwice', `${path}.consumer.name`);
 }
 
-/** As `composeIName`: an empty subject is all of them. */
+/**
+ * Like `composeIName`: an empty subject means all subjects.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1084
+ */
 function sourceIdentity({ name, external, consumer, filterSubject, subjectTransforms }: StreamSourceConfig): string {
   const all = (subject: string) => (subject === '' ? '>' : subject);
   const mapped =
@@ -152,7 +168,10 @@ function sourceIdentity({ name, external, consumer, filterSubject, subjectTransf
   return JSON.stringify([name, external?.api ?? null, consumer?.name ?? null, mapped]);
 }
 
-/** Prefixes of another account or domain. */
+/**
+ * Checks the prefixes for another account or domain.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2071
+ */
 function checkExternals(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const all = [
     ...(config.mirror === null ? [] : [{ source: config.mirror, path: 'mirror' as const }]),
@@ -176,7 +195,10 @@ function checkExternals(config: StreamConfig, context: StreamContext, problems: 
   }
 }
 
-/** A stream that is copied into itself, also by way of others, would never end. */
+/**
+ * A stream must not mirror or source itself, even indirectly.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2086
+ */
 function checkCycle(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   const known = streamFinder(context);
   const visited = new Set<string>();
@@ -196,7 +218,7 @@ function checkCycle(config: StreamConfig, context: StreamContext, problems: Stre
   }
 }
 
-/** The streams of this account that are copied, in the server's order; `path` is the field of the first step. */
+/** The upstreams in this account, in the server's order; `path` is the field that starts the chain. */
 function upstreamsOf({ mirror, sources }: StreamConfig, from: SourcePath | null) {
   const found: { source: StreamSourceConfig; path: SourcePath; seen: (subjects: readonly string[]) => boolean }[] = [];
   for (const [index, source] of sources.entries()) {

@@ -4,7 +4,10 @@ import type { StreamContext } from './context';
 import type { StreamConfig } from './fields';
 import type { StreamProblemCollector } from './problem-collector';
 
-/** The subjects that a stream takes in, and what it makes of them. `config` is as the server will have it. */
+/**
+ * Checks a stream's subjects, transform and republish settings. `config` is the effective configuration.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2143
+ */
 export function checkSubjects(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
   for (const [index, subject] of config.subjects.entries()) {
     const path = `subjects.${index}` as const;
@@ -33,7 +36,10 @@ function checkOthers(
   if (other !== undefined) problems.add('subjectsOverlapEachOther', path, { subject, other });
 }
 
-/** Subjects of the servers' own: what they hear there must not be answered. */
+/**
+ * A stream that captures the servers' own subjects must not acknowledge those messages.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L2153
+ */
 function checkReserved(
   subject: string,
   config: StreamConfig,
@@ -53,7 +59,10 @@ function checkReserved(
     problems.add('subjectOfSystemNeedsNoAck', [path, 'noAck'], { subject });
 }
 
-/** One subject, one stream: also through wildcards. */
+/**
+ * No two streams may capture the same subject, even through wildcards.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L887
+ */
 function checkOtherStreams(
   config: StreamConfig,
   { streams, edited }: StreamContext,

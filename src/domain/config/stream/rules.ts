@@ -1,13 +1,13 @@
 import { clientError, serverError, warningOnly, type RuleTable, type ValidationProblem } from '../schema/problem';
 import type { StreamPath } from './fields';
 
-/** What may be wrong with a stream's configuration, each with the code of the server's refusal (2.15.1). */
+/** The validation rules for a stream configuration, with the server's error codes (2.15.1). */
 export const streamRules = {
   nameMissing: serverError(10056),
   nameHasSeparator: serverError(10056),
   nameHasPathSeparator: serverError(10128),
   nameTooLong: serverError(10052),
-  /** Taken by a server, but no token of a subject that this console would send. */
+  /** Servers accept the name, but Conclave cannot send it as a subject token. */
   nameNotSendable: clientError,
   nameInUse: serverError(10058),
   sameStreamExists: warningOnly,
@@ -87,7 +87,7 @@ export const streamRules = {
   copiesInCircle: serverError(10052),
   originMissing: warningOnly,
   originNameDoubtful: warningOnly,
-  /** Found by the server that is to hold the stream, so that the request is refused late. */
+  /** Detected only by the server assigned to the stream, so the request is rejected late. */
   filterInvalid: serverError(10049),
   startGivenTwice: warningOnly,
 

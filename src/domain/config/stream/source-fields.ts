@@ -2,8 +2,9 @@ import type { ConfigOf } from '../schema/field';
 import { count, name, part, parts, subject, time } from '../schema/shape';
 
 /*
- * Parts of a stream's configuration, by the names of nats-server's JSON (`StreamSource`, `SubjectTransformConfig`,
+ * Nested parts of a stream configuration, by their nats-server JSON names (`StreamSource`, `SubjectTransformConfig`,
  * `ExternalStream`, `StreamConsumerSource`).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L406
  */
 
 export const transformFields = { source: subject('src'), destination: subject('dest') };
@@ -11,10 +12,13 @@ export const transformFields = { source: subject('src'), destination: subject('d
 /** The JetStream API of another account or domain. */
 const externalFields = { api: subject('api'), deliver: subject('deliver') };
 
-/** A consumer made beforehand, from which is read instead of one that the server makes. */
+/**
+ * A pre-created consumer to read from, instead of one that the server creates.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L420
+ */
 const sourceConsumerFields = { name: name('name'), deliverSubject: subject('deliver_subject') };
 
-/** A stream to copy from: the mirror, or one of the sources. */
+/** An upstream: the mirror, or one of the sources. */
 export const sourceFields = {
   name: name('name'),
   optStartSeq: count('opt_start_seq'),

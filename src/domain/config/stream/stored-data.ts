@@ -3,19 +3,19 @@ import type { ServerMs } from '../../base/time';
 import { millisecond } from '../schema/duration';
 import type { StreamConfig, StreamField } from './fields';
 
-/** What a stream holds, as far as it tells what a limit would cut off. Times are by the clock of one server. */
+/** The stream state needed to tell what a limit would delete. Times are by one server's clock. */
 export interface StoredData {
   readonly messages: Count;
   readonly bytes: Count;
-  /** Of its first and its last message, and when this was told; `null`: not told, as before 2.10. */
+  /** The times of the first and last message, and of the report; `null` if not reported, as before 2.10. */
   readonly firstTime: ServerMs | null;
   readonly lastTime: ServerMs | null;
   readonly at: ServerMs | null;
-  /** Messages older than the age limit that is asked for; left out: not counted. */
+  /** Messages older than the requested age limit; omitted if not counted. */
   readonly older?: Count;
 }
 
-/** Messages that go at once when a limit is tightened to what `after` says; `null`: some, or not known how many. */
+/** Messages deleted immediately when a limit is tightened to its value in `after`; `null`: an unknown number. */
 export function messagesDeletedBy(field: StreamField, after: StreamConfig, stored: StoredData): Count | null {
   const { messages, bytes } = stored;
   if (messages === 0) return 0;
@@ -39,7 +39,7 @@ function messagesDeletedByAge(
   return lastTime < oldest ? messages : (older ?? null);
 }
 
-/** Messages before that time are beyond the age limit; `null`: there is none, or no time was told. */
+/** Messages before this time exceed the age limit; `null` without a limit or a reported time. */
 export function oldestKept({ maxAge }: StreamConfig, at: ServerMs | null): number | null {
   return at === null || maxAge === 0 ? null : at - approximate(maxAge) / millisecond;
 }

@@ -4,19 +4,19 @@ import type { SinceRelease } from '../schema/field';
 import { streamConfig, type StreamConfig } from './fields';
 import { sourceFields } from './source-fields';
 
-/** What a template is filled with. */
+/** The inputs of a template. */
 interface TemplateInput {
   readonly name: string;
-  /** As many copies as the cluster may well have; a template may want fewer. */
+  /** A replica count that suits the cluster; a template may use fewer. */
   readonly replicas: number;
-  /** Streams to copy from, for templates that do. */
+  /** The upstreams, for templates that use them. */
   readonly origins: readonly string[];
 }
 
-/** A proven set of settings for one purpose: a beginning, all of which may be changed. */
+/** Proven settings for one use case, as an editable starting point. */
 export interface Template {
   readonly since: SinceRelease;
-  /** How many streams it copies from. */
+  /** How many upstreams it takes. */
   readonly origins: 'none' | 'one' | 'some';
   readonly make: (input: TemplateInput) => StreamConfig;
 }
@@ -25,14 +25,14 @@ const from = (name: string) => ({ ...defaults(sourceFields), name });
 const under = (name: string) => [`${name}.>`];
 
 export const streamTemplates = {
-  /** Everything that happened, for a time, for any number of readers. */
+  /** Keeps every event for a limited time, for any number of readers. */
   eventLog: {
     since: '2.9',
     origins: 'none',
     make: ({ name, replicas }) =>
       streamConfig({ name, replicas, subjects: under(name), maxAge: durationNs(30, day), allowDirect: true }),
   },
-  /** Each message for one worker, gone when it is done; a full queue refuses more. */
+  /** Each message goes to one worker and is removed when done; a full queue rejects new ones. */
   workQueue: {
     since: '2.9',
     origins: 'none',
@@ -46,7 +46,7 @@ export const streamTemplates = {
         maxMsgs: 1_000_000,
       }),
   },
-  /** Kept until all who are interested have taken it. */
+  /** Keeps messages until all interested consumers have acknowledged them. */
   interest: {
     since: '2.9',
     origins: 'none',
@@ -67,7 +67,7 @@ export const streamTemplates = {
         allowRollup: true,
       }),
   },
-  /** As clients make a key-value bucket: named and laid out so that they find it. */
+  /** A key-value bucket, with the name and layout that clients expect. */
   keyValue: {
     since: '2.9',
     origins: 'none',
@@ -83,21 +83,21 @@ export const streamTemplates = {
         allowDirect: true,
       }),
   },
-  /** An exact copy of one stream, read-only, for another place or for reading near by. */
+  /** A read-only mirror of one stream, for another site or for local reads. */
   mirror: {
     since: '2.9',
     origins: 'one',
     make: ({ name, replicas, origins: [origin = ''] }) =>
       streamConfig({ name, replicas, mirror: from(origin), allowDirect: true, mirrorDirect: true }),
   },
-  /** Several streams flowing into one. */
+  /** Combines several streams into one. */
   aggregate: {
     since: '2.9',
     origins: 'some',
     make: ({ name, replicas, origins }) =>
       streamConfig({ name, replicas, sources: origins.map(from), maxAge: durationNs(30, day) }),
   },
-  /** One copy at the edge that holds what could not be sent on yet, within the space it has. */
+  /** An R1 stream at the edge that buffers messages until they are forwarded, within a size limit. */
   edgeBuffer: {
     since: '2.10',
     origins: 'none',
@@ -110,14 +110,14 @@ export const streamTemplates = {
         compression: 's2',
       }),
   },
-  /** Sums that many may add to. */
+  /** Counters that many clients can increment. */
   counter: {
     since: '2.12',
     origins: 'none',
     make: ({ name, replicas }) =>
       streamConfig({ name, replicas, subjects: under(name), allowMsgCounter: true, allowDirect: true }),
   },
-  /** Messages that are to be published later, or again and again. */
+  /** Messages to be published later or repeatedly. */
   scheduled: {
     since: '2.12',
     origins: 'none',

@@ -8,8 +8,8 @@ import { streamFields, type StreamConfig, type StreamField } from './fields';
 import type { StreamSourceConfig, Transform } from './source-fields';
 
 /*
- * The resource `jetstream_stream` of Terraform's provider `nats-io/jetstream` (main of 2026-07-03). Its durations are whole
- * seconds.
+ * The `jetstream_stream` resource of the Terraform provider `nats-io/jetstream` (main of 2026-07-03). Its durations are
+ * whole seconds.
  */
 
 const names: ExportFieldNames<typeof streamFields> = {
@@ -44,7 +44,7 @@ const names: ExportFieldNames<typeof streamFields> = {
   metadata: 'metadata',
 };
 
-/** A resource that Terraform makes the stream of. */
+/** A resource from which Terraform creates the stream. */
 export function terraformStream(given: StreamConfig): ExportedConfig<StreamField> {
   const config = normalizeForTools(given);
   const { written, missing } = exportFields(streamFields, config, names, wholeSeconds);
@@ -59,7 +59,7 @@ export function terraformStream(given: StreamConfig): ExportedConfig<StreamField
 
 function partsOf(config: StreamConfig) {
   const { placement, mirror, sources, subjectTransform, republish, consumerLimits, duplicateWindow } = config;
-  // The provider's own choices are two minutes and on: said here, or they would be taken.
+  // Set explicitly, or the provider would apply its own defaults: a two-minute window, and direct gets enabled.
   const window = duplicateWindow !== 0 || mirror !== null || sources.length > 0 ? wholeSeconds(duplicateWindow) : 120;
   const attributes: (readonly [string, Json])[] = [['allow_direct', config.allowDirect]];
   const missing: StreamField[] = [];
@@ -77,7 +77,7 @@ function partsOf(config: StreamConfig) {
     if (placement.cluster !== '') attributes.push(['placement_cluster', placement.cluster]);
     if (placement.tags.length > 0) attributes.push(['placement_tags', placement.tags]);
     if (placement.preferred !== '') attributes.push(['placement_preferred', placement.preferred]);
-    // The provider looks at the others only where a cluster is named.
+    // The provider ignores the other placement settings unless a cluster is set.
     if (placement.cluster === '') missing.push('placement');
   }
   if (republish) {
@@ -90,7 +90,7 @@ function partsOf(config: StreamConfig) {
   return { attributes, blocks, missing };
 }
 
-/** Two minutes stand for "left out", and then the window is no longer than messages live. */
+/** Two minutes stands in for an omitted window, which is capped at the maximum age. */
 function shorter(window: Json, { duplicateWindow, maxAge }: StreamConfig): Json {
   const age = maxAge === 0 ? null : wholeSeconds(maxAge);
   return duplicateWindow === 0 && age !== null && typeof window === 'number' && age < window ? age : window;
@@ -123,7 +123,7 @@ const plainBlock = (kind: string, values: Readonly<Record<string, string>>): Hcl
   blocks: [],
 });
 
-/** Labels of resources begin with a letter or an underscore, and hold no dot. */
+/** Resource labels start with a letter or an underscore, and contain no dot. */
 export function resourceLabel(name: string): string {
   const plain = name.replace(/[^A-Za-z0-9_-]+/g, '_');
   return /^[A-Za-z_]/.test(plain) ? plain : `_${plain}`;

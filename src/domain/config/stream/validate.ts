@@ -10,9 +10,10 @@ import { checkSources } from './rules-sources';
 import { checkSubjects } from './rules-subjects';
 
 /**
- * All that a server would refuse in a configuration, and what is worth a thought, before it is sent: by the rules of
- * nats-server 2.15.1 (`checkStreamCfg`, `configUpdateCheck`, `selectPeerGroup`), of which a server reports the first it
- * meets. What the context does not tell is not judged, so that the server still has the last word.
+ * Finds what a server would reject, plus warnings, before a configuration is sent. Follows nats-server 2.15.1
+ * (`checkStreamCfg`, `configUpdateCheck`, `selectPeerGroup`), which reports only the first error. Rules without the
+ * necessary context are skipped, so the server still decides.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L1642
  */
 export function validateStream(config: StreamConfig, context: StreamContext): readonly StreamProblem[] {
   const collector = new StreamProblemCollector();
@@ -27,7 +28,7 @@ export function validateStream(config: StreamConfig, context: StreamContext): re
   return collector.found;
 }
 
-/** Would the server take it, as far as we know? */
+/** Whether the server is expected to reject the configuration. */
 export function isRefused(problems: readonly { readonly severity: 'error' | 'warning' }[]): boolean {
   return problems.some(({ severity }) => severity === 'error');
 }

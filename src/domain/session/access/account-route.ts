@@ -3,67 +3,67 @@ import { isToken } from '../../base/token';
 import type { ConnectionState } from '../../replies/observation';
 import type { UserPermissions } from '../../replies/servers';
 
-/** One try to reach the API of an account. */
+/** One attempt to reach an account's API. */
 export interface AccessProbe {
-  /** `connection`: over the account's own. */
+  /** `connection`: over the account's own connection. */
   readonly over: 'prefix' | 'connection';
   readonly subject: string;
   readonly answer: 'answered' | 'noResponders' | 'denied' | 'silent';
 }
 
-/** A connection of the account itself, added by the operator. Never what it logs in with. */
+/** An account connection added by the operator. Never includes its credentials. */
 export interface AccountConnectionInfo {
   readonly account: AccountId;
-  /** Friendly names in operator mode, as far as they are told. */
+  /** In operator mode, the friendly name if the server reports it. */
   readonly name: string;
   readonly state: ConnectionState;
   readonly user: string;
-  /** It logged in with nothing: whoever reaches the servers may do the same. */
+  /** Connected without credentials, as anyone who can reach the servers could. */
   readonly anonymous: boolean;
   readonly server: string | null;
-  /** As USER.INFO tells them; `null`: everything. */
+  /** From USER.INFO; `null`: unrestricted. */
   readonly permissions: UserPermissions | null;
 }
 
-/** How one account was tried, as the engine tells it. */
+/** The results of probing one account, as the engine reports them. */
 export interface AccountReachability {
   readonly id: AccountId;
   readonly name: string;
-  /** The tries of the last round; none: it was not its turn yet. */
+  /** The latest round of probes; empty if the account has not been probed yet. */
   readonly probes: readonly AccessProbe[];
-  /** Of the API that answered, as its INFO tells it; `null`: not known. */
+  /** The domain of the API that responded, from its INFO; `null` if unknown. */
   readonly domain: DomainName | null;
   readonly own: AccountConnectionInfo | null;
 }
 
-/** Every account, and under which prefix this installation looks for its API: `{account}.$JS.API`. */
+/** All accounts, and the prefix pattern under which this installation expects their API: `{account}.$JS.API`. */
 export interface AccessReport {
   readonly pattern: string;
   readonly accounts: readonly AccountReachability[];
 }
 
-/** The way that requests of an account take. */
+/** How requests reach an account. */
 export type AccountRoute =
-  /** Imported by the account of the login, under a prefix. */
+  /** Imported under a prefix by the signed-in user's account. */
   | { readonly kind: 'prefix' }
   | { readonly kind: 'connection' }
   | { readonly kind: 'none'; readonly reason: NoRouteReason };
 
 type NoRouteReason =
   | 'notAsked'
-  /** Nobody listens under the prefix: the account of the login does not import the API. */
+  /** No responders under the prefix: the user's account does not import the API. */
   | 'notImported'
-  /** The account that is only the default one, which nobody can import. */
+  /** The default account, which cannot be imported. */
   | 'notImportable'
-  /** No prefix can hold its name. */
+  /** The account name is not a valid subject token. */
   | 'nameless'
-  /** The login may not publish there. */
+  /** The user may not publish to the prefix. */
   | 'notPermitted'
   | 'silent'
-  /** There is a connection, and it is down. */
+  /** The account connection exists but is down. */
   | 'connectionDown';
 
-/** Answers to `<account>.$JS.API.INFO` in the order in which they decide. */
+/** Picks the route from the responses to `<account>.$JS.API.INFO`, in order of precedence. */
 export function routeOf({ id, probes, own }: AccountReachability): AccountRoute {
   if (own !== null && own.state !== 'live') return { kind: 'none', reason: 'connectionDown' };
   const answered = probes.find(({ answer }) => answer === 'answered');
@@ -78,19 +78,22 @@ function noRouteReason(id: AccountId, probes: readonly AccessProbe[]): NoRouteRe
   return isDefaultAccount(id) ? 'notImportable' : 'notImported';
 }
 
-/** Accounts of operator mode are named by their keys. */
+/** In operator mode, accounts are identified by their public keys. */
 export function isPublicKey(account: string): boolean {
   return /^A[A-Z2-7]{55}$/.test(account);
 }
 
-/** Servers refuse to import it: "Reserved Account". */
+/**
+ * Servers reject importing the default account: "Reserved Account".
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/opts.go#L3687
+ */
 export function isDefaultAccount(id: AccountId): boolean {
   return id === defaultAccount;
 }
 
 /**
- * Is this a request to the API of one account, as the account itself sends it? What the meta leader alone answers
- * (`META`, `SERVER`, `ACCOUNT`) goes over the connection of the system account.
+ * Whether the subject is an account API request, as the account itself would send it. Requests that only the meta
+ * leader handles (`META`, `SERVER`, `ACCOUNT`) use the system account's connection.
  */
 export function isAccountApi([mark, ...rest]: readonly string[]): boolean {
   const [what] = rest[0] === 'API' ? rest.slice(1) : rest[1] === 'API' ? rest.slice(2) : [];
@@ -98,8 +101,8 @@ export function isAccountApi([mark, ...rest]: readonly string[]): boolean {
 }
 
 /**
- * The API of an account as its own connection sends to it. Streams of another domain than the one that answers are
- * reached by the name of theirs, through the leaf node; the nameless domain is not.
+ * The API prefix to use on an account's own connection. Other domains are addressed by name, through the leaf node; the
+ * unnamed domain cannot be reached that way.
  */
 export function accountConnectionPrefix(home: DomainName, domain: DomainName): readonly string[] | null {
   if (domain === home) return ['$JS', 'API'];

@@ -1,4 +1,4 @@
-/** Login data. Held by the engine only; a page drops it once sent. */
+/** Held only by the engine; the page discards them once sent. */
 export type Credentials =
   | { readonly kind: 'anonymous' }
   | { readonly kind: 'password'; readonly user: string; readonly password: string }

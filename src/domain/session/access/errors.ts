@@ -16,11 +16,13 @@ export type ConnectProblemCode =
   | 'engineLost'
   | 'unknown';
 
-/** Why a connection failed, as a code; the page has the words, the likely causes and the configuration that helps. */
+/**
+ * Why a connection failed, as a code. The page supplies the text, the likely causes and the configuration that helps.
+ */
 export interface ConnectProblem {
   readonly code: ConnectProblemCode;
   readonly url: string | null;
-  /** Short text of the server or client, cleaned of credentials; shown literally. */
+  /** Short text from the server or client, with credentials removed. Shown verbatim. */
   readonly detail: string | null;
 }
 
@@ -30,6 +32,6 @@ export type OpError =
   | { readonly code: 'engineLost' }
   | { readonly code: 'notAvailable' }
   | { readonly code: 'refused'; readonly reason: string }
-  /** The login is of another account than the one asked for; `null`: the server does not tell of which (2.9). */
+  /** The credentials belong to a different account than requested. `null`: the server does not report which (2.9). */
   | { readonly code: 'wrongAccount'; readonly account: string | null }
   | { readonly code: 'bug'; readonly detail: string };

@@ -3,32 +3,32 @@ import type { LocalMs } from '../../base/time';
 import type { UserPermissions } from '../../replies/servers';
 import type { Credentials } from './credentials';
 
-/** Who we are to the cluster, as far as it tells. */
+/** Our identity, as far as the cluster reports it. */
 export interface Identity {
   readonly user: string | null;
   readonly account: string | null;
-  /** What people call both, where they are known by keys and the servers tell names. */
+  /** Friendly names, if the user and account are identified by keys and the servers report names. */
   readonly userName?: string;
   readonly accountName?: string;
-  /** `system`: member of the system account. `observer`: its requests are answered through imports. */
+  /** `system`: a user of the system account. `observer`: its requests go through imports. */
   readonly role: 'system' | 'observer' | 'unknown';
-  /** Requests that were refused or not answered at connect, by their short name (for example `JSZ`). */
+  /** Short names (for example `JSZ`) of the requests that were denied or got no response on connect. */
   readonly missing: readonly string[];
   readonly expires: LocalMs | null;
   /**
-   * Nothing can be changed from this page: it came over plain http, where a browser offers no locks among tabs and no safe
-   * keys, or nobody can tell whether the installation asks for an audit.
+   * This page cannot change anything. Either it was served over plain HTTP, where browsers offer neither cross-tab
+   * locks nor secure keys, or it is unknown whether the installation requires auditing.
    */
   readonly readOnly?: boolean;
-  /** As USER.INFO tells them (2.10+). `null`: everything, as far as anybody told. */
+  /** As reported by USER.INFO (2.10+). `null`: no restrictions were reported. */
   readonly permissions: UserPermissions | null;
 }
 
-/** A login of one account, for what the login in use cannot do there. */
+/** Credentials for one account, for what the signed-in user cannot do there. */
 export interface AccountSignIn {
-  /** The account that it has to be of; `null`: whichever it is of. */
+  /** The account that the credentials must belong to. `null`: any. */
   readonly account: AccountId | null;
-  /** None: those of the login in use. */
+  /** If empty, the URLs of the main connection are used. */
   readonly urls: readonly string[];
   readonly credentials: Credentials;
   readonly inboxPrefix: string | null;

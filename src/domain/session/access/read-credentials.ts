@@ -3,26 +3,26 @@ import { err, ok, type Result } from '../../../lib/result';
 import type { Credentials } from './credentials';
 import { userKeys } from './user-keys';
 
-/** Characters of a text that is looked at: a credentials file has about a thousand. */
+/** Maximum length of the input, in characters. A credentials file has about a thousand. */
 export const maxCredentialsLength = 64 * 1024;
 
-/** Why there is no login in a text or a file. */
+/** Why a text or file yields no credentials. */
 export type CredentialsFault =
   | { readonly kind: 'tooLong' }
-  /** The disk does not give it: a folder, or gone. */
+  /** The file cannot be read: it is a folder, or no longer exists. */
   | { readonly kind: 'unreadable' }
-  /** Nothing that a user logs in with. */
+  /** Contains no credentials. */
   | { readonly kind: 'none' }
-  /** It has the fields of a context, and is no JSON. */
+  /** Has the fields of a CLI context but is not valid JSON. */
   | { readonly kind: 'brokenContext' }
   /** A JWT without its seed. */
   | { readonly kind: 'noSeed' }
-  /** A context of the `nats` tool that names the place of its credentials, which no page can open. */
+  /** A `nats` CLI context that refers to credentials stored elsewhere, which a browser cannot open. */
   | { readonly kind: 'elsewhere'; readonly place: string };
 
 export type ParsedCredentials = Exclude<Credentials, { readonly kind: 'anonymous' }>;
 
-/** Everything that the `nats` tool logs in with: a credentials file, a seed, or a context with a login in it. */
+/** Parses what the `nats` CLI accepts: a credentials file, a seed, or a context with embedded credentials. */
 export function readCredentials(text: string): Result<ParsedCredentials, CredentialsFault> {
   if (text.length > maxCredentialsLength) return err({ kind: 'tooLong' });
   const context = parseCliContext(text);
@@ -33,7 +33,7 @@ export function readCredentials(text: string): Result<ParsedCredentials, Credent
   return ok(jwt === null ? { kind: 'nkey', seed } : { kind: 'creds', text: `${jwt}\n${seed}` });
 }
 
-/** `null`: it is no JSON. */
+/** Returns `null` if the text is not JSON. */
 function parseCliContext(text: string): Readonly<Record<string, unknown>> | null {
   try {
     const value: unknown = JSON.parse(text.trim());
@@ -43,7 +43,7 @@ function parseCliContext(text: string): Readonly<Record<string, unknown>> | null
   }
 }
 
-/** In the order of the tool (jsm.go 0.5.1, `natscontext/context.go`, `NATSOptions`). */
+/** Uses the same precedence as the CLI (jsm.go 0.5.1, `natscontext/context.go`, `NATSOptions`). */
 function fromCliContext(context: Readonly<Record<string, unknown>>): Result<ParsedCredentials, CredentialsFault> {
   const field = (name: string) => {
     const value = context[name];
@@ -68,10 +68,10 @@ function fromCliContext(context: Readonly<Record<string, unknown>>): Result<Pars
   return token === '' ? err({ kind: 'none' }) : ok({ kind: 'token', token });
 }
 
-/** Values that the tool fetches from somewhere when it logs in. */
+/** Values that the CLI resolves from an external source when it connects. */
 const externalReferencePattern = /^(env|file|nsc|op):\/\//i;
 
-/** Of a value that may hold its text as `data:;base64,…`. */
+/** Decodes a value that may be embedded as `data:;base64,…`. */
 function contentOf(value: string): string {
   if (!value.startsWith('data:')) return value;
   try {

@@ -1,14 +1,16 @@
 import type { UserPermissions } from '../../replies/servers';
 
-/** What is known of a login's rights. Of 2.9 nobody tells any: the role is then unknown. */
+/** What is known of a user's permissions. 2.9 reports none, so the role is unknown there. */
 export interface UserRights {
-  /** `system`: of the system account. `observer`: of another account, which is fed by imports. */
+  /**
+   * `system`: a user of the system account. `observer`: a user of another account, which gets its data through imports.
+   */
   readonly role: 'system' | 'observer' | 'unknown';
-  /** As `$SYS.REQ.USER.INFO` tells them (2.10+). `null`: everything, as far as anybody told. */
+  /** From `$SYS.REQ.USER.INFO` (2.10+). `null`: no restrictions were reported. */
   readonly permissions: UserPermissions | null;
 }
 
-/** Requests that only read, as they are named in permissions. What is not listed may change something. */
+/** Read-only request subjects, as written in permissions. Anything else may change state. */
 const readOnlySubjects = new RegExp(
   [
     String.raw`^\$SYS\.REQ\.USER\.INFO$`,
@@ -19,14 +21,14 @@ const readOnlySubjects = new RegExp(
   ].join('|'),
 );
 
-/** Is it certain that this login changes nothing? Denials are not counted: they take away, but seldom everything. */
+/** True if the user certainly cannot change anything. Deny rules are ignored: they rarely cover everything. */
 export function isReadOnlyUser({ role, permissions }: UserRights): boolean {
   if (role === 'observer') return true;
   const allowed = permissions?.publish.allow ?? null;
   return allowed !== null && allowed.every((pattern) => readOnlySubjects.test(pattern));
 }
 
-/** May this be sent, by what the server told of the login? */
+/** Whether the reported permissions allow publishing to this subject. */
 export function mayPublish(permissions: UserPermissions | null, subject: readonly string[]): boolean {
   if (permissions === null) return true;
   const { allow, deny } = permissions.publish;
@@ -36,7 +38,7 @@ export function mayPublish(permissions: UserPermissions | null, subject: readonl
   );
 }
 
-/** Does a subject with wildcards, as permissions are written, stand for this one? */
+/** Whether a permission pattern, which may contain wildcards, matches the subject. */
 export function patternMatches(pattern: string, subject: readonly string[]): boolean {
   const parts = pattern.split('.');
   const tail = parts.at(-1) === '>';

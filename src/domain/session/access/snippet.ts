@@ -3,25 +3,25 @@ import { shellArgument } from '../../base/shell';
 import { isToken } from '../../base/token';
 import { isDefaultAccount, isPublicKey } from './account-route';
 
-/** What gives the system account access to the API of another one. */
+/** Configuration that gives the system account access to another account's API. */
 export type AccessSnippet =
-  /** For the configuration file of every server. */
+  /** For every server's configuration file. */
   | { readonly kind: 'configuration'; readonly text: string }
-  /** Operator mode: commands that sign both accounts anew. */
+  /** Operator mode: commands that re-sign both accounts. */
   | { readonly kind: 'nsc'; readonly text: string };
 
 export interface SnippetFacts {
   readonly account: AccountId;
   readonly name: string;
-  /** `{account}.$JS.API`, as this installation looks for it. */
+  /** This installation's prefix pattern, such as `{account}.$JS.API`. */
   readonly pattern: string;
-  /** Account of the login, `$SYS` unless it has another name; a public key in operator mode. */
+  /** The signed-in user's account: usually `$SYS`, or a public key in operator mode. */
   readonly system: string;
 }
 
 /**
- * Tried on 2.10.27 and 2.15.3, in configuration files and in JWTs. `null`: the default account cannot be imported, nor can one
- * whose name no prefix can hold; in operator mode that has its key instead.
+ * Tested on 2.10.27 and 2.15.3, with configuration files and JWTs. Returns `null` for accounts that cannot be imported:
+ * the default account, and one whose name is not a valid token (operator mode uses its key instead).
  */
 export function accessSnippet({ account, name, pattern, system }: SnippetFacts): AccessSnippet | null {
   const to = (token: string) => `${pattern.replaceAll('{account}', token)}.>`;
@@ -31,12 +31,12 @@ export function accessSnippet({ account, name, pattern, system }: SnippetFacts):
   return { kind: 'configuration', text: configuration(account, system, to(account)) };
 }
 
-/** The system account as `nsc` knows it, whatever it is called there: the commands that follow name it `$SYS`. */
+/** Looks up the system account in `nsc`, whatever its name; the commands that follow refer to it as `$SYS`. */
 export const nscSystemAccountLookup = `SYS=$(nsc describe operator --field nats.system_account | tr -d '"')`;
 
 /**
- * What keeps those without a login out of the default account, whose streams stay where they are: users of its own, beside
- * those of the system account. Tried on 2.10.27 and 2.15.1; a password is best written as `nats server passwd` makes it.
+ * Keeps anonymous clients out of the default account by giving it its own users, alongside the system account's. Its
+ * streams stay in place. Tested on 2.10.27 and 2.15.1; hash the password with `nats server passwd`.
  */
 export const disableAnonymousSnippet = `# beside accounts, in every server, then restart or reload
 authorization {
@@ -63,12 +63,12 @@ function configuration(account: string, system: string, to: string): string {
 }`;
 }
 
-/** Before a block a name ends at the next mark of its kind, and has no escapes; within one it is read as JSON is. */
+/** A name before a block ends at the next matching quote and has no escapes; inside a block it is parsed like JSON. */
 function nameText(name: string): string {
   return name.includes('"') ? `'${name}'` : `"${name}"`;
 }
 
-/** `nsc` takes public keys for accounts, too, and those need no quotation marks. */
+/** `nsc` also accepts public keys for accounts, and those need no quoting. */
 function nscCommands(account: string, system: string, to: string): string {
   const isKnown = isPublicKey(system);
   return [

@@ -1,35 +1,35 @@
 import { isRecord } from '../../../lib/is-record';
 
-/** What a user of an account with a JWT logs in with. */
+/** The credentials of a user in a JWT-based account. */
 export interface UserKeys {
   readonly jwt: string | null;
   readonly seed: string | null;
 }
 
 /**
- * Both end where their length says: a signature has 64 bytes, a seed 36. So neither the markers of a credentials file are
- * needed nor its line ends, which a field of one line drops.
+ * Both have a fixed length: 64 bytes of signature, 36 of seed. So matching needs neither the markers of a credentials
+ * file nor its line breaks, which a single-line input drops.
  */
 const jwtPattern = /eyJ[\w-]+\.[\w-]+\.[\w-]{86}/;
 const seedPattern = /SU[A-Z2-7]{56}/;
 
-/** The JWT and the seed in a text, such as a credentials file, with whatever stands around them. */
+/** Extracts the JWT and the seed from any surrounding text, such as a credentials file. */
 export function userKeys(text: string): UserKeys {
   const [jwt = null] = jwtPattern.exec(text) ?? [];
   const [seed = null] = seedPattern.exec(jwt === null ? text : text.replace(jwt, ' ')) ?? [];
   return { jwt, seed };
 }
 
-/** What a JWT says of its user. Not proven by anything: only servers know the keys. */
+/** A user JWT's claims. Unverified: only servers have the keys. */
 export interface UserClaims {
   readonly user: string;
-  /** The public key of the account. */
+  /** The account's public key. */
   readonly account: string | null;
-  /** Seconds since 1970; `null`: never. */
+  /** Unix time in seconds; `null`: never. */
   readonly expires: number | null;
 }
 
-/** `null`: it is no JWT. */
+/** Returns `null` if the text is not a JWT. */
 export function userClaims(jwt: string): UserClaims | null {
   const [, body, signature] = jwt.split('.');
   if (body === undefined || signature === undefined) return null;
@@ -41,7 +41,7 @@ export function userClaims(jwt: string): UserClaims | null {
     const { name, sub, iss, exp, nats } = claims;
     return {
       user: [name, sub].find(isText) ?? '',
-      // A key that only signs for an account names it.
+      // A JWT issued by a signing key names the account separately.
       account: [isRecord(nats) ? nats['issuer_account'] : null, iss].find(isText) ?? null,
       expires: typeof exp === 'number' && exp > 0 ? exp : null,
     };

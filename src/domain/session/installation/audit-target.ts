@@ -1,19 +1,19 @@
-/** What happens to a change whose entry the audit stream does not take. */
+/** What happens to an action if the audit stream does not store its entry. */
 export type AuditPolicy =
-  /** It is not sent. */
+  /** The action is not sent. */
   | 'required'
-  /** It is sent, and the Activity page says that the entry was not taken. */
+  /** The action is sent, and the Activity page shows that the entry was not stored. */
   | 'best-effort'
   | 'off';
 
-/** Where changes are written down beside this browser: a subject that a JetStream stream of an audit account takes. */
+/** Where actions are recorded besides this browser: a subject captured by a stream in an audit account. */
 export interface AuditTarget {
-  /** For example `audit.console.{user}`: permissions of the servers can pin it to the login. */
+  /** For example `audit.console.{user}`, which server permissions can restrict to that user. */
   readonly subject: string;
   readonly policy: AuditPolicy;
 }
 
-/** Tokens of the subject of a user's entries. A name that is no token becomes one; without a name it is `unknown`. */
+/** The subject tokens for a user's entries. The name is sanitised into one token, or `unknown` if there is none. */
 export function auditSubject({ subject }: AuditTarget, user: string | null): readonly string[] {
   const name = (user ?? '').replace(/[^A-Za-z0-9_-]/g, '_').slice(0, 64);
   return subject.split('.').map((token) => token.replaceAll('{user}', name === '' ? 'unknown' : name));

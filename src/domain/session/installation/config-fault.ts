@@ -1,20 +1,20 @@
 import type { InstallationConfig } from './config';
 
-/** What is wrong with `config.json`; the page has words for each. */
+/** An error in `config.json`. Each has its own message. */
 export type ConfigFault = FileFault | ConfigFieldFault;
 
 /** The file cannot be read. */
 export type FileFault =
-  /** No answer, or none in time; a page of somebody else, as of a proxy that wants a login; nothing; no object. */
+  /** No response; a timeout; an HTML page, such as a proxy's sign-in page; an empty file; not an object. */
   | { readonly kind: 'unreachable' | 'late' | 'page' | 'empty' | 'noObject' }
   | { readonly kind: 'status'; readonly status: number }
-  /** Other readers of JSON forgive these, browsers do not. */
+  /** Some JSON parsers tolerate these, but browsers do not. */
   | { readonly kind: 'comment' | 'trailingComma'; readonly line: number }
-  /** `detail`: in the browser's words. */
+  /** `detail`: the browser's error message. */
   | { readonly kind: 'noJson'; readonly detail: string };
 
-/** One field cannot be read. `field`: its path, such as `servers.0.urls`; `part`: the setting that it belongs to. */
+/** One field is invalid. `field`: its path, such as `servers.0.urls`; `part`: the setting that it belongs to. */
 export type ConfigFieldFault =
   | { readonly kind: 'wrong' | 'missing'; readonly field: string; readonly part: keyof InstallationConfig }
-  /** Nobody knows it: harmless, or perhaps the audit under another name. */
+  /** An unknown field: harmless, or possibly a misspelt audit setting. */
   | { readonly kind: 'unknown' | 'maybeAudit'; readonly field: string };

@@ -13,9 +13,9 @@ export function parseConfig(bytes: Uint8Array): Result<unknown, FileFault> {
   }
 }
 
-/** What other readers of JSON forgive. `null`: it is something else. */
+/** Detects mistakes that other JSON parsers tolerate; `null` for any other error. */
 function findCommonMistake(text: string): FileFault | null {
-  // A quote that is left over ends what can be told apart from strings.
+  // After an unmatched quote, strings can no longer be identified.
   const [bare = ''] = text.replace(/"(?:[^"\\\n]|\\.)*"/g, '_').split('"');
   const found = /(\/[/*]|^\s*#)|,\s*[}\]]/m.exec(bare);
   if (found === null) return null;

@@ -4,19 +4,19 @@ import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
 import { maybeAudit } from './maybe-audit';
 
-/** Settings of this installation, from `config.json` beside the page. */
+/** This installation's settings, from the `config.json` next to the page. */
 export interface InstallationConfig {
-  /** Clusters offered on the connect screen. Never a login. */
+  /** Clusters offered on the connect screen. Never includes credentials. */
   readonly servers: readonly { readonly name: string; readonly urls: readonly string[] }[];
-  /** Pattern of the prefix under which the system account imports an account's `$JS.API.>`. */
+  /** The prefix pattern under which the system account imports an account's `$JS.API.>`. */
   readonly accountPrefix: string;
-  /** Where changes are written down beside the browser: a subject that a stream of an audit account takes. */
+  /** Where actions are recorded besides the browser: a subject captured by a stream in an audit account. */
   readonly audit: AuditTarget | null;
-  /** Lets a page that came over plain http change things. */
+  /** Allows changes from a page served over plain HTTP. */
   readonly allowWriting: boolean;
 }
 
-/** What a file says; whatever is wrong in it stands as if it were not there. */
+/** The parsed file. Invalid settings are treated as absent. */
 export interface ParsedInstallationConfig {
   readonly config: InstallationConfig;
   readonly faults: readonly ConfigFault[];
@@ -35,7 +35,7 @@ const audit = v.object({
   policy: v.picklist(['required', 'best-effort', 'off'] satisfies AuditPolicy[]),
 });
 
-/** Behind these an audit may be hidden that the file asks for: while there are any, nothing is to be changed. */
+/** Faults that could conceal a required audit setting. No changes are allowed while there are any. */
 export function faultsThatMayHideAudit({ faults }: ParsedInstallationConfig): readonly ConfigFault[] {
   return faults.filter(({ kind }) => kind !== 'unknown');
 }
@@ -44,7 +44,7 @@ export function mayHideAudit(reading: ParsedInstallationConfig): boolean {
   return faultsThatMayHideAudit(reading).length > 0;
 }
 
-/** Reads each setting by itself: a slip in one loses none of the others. */
+/** Parses each setting separately, so that an error in one does not lose the others. */
 export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
   const parsed = parseConfig(bytes);
   if (!parsed.ok) return { config: defaults, faults: [parsed.error] };
@@ -97,7 +97,7 @@ function unknownFields(file: JsonFields, servers: readonly unknown[]): readonly 
     Object.entries(isRecord(part) ? part : {})
       .filter(([name]) => !Object.hasOwn(known, name))
       .map(([name, value]) => ({
-        // Where the audit is in its place, no other field is meant to be it.
+        // If `audit` is present, no other field is a misspelling of it.
         kind: !Object.hasOwn(file, 'audit') && maybeAudit(name, value) ? 'maybeAudit' : 'unknown',
         field: `${path}${name}`,
       })),

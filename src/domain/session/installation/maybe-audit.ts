@@ -1,6 +1,6 @@
 const words = ['audit', 'policy', 'required'];
 
-/** Whether somebody may have meant the audit by a field that nobody knows: by its name, or by what is in it. */
+/** Whether an unknown field may be meant as the audit setting, judging by its name or contents. */
 export function maybeAudit(name: string, value: unknown): boolean {
   const key = name.toLowerCase();
   if (/audit|policy/.test(key) || words.some((word) => isOneTypoApart(key, word))) return true;
@@ -10,7 +10,7 @@ export function maybeAudit(name: string, value: unknown): boolean {
   );
 }
 
-/** Alike but for one letter too many, missing, wrong, or two that changed places. */
+/** Equal except for one extra, missing or wrong letter, or two swapped ones. */
 function isOneTypoApart(text: string, word: string): boolean {
   const shorterLength = Math.min(text.length, word.length);
   let start = 0;

@@ -5,7 +5,7 @@ import { streamFormTexts } from '../stream/stream-form-text';
 
 type BucketField = keyof typeof keyValueFields;
 
-/** Words of buckets; what a server would refuse is said as of the stream that it becomes. */
+/** Form texts for buckets. Server-side errors use the texts of the backing stream. */
 export function bucketFormTexts(t: Translate): FormTexts {
   const ofStream = streamFormTexts(t);
   return {

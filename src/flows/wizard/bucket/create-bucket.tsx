@@ -36,7 +36,7 @@ import type { InitialConfig } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
 import { bucketFormTexts } from './bucket-form-text';
 
-/** A new key-value bucket or object store: `/c/$cluster/create/kv?account=…` and `/create/objects`. */
+/** Creates a key-value bucket or object store: `/c/$cluster/create/kv?account=…` and `/create/objects`. */
 export function CreateBucket({ kind }: { readonly kind: BucketKind }) {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -131,7 +131,7 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
 
 const noLocks = new Map<string, never>();
 
-/** What servers and clients would refuse, each at the field of the bucket that it comes from. */
+/** Returns what servers and clients would reject, mapped to the bucket fields that cause it. */
 function problemsOf(
   config: Readonly<Record<string, unknown>>,
   stream: StreamConfig,
@@ -142,7 +142,7 @@ function problemsOf(
     name: typeof name === 'string' ? name : '',
     ...(typeof history === 'number' || typeof history === 'bigint' ? { history } : {}),
   }).map(({ rule, field }) => ({ rule, severity: 'error' as const, fields: [field], code: null, parameters: {} }));
-  // The name of the stream is wrong because that of the bucket is.
+  // An invalid bucket name also invalidates the stream name; report it once.
   const misnamed = own.some(({ rule }) => rule === 'bucketName');
   const ofStream = validateStream(stream, context)
     .map((problem) => ({ ...problem, fields: problem.fields.map(bucketPath) }))

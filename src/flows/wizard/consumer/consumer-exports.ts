@@ -11,7 +11,7 @@ import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormTexts } from '../form/form-texts';
 
-/** A consumer's configuration in the forms of other tools. */
+/** Exports a consumer's configuration in the formats of other tools. */
 export function consumerExports(
   t: Translate,
   words: FormTexts,

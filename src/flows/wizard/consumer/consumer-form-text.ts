@@ -4,7 +4,7 @@ import type { Translate } from '../../../ui/translate';
 import type { FormTexts } from '../form/form-texts';
 import { formatRuleParameters } from '../form/parameter-text';
 
-/** Words for every field and rule of consumers, which have no parts. */
+/** Form texts for all consumer fields and rules. Consumers have no nested fields. */
 export function consumerFormTexts(t: Translate): FormTexts {
   return {
     label: (field) => (isField(field) ? t(`consumer-fields:label.${field}`) : field),
@@ -24,7 +24,7 @@ export function consumerFormTexts(t: Translate): FormTexts {
   };
 }
 
-/** Every word of every choice; a test holds them against the catalogue. */
+/** Every option of every choice field. A test checks them against the catalogue. */
 export const consumerOptions = [
   'deliverPolicy.all',
   'deliverPolicy.last',

@@ -29,7 +29,7 @@ interface ConsumerReviewProps {
   readonly href: string;
 }
 
-/** What will be different, the same for other tools, and then the request itself. */
+/** Review step: the differences, the exports for other tools and the request. */
 export function ConsumerReview(props: ConsumerReviewProps) {
   const { stream, config, unknown, leaveOut, context, command, onProgress, href } = props;
   const { t } = useTranslation();

@@ -13,7 +13,7 @@ interface ConsumerStartProps {
   readonly onStart: (beginning: InitialConfig<typeof consumerFields>) => void;
 }
 
-/** Where to begin: a name, then a template or a configuration. */
+/** First step: a name, then a template or a pasted configuration. */
 export function ConsumerStart({ typed, onStart }: ConsumerStartProps) {
   const { t } = useTranslation();
   const { version } = useFormFrame();
@@ -29,7 +29,7 @@ export function ConsumerStart({ typed, onStart }: ConsumerStartProps) {
           since: consumerTemplates[id].since,
           name: t(`consumer-fields:template.${id}`),
           help: t(`consumer-fields:templateHelp.${id}`),
-          // The durable name is both names; one alone is enough for a person.
+          // The durable name also serves as the name, so the user enters only one.
           onChoose: () =>
             onStart({ config: { ...consumerTemplates[id].make(nameOfConsumer(typed)), name: '' }, unknown: [] }),
         }))}

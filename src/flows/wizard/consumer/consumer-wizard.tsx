@@ -22,18 +22,18 @@ interface ConsumerWizardProps {
   readonly title: string;
   readonly lead: ReactNode;
   readonly stream: StreamKey;
-  /** The stream as its leader tells it. */
+  /** As reported by the stream's leader. */
   readonly streamConfig: StreamConfig;
   readonly wizard: WizardForm<typeof consumerFields>;
-  /** `null`: it is to be made. */
+  /** `null` when creating. */
   readonly edited: ConsumerConfig | null;
   readonly step: WizardStep;
   readonly hrefOf: (step: WizardStep) => string;
   readonly onStep: (step: WizardStep) => void;
-  /** The first page, where there is one. */
+  /** The start step, if there is one. */
   readonly start?: ReactNode;
   readonly notice?: ReactNode;
-  /** What the review stands in. */
+  /** Wraps the review step. */
   readonly around?: (review: ReactNode) => ReactNode;
   readonly commandOf: (config: string) => Command;
   readonly streamHref: string;
@@ -41,7 +41,7 @@ interface ConsumerWizardProps {
 
 const plain = consumerConfig({ ackPolicy: 'explicit' });
 
-/** The wizard of consumers, to make one or to change one. */
+/** Wizard for creating or editing a consumer. */
 export function ConsumerWizard(props: ConsumerWizardProps) {
   const { title, lead, stream, streamConfig, wizard, edited, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;
@@ -95,7 +95,7 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
   );
 }
 
-/** Fields of the first page: enough for most consumers. */
+/** Fields of the first page, enough for most consumers. */
 function essentialsOf(config: ConsumerConfig): readonly string[] {
   return [
     'durableName',

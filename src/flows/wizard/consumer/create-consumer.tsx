@@ -16,13 +16,17 @@ import type { InitialConfig } from '../wizard-form';
 import { ConsumerStart } from './consumer-start';
 import { ConsumerWizard } from './consumer-wizard';
 
-/** What most clients mean: without it the server takes none, whatever their libraries call their default. */
+/**
+ * Explicit acks are what most clients want. If the field is omitted the server uses `none`, whatever a client library
+ * calls its default.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L335
+ */
 const empty: InitialConfig<typeof consumerFields> = {
   config: { ...defaults(consumerFields), ackPolicy: 'explicit' },
   unknown: [],
 };
 
-/** A new consumer: `/c/$cluster/streams/$account/$stream/create/consumer`. */
+/** Creates a consumer: `/c/$cluster/streams/$account/$stream/create/consumer`. */
 export function CreateConsumer({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const { account, name } = streamPlace(stream);

@@ -10,7 +10,9 @@ import { Panel } from '../../../ui/panel';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { formatDuration } from '../../../widgets/format';
 
-/** What a consumer would deliver of a small stream, and what happens to a message that is not acknowledged. */
+/**
+ * Previews what a consumer would deliver from a small example stream, and what happens to an unacknowledged message.
+ */
 export function DeliveryPreviewPanel({ config }: { readonly config: ConsumerConfig }) {
   const { t } = useTranslation();
   const fates = previewDeliveries(config);
@@ -33,7 +35,7 @@ export function DeliveryPreviewPanel({ config }: { readonly config: ConsumerConf
   );
 }
 
-/** One message: its subject above, the place in the order of deliveries below. */
+/** One message: its subject above, its position in the delivery order below. */
 function Cell({ fate }: { readonly fate: ExampleDelivery }) {
   const { t } = useTranslation();
   const { example, order } = fate;

@@ -20,7 +20,7 @@ import { WithInitialData } from '../with-initial-data';
 import { consumerFormTexts } from './consumer-form-text';
 import { ConsumerWizard } from './consumer-wizard';
 
-/** Changes a consumer: `/c/$cluster/streams/$account/$stream/consumers/$consumer/edit`. */
+/** Edits a consumer: `/c/$cluster/streams/$account/$stream/consumers/$consumer/edit`. */
 export function EditConsumer({ consumer }: { readonly consumer: ConsumerKey }) {
   const { t } = useTranslation();
   const { stream, name } = consumerPlace(consumer);

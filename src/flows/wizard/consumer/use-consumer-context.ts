@@ -12,16 +12,16 @@ import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { failureReasonText } from '../failure-reason';
 
-/** Asked again (ms): somebody else may make a consumer meanwhile. */
+/** In ms. Another user may create a consumer in the meantime. */
 const refreshIntervalMs = 30_000;
 
 export interface KnownConsumerContext {
   readonly context: ConsumerContext;
-  /** What could not be checked, in sentences. */
+  /** Sentences describing what could not be checked. */
   readonly gaps: readonly string[];
 }
 
-/** What the page and the account tell, for a consumer to be held against. */
+/** Collects the cluster and account data that a consumer is validated against. */
 export function useConsumerContext(
   key: StreamKey,
   stream: StreamConfig,

@@ -12,11 +12,14 @@ interface MergeProps<F extends ConfigFields> {
   readonly fields: F;
   readonly words: FormTexts;
   readonly wizard: Pick<EditForm<F>, 'conflicts' | 'meanwhile' | 'choose'>;
-  /** The review: shown when nothing is left to be chosen. */
+  /** The review, shown once all conflicts are resolved. */
   readonly children: ReactNode;
 }
 
-/** What others did while somebody typed: first what has to be chosen, then the review, beside what they changed. */
+/**
+ * Shows changes that others made during the edit: first the conflicts to resolve, then the other changes next to the
+ * review.
+ */
 export function Merge<F extends ConfigFields>({ fields, words, wizard, children }: MergeProps<F>) {
   const { t } = useTranslation();
   const { conflicts, choose } = wizard;

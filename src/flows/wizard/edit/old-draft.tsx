@@ -19,7 +19,10 @@ interface OldDraftProps<F extends ConfigFields> {
   readonly wizard: Pick<EditForm<F>, 'present' | 'take'>;
 }
 
-/** A draft of the first release: all fields as they were then, by the name of the cluster. It is offered, never filled in. */
+/**
+ * Offers a draft from the first release, which stored all fields under the cluster's name. It is never applied
+ * automatically.
+ */
 export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }: OldDraftProps<F>) {
   const { t } = useTranslation();
   const [old, setOld] = useState(() => loadSavedDraft(keys.released));

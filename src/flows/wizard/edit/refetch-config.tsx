@@ -10,15 +10,18 @@ import { failureReasonText } from '../failure-reason';
 interface RefetchConfigProps<Name extends AccountQueryName> {
   readonly ask: Name;
   readonly args: AccountQueries[Name]['args'];
-  /** Told again with each drawing: what is done with it must be done once. */
+  /** May be called on every render, so it must be idempotent. */
   readonly onFetched: (found: AccountQueries[Name]['value']) => void;
   readonly children: ReactNode;
 }
 
-/** As often as the plan is made anew (ms). */
+/** In ms. Matches how often the plan is refreshed. */
 const refreshIntervalMs = 2_000;
 
-/** What is reviewed is held against what is there now: nothing is shown before that was read, and it is read on and on. */
+/**
+ * Keeps refetching the current configuration so that the review is compared with it. Shows the children only after the
+ * first fetch.
+ */
 export function RefetchConfig<Name extends AccountQueryName>({
   ask,
   args,

@@ -22,19 +22,21 @@ import { useDraftPersistence } from '../use-draft-persistence';
 import type { InitialConfig, WizardForm, WizardProgress } from '../wizard-form';
 
 export interface EditForm<F extends ConfigFields> extends WizardForm<F> {
-  /** As it was told last. */
+  /** The configuration as last reported. */
   readonly present: InitialConfig<F>;
-  /** What others changed since the form was opened. */
+  /** Changes made by others since the form was opened. */
   readonly meanwhile: readonly FieldChange<F>[];
   readonly conflicts: readonly EditConflict[];
   readonly choose: (field: string, side: keyof MergeResult) => void;
-  /** Puts drafts of some fields into the form. */
+  /** Applies drafts of some fields to the form. */
   readonly take: (drafts: Drafts) => void;
-  /** What is there now: the edit is carried over to it, unless it was sent. */
+  /** Rebases the edit onto the current configuration, unless it was already sent. */
   readonly follow: (reported: InitialConfig<F>) => void;
 }
 
-/** What is typed of something that is there, kept for a reload. `isReviewed`: the form is not on screen now. */
+/**
+ * Form state for editing an existing asset, kept across reloads. `isReviewed`: the review is shown instead of the form.
+ */
 export function useEditForm<F extends ConfigFields>(
   fields: F,
   first: InitialConfig<F>,
@@ -51,7 +53,7 @@ export function useEditForm<F extends ConfigFields>(
   const [{ opened, base }, setGround] = useState<Omit<ConfigEdit<F>, 'drafts'>>(begun);
   const [replaced, setReplaced] = useState<ConfigEdit<F> | null>(null);
   const [progress, setProgress] = useState<WizardProgress>('typing');
-  // Told apart from what it is made of: the library's types would follow drafts without end.
+  // Widened on purpose: the form library's types would recurse endlessly into drafts.
   const defaultValues: FieldValues = begun.drafts;
   const form = useForm({ defaultValues });
   const values: unknown = useWatch({ control: form.control });
@@ -86,7 +88,7 @@ export function useEditForm<F extends ConfigFields>(
   if (wasReviewed !== isReviewed) {
     setWasReviewed(isReviewed);
     setProgress('typing');
-    // Back in the form: what was done is what is there, and where the next edit begins.
+    // Back in the form, the applied configuration is the current one and the base of the next edit.
     if (isDone) {
       setGround({ opened: config, base: config });
       setPresent({ config, unknown });
@@ -110,7 +112,7 @@ export function useEditForm<F extends ConfigFields>(
             setProgress('typing');
           },
     restart: () => replace(beginEdit(fields, present.config)),
-    // Who went on typing meanwhile is told by what is there then, as of any other change.
+    // If the user went on typing, ignore `done`: the change then shows up like any other concurrent change.
     progress: (to) => setProgress((now) => (to === 'done' && now !== 'sent' ? now : to)),
     isDone,
     present,

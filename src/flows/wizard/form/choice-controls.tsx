@@ -11,7 +11,7 @@ import { textOf, useDraft } from './use-draft';
 
 type ChoiceFieldShape = Extract<Shape, { readonly kind: 'choice' }>;
 
-/** One of some words, each with a line that explains it. */
+/** Radio buttons, each with a line of help. */
 export function ChoiceControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: ChoiceFieldShape }) {
   const { t } = useTranslation();
   const { words, version } = useFormFrame();

@@ -7,7 +7,7 @@ import { GroupCaption } from './config-key';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
 
-/** Names and texts of the user's own, a row each. */
+/** User-defined key-value pairs, one per row. */
 export function EntriesControl(place: FormFieldSlot) {
   const { t } = useTranslation();
   const { fields, append, remove } = useFieldArray({ name: place.path });

@@ -1,7 +1,7 @@
 import { useFormFrame } from './frame';
 import { ShapeControl } from './shape-control';
 
-/** The control for a field of the catalogue, by its name. */
+/** Renders the control for a catalogue field by name. */
 export function FieldControl({ field }: { readonly field: string }) {
   const { fields, words } = useFormFrame();
   const shape = fields[field];

@@ -1,4 +1,4 @@
-/** Puts the cursor into the control of a place, or of the nearest place around it that has one. */
+/** Focuses the control at a path, or that of its nearest ancestor that has one. */
 export function focusField(path: string): boolean {
   const steps = path.split('.');
   for (let length = steps.length; length > 0; length -= 1) {

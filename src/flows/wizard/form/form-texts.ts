@@ -1,7 +1,7 @@
 import type { PartName } from '../../../domain/config/schema/field';
 import type { ProblemParameter } from '../../../domain/config/schema/problem';
 
-/** The words of one catalogue of fields: of streams, or of consumers. */
+/** The texts for one field catalogue: streams or consumers. */
 export interface FormTexts {
   readonly label: (field: string) => string;
   readonly help: (field: string) => string;

@@ -6,20 +6,20 @@ import { invariant } from '../../../lib/invariant';
 import type { FormTexts } from './form-texts';
 import type { ShownProblem } from './problems';
 
-/** What every control of a form needs to know. */
+/** Context shared by all controls of a form. */
 export interface FormFrame {
   readonly fields: ConfigFields;
   readonly words: FormTexts;
   readonly problems: readonly ShownProblem[];
-  /** Fields that cannot be changed, and why. */
+  /** Fields that cannot be changed, with the reason. */
   readonly locks: ReadonlyMap<string, EditRestriction>;
-  /** Something was typed: an empty form is not scolded field by field. */
+  /** Whether the user has typed anything. An untouched form shows no field errors. */
   readonly isTouched: boolean;
-  /** The lowest in the cluster; `null`: not known. */
+  /** The lowest version in the cluster; `null` if unknown. */
   readonly version: Version | null;
-  /** What these servers put in place of fields that are left empty, where their limits decide it. */
+  /** The values that these servers use for empty fields, where their limits determine them. */
   readonly filledIn?: Readonly<Record<string, Limit>>;
-  /** What a name could be, where something is known: offered beside what is typed, never instead of it. */
+  /** Suggested names for a field. They never replace what the user typed. */
   readonly suggestions?: (path: string) => readonly string[];
 }
 

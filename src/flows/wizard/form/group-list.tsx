@@ -8,13 +8,13 @@ import { FieldControl } from './field-control';
 import { useFormFrame } from './frame';
 
 interface GroupListProps {
-  /** Fields that stand elsewhere: found here only by search. */
+  /** Fields shown on another step. They appear here only in search results. */
   readonly elsewhere: ReadonlySet<string>;
   readonly search: string;
   readonly onSearch: (text: string) => void;
 }
 
-/** All other fields, group by group; typing finds each by its name, its help and its name in JSON. */
+/** Lists all other fields by group. The search matches a field's label, help text and JSON name. */
 export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupListProps) {
   const { t } = useTranslation();
   const { fields, words } = useFormFrame();
@@ -48,7 +48,7 @@ export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupL
   );
 }
 
-/** Controls beside each other where there is room. */
+/** Lays out controls side by side where there is room. */
 export function FieldGrid({ fields: shown }: { readonly fields: readonly string[] }) {
   const { fields } = useFormFrame();
   return (

@@ -6,7 +6,7 @@ import { useFormFrame } from './frame';
 import { fieldOf } from './path';
 import { problemsAt, type ShownProblem } from './problems';
 
-/** What a control of one place of the form is drawn with. */
+/** The data needed to render the control at one path of the form. */
 export interface FormFieldSlot {
   readonly path: string;
   readonly shape: Shape;
@@ -14,16 +14,16 @@ export interface FormFieldSlot {
   readonly help: string;
 }
 
-/** What is said of a place, apart from its value. */
+/** The errors, warnings and hints for a field. */
 export interface FormFieldNotes {
   readonly error: string | undefined;
   readonly warnings: readonly ShownProblem[];
   readonly isLocked: boolean;
-  /** Lines below the control: the help, the lock, the release. */
+  /** Lines below the control: help, lock reason and required version. */
   readonly lines: readonly string[];
 }
 
-/** `whole`: the control is that of all places below it as well, as for a list of lines. */
+/** `whole`: the control also covers all paths below it, as a multi-line list does. */
 export function useNotes({ path, shape, help }: FormFieldSlot, whole = false): FormFieldNotes {
   const { t } = useTranslation();
   const { problems, locks, fields, version, isTouched } = useFormFrame();
@@ -48,7 +48,7 @@ function problemText(t: Translate, { text, code }: ShownProblem): string {
   return code === null ? text : joinSentences([text, t('wizard:code', { code: String(code) })]);
 }
 
-/** Below a control. Inline elements only: it stands within a paragraph. */
+/** Shown below a control. Uses inline elements only because it sits inside a paragraph. */
 export function NoteLines({ notes, read }: { readonly notes: FormFieldNotes; readonly read?: string | null }) {
   return (
     <>

@@ -4,7 +4,7 @@ import type { MessageValues } from '../../../ui/translate';
 import { formatBytes, formatCount } from '../../../widgets/format';
 import { literal, shorten } from '../../../widgets/literal';
 
-/** Names written out before the rest is counted. */
+/** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;
 
 /** A problem's parameters as message values. `inBytes`: its numbers are bytes. `counted`: the one that selects the plural form. */

@@ -1,6 +1,6 @@
 import type { PartName } from '../../../domain/config/schema/field';
 
-/** Fields of the parts of a stream's configuration; a test holds them against the catalogue. */
+/** The nested fields of a stream configuration. A test checks them against the catalogue. */
 export const partFields = [
   'placement.cluster',
   'placement.tags',

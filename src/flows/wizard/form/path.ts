@@ -2,12 +2,12 @@ import type { Shape, Shapes } from '../../../domain/config/schema/field';
 import type { Translate } from '../../../ui/translate';
 import type { FormTexts } from './form-texts';
 
-/** The field of the catalogue that a dotted path begins with. */
+/** Returns the catalogue field that a dotted path starts with. */
 export function fieldOf(path: string): string {
   return path.split('.')[0] ?? '';
 }
 
-/** What a place in the form is called, from the outside in: `Sources 2 › Stream`. */
+/** Returns the label of a form path, outermost first: `Sources 2 › Stream`. */
 export function labelOfPath(t: Translate, fields: Shapes, words: FormTexts, path: string): string {
   const [key = '', ...rest] = path.split('.');
   const shape = fields[key];

@@ -6,12 +6,12 @@ import type { ShownProblem } from './problems';
 
 interface ProblemSummaryProps {
   readonly problems: readonly ShownProblem[];
-  /** What could not be checked, in sentences. */
+  /** Sentences describing what could not be checked. */
   readonly gaps: readonly string[];
   readonly onGo: (path: string) => void;
 }
 
-/** All that is wrong in one place; each line leads to its field. */
+/** Lists all problems in one place. Each links to its field. */
 export function ProblemSummary({ problems, gaps, onGo }: ProblemSummaryProps) {
   const { t } = useTranslation();
   const errors = problems.filter(({ severity }) => severity === 'error').length;

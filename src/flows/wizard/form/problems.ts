@@ -6,20 +6,20 @@ import type { Translate } from '../../../ui/translate';
 import type { FormTexts } from './form-texts';
 import { labelOfPath } from './path';
 
-/** Something that is wrong, or worth a thought, as it is shown. */
+/** An error or warning, ready for display. */
 export interface ShownProblem {
   readonly id: string;
   readonly severity: 'error' | 'warning';
-  /** The places to blame, the first one before the others. */
+  /** The paths at fault, primary one first. */
   readonly paths: readonly string[];
-  /** What the first place is called. */
+  /** The label of the first path. */
   readonly place: string;
   readonly text: string;
-  /** `err_code` of the server's refusal. */
+  /** The `err_code` that the server would return. */
   readonly code: number | null;
 }
 
-/** A problem of either catalogue: their rules and paths are texts here. */
+/** A stream or consumer problem, with its rule and paths as plain strings. */
 interface AnyProblem {
   readonly rule: string;
   readonly severity: 'error' | 'warning';
@@ -29,8 +29,8 @@ interface AnyProblem {
 }
 
 /**
- * What cannot be read stands before what a server would refuse; errors stand before warnings. What a rule finds several times
- * at one place, as a subject that many streams take, is one line.
+ * Lists parse errors before what a server would reject, and errors before warnings. Repeated matches of one rule at one
+ * path, such as a subject that overlaps many streams, become one line.
  */
 export function shownProblems(
   t: Translate,
@@ -51,7 +51,7 @@ export function shownProblems(
   const found = new Map<string, AnyProblem[]>();
   for (const problem of problems) {
     const [first = ''] = problem.fields;
-    // What is said of the default says nothing of what was typed.
+    // An unparsable field is validated with its default, which says nothing about the input.
     if (unread.has(first)) continue;
     const id = `${first} ${problem.rule}`;
     const alike = found.get(id);
@@ -75,7 +75,9 @@ export function shownProblems(
   return shown.sort((a, b) => Number(a.severity === 'warning') - Number(b.severity === 'warning'));
 }
 
-/** Those that are drawn beside a field, or beside a part or line of it where that has no control of its own. */
+/**
+ * Returns the problems shown at a field, including those of nested parts or lines that have no control of their own.
+ */
 export function problemsAt(problems: readonly ShownProblem[], path: string, whole: boolean): readonly ShownProblem[] {
   return problems.filter(({ paths }) => paths.some((one) => one === path || (whole && one.startsWith(`${path}.`))));
 }

@@ -12,7 +12,7 @@ import type { Shape } from '../../../domain/config/schema/field';
 import { formatList, joinFacts } from '../../../ui/locale';
 import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '../../../widgets/format';
 
-/** What was typed, as it is understood; `null`: it is not, or says it already. */
+/** Formats the input as it was parsed; `null` if it is invalid or would read the same. */
 export function readBack(shape: Shape, typed: string): string | null {
   const text = typed.trim();
   if (text === '') return null;
@@ -66,15 +66,15 @@ export function describeBytes(bytes: Count): string {
 }
 
 export function describeDuration(ns: Count): string {
-  // What is rounded away in words is kept by the text that can be typed again.
+  // The exact, re-typeable text keeps what the readable form rounds away.
   const readable = formatDuration(approximate(ns) / 1e6);
   const exact = durationText(ns);
-  // `1.0 s` and `5 min` say what `1s` and `5m` do.
+  // `1.0 s` and `5 min` are the same as `1s` and `5m`.
   const same = readable.replaceAll(' ', '').replace('.0', '').replace('min', 'm') === exact;
   return same ? readable : joinFacts([readable, exact]);
 }
 
-/** What a server takes for a field that is left empty, in the unit of the field. */
+/** Formats the server's default for an empty field in the field's unit. */
 export function formatServerDefault(shape: Shape, value: Count): string {
   return shape.kind === 'duration'
     ? durationText(value)

@@ -18,7 +18,7 @@ import { usePart } from './use-draft';
 type PartFieldShape = Extract<Shape, { readonly kind: 'part' }>;
 type PartListFieldShape = Extract<Shape, { readonly kind: 'parts' }>;
 
-/** The control for a field, by what the field holds. */
+/** Picks the control for a field by its type. */
 export function ShapeControl({ place }: { readonly place: FormFieldSlot }) {
   const { shape } = place;
   switch (shape.kind) {
@@ -49,7 +49,7 @@ export function ShapeControl({ place }: { readonly place: FormFieldSlot }) {
   }
 }
 
-/** Fields that belong together, and may be absent as a whole. */
+/** An optional group of related fields. */
 function PartControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: PartFieldShape }) {
   const { t } = useTranslation();
   const { value, set } = usePart(place.path);
@@ -80,7 +80,7 @@ function PartControl({ place, shape }: { readonly place: FormFieldSlot; readonly
   );
 }
 
-/** Several of them, in order. */
+/** An ordered list of field groups. */
 function PartsControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: PartListFieldShape }) {
   const { t } = useTranslation();
   const { fields, append, remove } = useFieldArray({ name: place.path });

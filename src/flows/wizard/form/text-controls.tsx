@@ -6,7 +6,7 @@ import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
 
-/** A name, a text or one subject. */
+/** A name, free text or a single subject. */
 export function TextControl(place: FormFieldSlot) {
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place);
@@ -38,17 +38,17 @@ export function TextControl(place: FormFieldSlot) {
   );
 }
 
-/** Names offered at once: an account may have ten thousand. */
+/** Maximum suggestions shown. An account may have ten thousand names. */
 const maxSuggestions = 200;
 
-/** Those that hold what is typed, in any case of letters; none when it is one of them. */
+/** Returns the names that contain the input, ignoring case; none if the input matches one exactly. */
 function suggestionsFor(typed: string, names: readonly string[]): readonly string[] {
   const wanted = typed.trim().toLowerCase();
   if (names.includes(typed)) return [];
   return names.filter((name) => name.toLowerCase().includes(wanted)).slice(0, maxSuggestions);
 }
 
-/** A list, one entry a line: so that fifty subjects are pasted at once. */
+/** A list with one entry per line, so that fifty subjects can be pasted at once. */
 export function LinesControl(place: FormFieldSlot) {
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place, true);

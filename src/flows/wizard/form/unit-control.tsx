@@ -8,7 +8,7 @@ import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { formatServerDefault, readBack } from './read-back';
 import { textOf, useDraft } from './use-draft';
 
-/** A number with its unit, as it is typed, and shown back as it is understood. */
+/** Input for a number with a unit. Shows how the input was parsed. */
 export function UnitControl(place: FormFieldSlot) {
   const { t } = useTranslation();
   const { fields, filledIn = {} } = useFormFrame();
@@ -34,7 +34,7 @@ export function UnitControl(place: FormFieldSlot) {
   );
 }
 
-/** What an empty field stands for. */
+/** Returns the value that an empty field stands for. */
 function placeholderOf(t: Translate, shape: Shape, serverDefault: Limit | undefined): string {
   if (serverDefault !== undefined && serverDefault !== 'unlimited') return formatServerDefault(shape, serverDefault);
   switch (shape.kind) {

@@ -1,19 +1,19 @@
 import { useController, useFormContext, useWatch } from 'react-hook-form';
 import type { Draft } from '../../../domain/config/form/draft';
 
-/** One value of the form, and how to change it. */
+/** A form value and its setter. */
 export interface DraftValue {
   readonly value: unknown;
   readonly set: (value: Draft) => void;
 }
 
-/** A field with a control of its own. */
+/** Binds a field that has its own control. */
 export function useDraft(path: string): DraftValue {
   const { field } = useController({ name: path });
   return { value: field.value, set: (value) => field.onChange(value) };
 }
 
-/** A part as a whole: that it is there, or not. Its fields have controls of their own. */
+/** Binds whether a field group is present. Its fields have their own controls. */
 export function usePart(path: string): DraftValue {
   const { setValue } = useFormContext();
   const value: unknown = useWatch({ name: path });

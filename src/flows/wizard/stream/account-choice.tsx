@@ -10,7 +10,7 @@ interface AccountChoiceProps {
   readonly onChoose: (place: { readonly account: string; readonly domain: string }) => void;
 }
 
-/** The account that something is made in, and the domain where there are several. */
+/** Chooses the account to create in, and the domain if there are several. */
 export function AccountChoice({ cluster, account, domain, onChoose }: AccountChoiceProps) {
   const { t } = useTranslation();
   const domains = cluster.metas.map((meta) => String(meta.domain));

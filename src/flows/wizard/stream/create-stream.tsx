@@ -24,7 +24,7 @@ type StreamBeginning = InitialConfig<typeof streamFields>;
 
 const empty: StreamBeginning = { config: defaults(streamFields), unknown: [] };
 
-/** A new stream: `/c/$cluster/create/stream?account=…&step=…`, a copy with `from`. */
+/** Creates a stream: `/c/$cluster/create/stream?account=…&step=…`. With `from`, duplicates that stream. */
 export function CreateStream() {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -70,7 +70,7 @@ interface DuplicateStreamWizardProps {
   readonly keys: DraftKeys;
 }
 
-/** Everything but its name. */
+/** Starts from another stream's configuration, without its name. */
 function DuplicateStreamWizard({ detail, keys }: DuplicateStreamWizardProps) {
   const beginning = useMemo(() => ({ config: { ...detail.config, name: '' }, unknown: detail.unknown }), [detail]);
   return <NewStreamWizard beginning={beginning} keys={keys} />;

@@ -23,7 +23,7 @@ import { WithInitialData } from '../with-initial-data';
 import { streamFormTexts } from './stream-form-text';
 import { StreamWizard } from './stream-wizard';
 
-/** Changes a stream: `/c/$cluster/streams/$account/$stream/edit`. */
+/** Edits a stream: `/c/$cluster/streams/$account/$stream/edit`. */
 export function EditStream({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const title = t('wizard:stream.edit', { name: shorten(literal(streamPlace(stream).name), 60) });
@@ -77,7 +77,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
           : [],
       stored,
     }),
-    // The model is another one with every message; only who holds a copy matters here.
+    // The model changes with every message; only the servers that hold replicas matter here.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
     [present, members, consumers, stored],
   );

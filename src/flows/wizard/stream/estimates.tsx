@@ -18,10 +18,10 @@ interface EstimatesProps {
   readonly context: StreamContext;
 }
 
-/** Longer than that is no forecast (ms): ten years. */
+/** Ten years in ms. Longer forecasts are meaningless. */
 const maxForecastMs = 10 * 365 * 86_400_000;
 
-/** Bytes a day at a rate that somebody states, and what that means for the servers. */
+/** Estimates the bytes per day at a rate that the user enters, and the effect on the servers' storage. */
 export function Estimates({ config, context }: EstimatesProps) {
   const { t } = useTranslation();
   const [rate, setRate] = useState('100');
@@ -113,7 +113,7 @@ function capacityNote(
     : t('wizard:estimate.fullIn', { free, time: formatDuration(ms) });
 }
 
-/** Free bytes of the fullest server that could hold a copy; `null`: none has a limit, or none is known. */
+/** Returns the free bytes of the fullest server that could hold a replica; `null` if none has a known limit. */
 function leastFree(config: StreamConfig, { room }: StreamContext): number | null {
   if (room === null) return null;
   const free = previewPlacement(config, room).candidates.flatMap(({ server, obstacles }) => {

@@ -17,7 +17,7 @@ interface PlacementPreviewProps {
   readonly context: StreamContext;
 }
 
-/** Which servers could hold a copy, and why the others cannot. */
+/** Shows which servers could hold a replica, and why the others cannot. */
 export function PlacementPreview({ config, context }: PlacementPreviewProps) {
   const { t } = useTranslation();
   const { room, edited } = context;
@@ -93,7 +93,7 @@ function Row({
   );
 }
 
-/** Another placement is a move: all copies are looked for anew. */
+/** Changing the placement moves the stream, so all replicas are placed again. */
 function movesAway(config: StreamConfig, before: StreamConfig): boolean {
   return config.placement !== null && !deepEqual(config.placement, before.placement);
 }

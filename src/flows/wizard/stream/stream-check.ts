@@ -6,7 +6,7 @@ import type { FormTexts } from '../form/form-texts';
 import { shownProblems, type ShownProblem } from '../form/problems';
 import type { KnownContext } from './use-stream-context';
 
-/** All that is wrong with what is typed, as far as it is known. */
+/** Returns all known problems with the input. */
 export function checkStream(
   t: Translate,
   words: FormTexts,
@@ -15,12 +15,12 @@ export function checkStream(
   { context, hasAllStreams }: KnownContext,
 ): readonly ShownProblem[] {
   const found = validateStream(config, context);
-  // That an origin is missing can be said only by who knows all streams.
+  // A missing upstream can be reported only if all streams are known.
   const known = hasAllStreams ? found : found.filter(({ rule }) => rule !== 'originMissing');
   return shownProblems(t, streamFields, words, faults, known);
 }
 
-/** Fields of the first page: enough for most streams, and what the chosen kind cannot do without. */
+/** Fields of the first page: enough for most streams, plus those that the chosen kind requires. */
 export function essentialsOf({ mirror, sources }: StreamConfig): readonly string[] {
   return [
     'name',

@@ -12,7 +12,7 @@ import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormTexts } from '../form/form-texts';
 
-/** A stream's configuration in the forms of other tools. */
+/** Exports a stream's configuration in the formats of other tools. */
 export function streamExports(
   t: Translate,
   words: FormTexts,

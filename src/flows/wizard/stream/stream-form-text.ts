@@ -6,7 +6,7 @@ import type { FormTexts } from '../form/form-texts';
 import { formatRuleParameters } from '../form/parameter-text';
 import { partField } from '../form/part-fields';
 
-/** Words for every field and rule of streams. */
+/** Form texts for all stream fields and rules. */
 export function streamFormTexts(t: Translate): FormTexts {
   return {
     label: (field) => (isField(field) ? t(`stream-fields:label.${field}`) : field),
@@ -48,10 +48,10 @@ const transformFaults = [
   'wildcardsDiffer',
 ] as const;
 
-/** Subject transforms are written with what messages are filled in by. */
+/** Subject transforms use the same braces as message placeholders. */
 const braces = { open: '{{', close: '}}' };
 
-/** Every word of every choice; a test holds them against the catalogue. */
+/** Every option of every choice field. A test checks them against the catalogue. */
 export const streamOptions = [
   'retention.limits',
   'retention.interest',
@@ -68,7 +68,7 @@ export const streamOptions = [
 
 const optionOf = (field: string, value: string) => streamOptions.find((known) => known === `${field}.${value}`);
 
-/** Rules of which the numbers are bytes. */
+/** Rules whose numbers are byte counts. */
 const inBytes: ReadonlySet<StreamRule> = new Set<StreamRule>([
   'accountStorage',
   'accountMemory',

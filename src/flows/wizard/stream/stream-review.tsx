@@ -25,14 +25,14 @@ interface StreamReviewProps {
   readonly unknown: readonly UnknownField[];
   readonly leaveOut: (() => void) | null;
   readonly known: KnownContext;
-  /** The command with the configuration as it will be sent. */
+  /** Builds the command from the configuration as it will be sent. */
   readonly commandOf: (config: string) => Command;
   readonly onProgress: (to: WizardProgress) => void;
-  /** Where the stream is, or will be. */
+  /** The URL of the existing or future stream. */
   readonly href: string;
 }
 
-/** What will be different, the same for other tools, and then the request itself. */
+/** Review step: the differences, the exports for other tools and the request. */
 export function StreamReview({ config, unknown, leaveOut, known, commandOf, onProgress, href }: StreamReviewProps) {
   const { t } = useTranslation();
   const { words, problems } = useFormFrame();

@@ -18,16 +18,16 @@ import type { InitialConfig } from '../wizard-form';
 interface StreamStartProps {
   readonly account: string;
   readonly domain: string;
-  /** Where it is made: chosen beside its name. */
+  /** The account and domain picker, shown next to the name. */
   readonly place: ReactNode;
-  /** As many copies as the cluster may well have. */
+  /** A replica count that suits the cluster's size. */
   readonly replicas: number;
-  /** As it is typed. */
+  /** The name as typed. */
   readonly name: string;
   readonly onStart: (beginning: InitialConfig<typeof streamFields>) => void;
 }
 
-/** Where to begin: a name, then a template, a configuration, or a stream that is there. */
+/** First step: a name, then a template, a pasted configuration or an existing stream. */
 export function StreamStart({ account, domain, place, replicas, name, onStart }: StreamStartProps) {
   const { t } = useTranslation();
   const { version } = useFormFrame();
@@ -74,10 +74,10 @@ const templateNames = Object.keys(streamTemplates).filter((id): id is TemplateNa
   Object.hasOwn(streamTemplates, id),
 );
 
-/** Stands for a name that is not typed yet. */
+/** Placeholder for a name that has not been typed yet. */
 const blankName = 'NAME';
 
-/** A template with the name that is typed; without one, what would follow from it is left to the person. */
+/** Fills a template with the typed name. Without a name, the fields derived from it stay empty. */
 function filled(template: Template, typed: string, replicas: number): StreamConfig {
   const name = typed.trim().replace(/^KV_/, '');
   const config = template.make({ name: name === '' ? blankName : name, replicas, origins: [''] });
@@ -85,10 +85,10 @@ function filled(template: Template, typed: string, replicas: number): StreamConf
   return { ...config, name: config.name.replace(blankName, ''), subjects: [] };
 }
 
-/** Streams offered in one list; every stream's page has a button of its own. */
+/** Maximum streams in the list. Each stream's page also has its own duplicate button. */
 const maxStreamsListed = 1_000;
 
-/** A stream of any account: opens this wizard with its configuration. */
+/** Opens this wizard with the configuration of a stream from any account. */
 function Duplicate({ account, domain }: { readonly account: string; readonly domain: string }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();

@@ -23,15 +23,15 @@ interface StreamWizardProps {
   readonly account: AccountId;
   readonly domain: DomainName;
   readonly wizard: WizardForm<typeof streamFields>;
-  /** `null`: it is to be made. */
+  /** `null` when creating. */
   readonly edited: EditedStream | null;
   readonly step: WizardStep;
   readonly hrefOf: (step: WizardStep) => string;
   readonly onStep: (step: WizardStep) => void;
-  /** The first page, where there is one. */
+  /** The start step, if there is one. */
   readonly start?: ReactNode;
   readonly notice?: ReactNode;
-  /** What the review stands in. */
+  /** Wraps the review step. */
   readonly around?: (review: ReactNode) => ReactNode;
   readonly commandOf: (config: string) => Command;
   readonly streamHref: (config: StreamConfig) => string;
@@ -39,7 +39,7 @@ interface StreamWizardProps {
 
 const plain = streamConfig({ name: 'S' });
 
-/** The wizard of streams, to make one or to change one. */
+/** Wizard for creating or editing a stream. */
 export function StreamWizard(props: StreamWizardProps) {
   const { title, lead, account, domain, wizard, edited, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;

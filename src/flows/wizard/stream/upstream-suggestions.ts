@@ -2,8 +2,8 @@ import type { StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 
 /**
- * Streams of the account that a mirror or a source could copy from, for the field of the form at `path`. None where it
- * copies from another account or domain, of which nothing is known here.
+ * Returns the account's streams that can be the upstream of the mirror or source at `path`. Empty for an external
+ * upstream, since other accounts and domains are unknown here.
  */
 export function upstreamSuggestions(
   path: string,

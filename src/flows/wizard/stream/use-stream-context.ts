@@ -10,20 +10,20 @@ import { withLabel } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { failureReasonText } from '../failure-reason';
 
-/** Asked again (ms): somebody else may make a stream meanwhile. */
+/** In ms. Another user may create a stream in the meantime. */
 const refreshIntervalMs = 30_000;
-/** Accounts with more streams are asked once: each question is answered by the leaders of all of them. */
+/** Accounts with more streams than this are queried only once, because every stream's leader responds to each query. */
 const largeAccountStreams = 1_000;
 
 export interface KnownContext {
   readonly context: StreamContext;
-  /** Every stream of the account was read: one that is missing is not there. */
+  /** Whether all of the account's streams were read, so that a missing one does not exist. */
   readonly hasAllStreams: boolean;
-  /** What could not be checked, in sentences. */
+  /** Sentences describing what could not be checked. */
   readonly gaps: readonly string[];
 }
 
-/** What the page and the account tell, for a configuration to be held against. */
+/** Collects the cluster and account data that a stream configuration is validated against. */
 export function useStreamContext(account: AccountId, domain: DomainName, edited: EditedStream | null): KnownContext {
   const { t } = useTranslation();
   const servers = useServers();

@@ -2,10 +2,13 @@ import type { DurationMs } from '../../../base/time';
 import { bad, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** Servers say it each time it happens; when they have not for so long (ms), it is over. */
+/** Servers send an advisory each time; the finding clears after this long (ms) without one. */
 const clearAfterMs: DurationMs = 300_000;
 
-/** More requests to the JetStream API waited than a server holds: it threw them away, and their senders hear nothing. */
+/**
+ * A server's JetStream API queue overflowed. It dropped the requests, and their senders get no response.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L881
+ */
 export const apiLimitReached: DiagnosisRule = ({ servers, now }) =>
   [...servers.values()].flatMap<RuleResult>(({ name, apiLimit }) => {
     if (apiLimit === null || now - apiLimit.at > clearAfterMs) return [];

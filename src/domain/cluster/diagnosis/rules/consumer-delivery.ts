@@ -6,7 +6,7 @@ import { maxFindingsPerRule } from './stream-groups';
 
 const codes = { stalled: 'consumerStalled', unbound: 'consumerUnbound' } as const;
 
-/** Messages wait, and no client gets them. */
+/** Messages are unprocessed, and no client receives them. */
 export const consumerDelivery: DiagnosisRule = ({ consumers }) => {
   const found = [...consumers.values()].flatMap<RuleResult>((consumer) => {
     if (consumer.mark === 'unknown') return Object.values(codes).flatMap((code) => unknown(idOf(code, consumer)));

@@ -3,10 +3,10 @@ import { isStuck } from '../../raft/leadership';
 import { bad, unknown, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** A hand-over takes about 2 s: shorter gaps are normal. */
+/** A leader transfer takes about 2 s, so gaps up to this are normal. */
 const normalGap: DurationMs = 5_000;
 
-/** Members enough for an election answer, and none leads for more than 5 s. */
+/** Enough peers respond for an election, but there has been no leader for more than 5 s. */
 export const metaLeaderless: DiagnosisRule = ({ metas, now }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum }) => {
     const id = `metaLeaderless:${domain}`;

@@ -2,7 +2,7 @@ import { isNotResponding } from '../../model/presence';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** Fewer meta members answer than are needed to elect a leader: nothing can be created or changed. */
+/** Too few meta peers respond to elect a leader, so nothing can be created or changed. */
 export const metaNoQuorum: DiagnosisRule = ({ metas }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers }) => {
     const id = `metaNoQuorum:${domain}`;

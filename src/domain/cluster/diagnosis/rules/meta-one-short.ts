@@ -2,13 +2,13 @@ import { isOutOfService } from '../../model/presence';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** Just enough meta members answer, and some that belong do not: one more failure stops all administration. */
+/** Exactly a quorum of meta peers respond and others do not: one more failure stops all administration. */
 export const metaOneShort: DiagnosisRule = ({ metas }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers, rescue }) => {
     const id = `metaOneShort:${domain}`;
     const { have, need, of } = quorum;
     if (have === null) return unknown(id);
-    // While a rescue goes on, that is the problem.
+    // During a rescue, the rescue itself is the finding.
     if (have > need || have === of || leadership.kind === 'noQuorum' || rescue) return [];
     const missing = peers.flatMap(({ server, presence }) =>
       server !== null && isOutOfService(presence) ? [server] : [],

@@ -1,7 +1,7 @@
 import { bad, unknown, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** The meta group decides by fewer votes than a majority, for five minutes: two halves of it may decide apart. */
+/** The meta group's quorum is below a majority for five minutes, which risks a split brain. */
 export const metaRescue: DiagnosisRule = ({ metas }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, rescue }) => {
     const id = `metaRescue:${domain}`;

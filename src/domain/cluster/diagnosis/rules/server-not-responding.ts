@@ -5,14 +5,14 @@ import { isSeenByLeader } from '../../model/seen-by-leader';
 import { bad, unknown, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** Two missed rounds, or lame duck mode. What one silent server costs is said by the meta and stream rules, which raise their own. */
+/** A server missed two polls or is in lame duck mode. The meta and stream rules report the consequences separately. */
 export const serverNotResponding: DiagnosisRule = ({ servers, metas }) =>
   [...servers.values()].flatMap<RuleResult>(({ name, presence }) => {
     if (isInLameDuck(presence)) return lameDuckResult(name);
     const id = `serverSilent:${name}`;
     if (presence.kind === 'unknown') return unknown(id);
     if (presence.kind !== 'silent') return [];
-    // One miss is no finding yet, but no good round either: a finding that was raised is not closed by it.
+    // One missed poll is not a finding yet, but not a good poll either: it does not clear an open finding.
     if (presence.missed < 2 && presence.announced === null) return unknown(id);
     const values = { server: name, announced: presence.announced ?? 'no', heardBy: seenBy(metas, name) ?? '' };
     return bad({
@@ -38,7 +38,7 @@ function lameDuckResult(server: ServerName): readonly RuleResult[] {
   });
 }
 
-/** The leader of the meta group, where it hears a server that is silent here. */
+/** The meta leader, if it sees a server that does not respond to Conclave. */
 function seenBy(metas: ClusterModel['metas'], name: ServerName): ServerName | null {
   for (const { leadership, peers, asOf } of metas.values()) {
     const peer = peers.find(({ server }) => server === name);

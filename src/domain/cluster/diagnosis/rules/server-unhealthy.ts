@@ -6,7 +6,7 @@ import { isInService, isOutOfService } from '../../model/presence';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** A server finds itself unhealthy for a reason that nothing else here shows: a stream that it cannot write, for example. */
+/** A server reports itself unhealthy for a reason not shown elsewhere, such as a stream that it cannot write. */
 export const serverUnhealthy: DiagnosisRule = (model) =>
   [...model.servers.values()].flatMap<RuleResult>((server) => {
     const { name, presence, health } = server;
@@ -27,7 +27,7 @@ export const serverUnhealthy: DiagnosisRule = (model) =>
     });
   });
 
-/** Does the picture tell by itself what the server complains of? Then that is a finding of its own, or passes. */
+/** Whether the model already shows the cause of the error. If so, it has its own finding or is transient. */
 function isExplainedByModel(
   { metas, streams }: ClusterModel,
   server: ServerModel,
@@ -36,7 +36,7 @@ function isExplainedByModel(
   const { domain, name, metaRole, outOfStorage } = server;
   if (account === null || stream === null) {
     const meta = metas.get(domain);
-    // One that was removed has its JetStream off, and is to be stopped.
+    // A removed server has JetStream disabled and is meant to be stopped.
     return metaRole === 'notMember' || outOfStorage !== null || (meta !== undefined && meta.leadership.kind !== 'led');
   }
   const row = streams.get(streamKey(domain, account, stream));

@@ -4,7 +4,10 @@ import { isNearlyFull } from '../../model/storage';
 import { bad, raiseAfter, unknown, type FindingCandidate, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** A server has no room: below its own limit it takes no writes, and with a full disk it turns its JetStream off. */
+/**
+ * A server is out of storage: it rejects writes near its own limit, and disables JetStream if the disk is full.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L619
+ */
 export const storageFull: DiagnosisRule = ({ servers }) =>
   [...servers.values()].flatMap<RuleResult>((server) => {
     const { name, presence, totals } = server;

@@ -5,7 +5,7 @@ import { isOutOfService } from '../../model/presence';
 import { raiseAfter, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** Findings of one rule, at most; the counts of the summary stay complete. */
+/** The summary's counts are not capped. */
 export const maxFindingsPerRule = 50;
 
 interface StreamRuleSpec {
@@ -15,8 +15,8 @@ interface StreamRuleSpec {
 }
 
 /**
- * A rule on streams, with one finding for each set of servers that are missing: a dead server with 300 streams is one
- * problem. Streams that lack no server are listed one by one.
+ * Builds a stream rule with one finding per set of missing servers: a dead server with 300 streams is one problem.
+ * Streams without a missing server are listed individually.
  */
 export function streamRule({ code, severity, isBad }: StreamRuleSpec): DiagnosisRule {
   return (model) => {

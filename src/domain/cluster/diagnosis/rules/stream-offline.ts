@@ -3,7 +3,7 @@ import type { StreamModel } from '../../model/cluster-model';
 import { bad, raiseAfter, type RuleResult } from '../hysteresis';
 import type { DiagnosisRule } from '../rule';
 
-/** Servers do not run streams that a newer version made: one problem, however many there are. */
+/** Servers do not run streams created by a newer version. One finding covers them all. */
 export const streamOffline: DiagnosisRule = ({ streams }) => {
   const domains = new Map<DomainName, StreamModel[]>();
   for (const stream of streams.values())

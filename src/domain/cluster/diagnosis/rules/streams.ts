@@ -1,41 +1,41 @@
 import { streamRule } from './stream-groups';
 
-/** Every known copy is on servers that do not answer: the data cannot be read or written. */
+/** Every known replica is on a server that is not responding, so the data cannot be read or written. */
 export const streamUnavailable = streamRule({
   code: 'streamUnreachable',
   severity: 'P1',
   isBad: ({ health, offline }) => health === 'unreachable' && offline === null,
 });
 
-/** Copies answer, but not enough to accept a write. HEALTHZ of every living server says `ok` meanwhile. */
+/** Some replicas respond, but too few to accept a write. HEALTHZ of every live server still reports `ok`. */
 export const streamNoQuorum = streamRule({
   code: 'streamNoQuorum',
   severity: 'P1',
   isBad: ({ health }) => health === 'noQuorum',
 });
 
-/** Copies enough answer, and none is elected: no server has room for what is to be stored, for example. */
+/** Enough replicas respond, but none is elected, for example because no server has room for the data. */
 export const streamLeaderless = streamRule({
   code: 'streamLeaderless',
   severity: 'P1',
   isBad: ({ health }) => health === 'leaderless',
 });
 
-/** A copy is silent or missing; the others go on accepting writes. */
+/** A replica is missing or not responding; the others still accept writes. */
 export const streamDegraded = streamRule({
   code: 'streamReduced',
   severity: 'P2',
   isBad: ({ health }) => health === 'reduced',
 });
 
-/** It refuses messages by its own limits. */
+/** The stream rejects messages because of its own limits. */
 export const streamFull = streamRule({
   code: 'streamFull',
   severity: 'P2',
   isBad: ({ intake }) => intake === 'full',
 });
 
-/** A mirror or a stream with sources gets nothing from an origin. */
+/** A mirror or a stream with sources receives nothing from an upstream. */
 export const streamStalled = streamRule({
   code: 'streamStalled',
   severity: 'P2',
