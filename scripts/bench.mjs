@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * `npm run bench`: measures on real servers and a real browser, prints a table and stores it in `.cache/bench`. Fails when a
- * result is over its limit. `npm run bench model` measures without a browser, `npm run bench live` with one, and
- * `npm run bench live failures` what files of that name measure.
+ * `npm run bench`: benchmarks with real servers and a real browser, prints a table and saves it in `.cache/bench`.
+ * Fails if a result exceeds its limit. `npm run bench model` runs without a browser, `npm run bench live` with one, and
+ * `npm run bench live failures` runs only the files with that name.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
@@ -15,7 +15,7 @@ import { ensureNatsServer } from './nats-server/ensure.mjs';
 import { newestLine } from './nats-server/lines.mjs';
 import { prepareLines } from './nats-server/tested-lines.mjs';
 
-/** What to measure; all unless a name is given. The rest goes to the runner of the browser. */
+/** The suite to run. Default: all. The remaining arguments go to the browser test runner. */
 const [only, ...files] = process.argv.slice(2);
 if (only !== undefined && only !== 'model' && only !== 'live') {
   console.error(`npm run bench measures "model" or "live", not "${only}"`);
@@ -87,7 +87,7 @@ console.log(
 writeFileSync(`${folder}/results.json`, `${JSON.stringify({ machine, results }, null, 2)}\n`);
 process.exitCode = code;
 
-/** How fast a core is: results can only be held against those of a machine that is as fast. */
+/** Measures single-core speed. Results are comparable only between machines of similar speed. */
 function timeToSort() {
   const numbers = Array.from({ length: 1_000_000 }, (_, index) => (index * 7_919) % 1_000_003);
   const from = performance.now();

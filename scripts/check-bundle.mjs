@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Holds the production build against its budgets and proves that read-only is the absence of code:
- * what a document loads is followed through Vite's manifest, what a worker loads through its import statements.
+ * Checks the production build against its size budgets and verifies that read-only entry points contain no mutating
+ * code. A document's imports are traced through Vite's manifest, a worker's through its import statements.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
@@ -10,7 +10,7 @@ import { productionBuild } from './setup/build.mjs';
 
 const dist = productionBuild.directory;
 
-/** kB of 1000 bytes after gzip. */
+/** In kB (1000 bytes), gzipped. */
 const budgets = {
   firstLoad: 180,
   styles: 20,
@@ -46,18 +46,18 @@ for (const entry of ['full', 'read']) {
     );
 }
 
-// Loaded when somebody first looks at how servers are joined, or at the Raft log of a stream.
+// Loaded when the topology or a stream's Raft log is first opened.
 budget('topology, both engines', startingWith('topology-view-'), budgets.topology);
 budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLog);
-// Loaded right after the first picture.
+// Loaded right after the first model is built.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
 budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
-// Loaded by the full engine when the first plan is asked for.
+// Loaded by the full engine when the first plan is requested.
 budget('commands', startingWith('create-commands-'), budgets.commands);
-// Loaded by the commands when the first server is evacuated.
+// Loaded by the commands chunk on the first evacuation.
 budget('evacuation', startingWith('evacuation-driver-'), budgets.evacuation);
 
-// The chart library comes with the chart alone: no screen loads it before one is shown.
+// Only the chart may import the chart library: no screen loads it until a chart is shown.
 const chart = 'src/widgets/lag/lag-chart.tsx';
 for (const key of Object.keys(manifest).filter((name) => name.endsWith('.html') || name.endsWith('.tsx'))) {
   const holds = closure(key, false).files.some((file) => read(file).includes('recharts'));
@@ -70,11 +70,11 @@ for (const document of ['wall.html', 'embed.html']) readOnly(document, closure(d
 for (const file of assets.filter((name) => name.startsWith('engine-read-') && name.endsWith('.js'))) {
   readOnly('engine-read', workerClosure(`assets/${file}`));
 }
-// What the console loads for a login that only reads: all but the commands, which come with the first plan.
+// What the console loads for a read-only user: everything except the commands, which load with the first plan.
 for (const file of assets.filter((name) => name.startsWith('engine-full-') && name.endsWith('.js'))) {
   readOnly('engine-full, to look', workerClosure(`assets/${file}`, isCommands));
 }
-// The proof can fail: the full engine must hold what the others must not.
+// Positive control: the search must find mutating subjects in the full engine.
 const fullEngine = assets.find((name) => name.startsWith('engine-full-'));
 if (
   fullEngine !== undefined &&
@@ -87,7 +87,7 @@ for (const problem of problems) console.error(`problem: ${problem}`);
 process.exitCode = problems.length === 0 ? 0 : 1;
 
 /**
- * All files that a document loads; with `lazy` also those that it may load later.
+ * All files that a document loads. With `lazy`, also its dynamic imports.
  * @param {string} entry
  * @param {boolean} lazy
  */
@@ -107,18 +107,19 @@ function closure(entry, lazy) {
   };
 }
 
-/** All that changes something is reached through this chunk. @param {string} file */
+/** All mutating code is reached through this chunk. @param {string} file */
 function isCommands(file) {
   return /(^|\/)create-commands-/.test(file);
 }
 
-/** Loaded when somebody looks at what it draws, or after the first picture. @param {string} file */
+/** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
   return /(^|\/)((topology|raft-log|lag)-view|seal|cluster-storage)-/.test(file);
 }
 
 /**
- * A worker is a build of its own that the manifest does not follow: its chunks are found by their names in the code.
+ * A worker is a separate build that the manifest does not cover, so its chunks are found by searching the code for
+ * their names.
  * @param {string} entry
  * @param {(name: string) => boolean} beyond chunks that are not followed
  * @returns {string[]}
@@ -151,10 +152,11 @@ function readOnly(name, files) {
   for (const file of files) {
     if (/\/nats-[^/]*\.js$/.test(file)) continue;
     if (/\.jetstream(Manager)?\(/.test(read(file))) problems.push(`${name} calls the library's JetStream in ${file}`);
-    // None may be reachable from a read-only document or engine. The library's one file carries calls that nothing of ours uses.
+    // No mutating subject may be reachable from a read-only document or engine. The library's single file contains
+    // calls that our code never uses.
     const found = changingSubject(read(file));
     if (found !== undefined) problems.push(`${name} reaches ${found} in ${file}`);
-    // Its own chunks name it, for what they share with it.
+    // The full engine's own chunks reference it for shared code.
     if (!name.startsWith('engine-full') && /engine-full-/.test(read(file)))
       problems.push(`${name} names the full engine in ${file}`);
   }

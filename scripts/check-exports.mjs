@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * `npm run check:exports`: runs every exported `nats` command, and every exported JSON through `--config`, on real servers,
- * and holds what they made against what the wizard makes; and restores backups with that tool. Needs it, or Go to build it.
+ * `npm run check:exports`: runs every exported `nats` command, and every exported JSON file through `--config`, on real
+ * servers and compares the result with what the wizard creates. Also restores backups with the `nats` CLI. Requires the
+ * CLI, or Go to build it.
  */
 import { ensureNatsCli } from './nats-cli/ensure.mjs';
 import { newestLine } from './nats-server/lines.mjs';

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run check:<name>`: what takes too long for `npm test`, on real servers. What follows `--` goes to the runner of the tests:
- * `npm run check:truth -- --grep kill`.
+ * `npm run check:<name>`: checks on real servers that take too long for `npm test`. Arguments after `--` go to the test
+ * runner: `npm run check:truth -- --grep kill`.
  */
 import { prepareLines } from './nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild } from './setup/build.mjs';
@@ -12,21 +12,21 @@ import { runPackage } from './setup/run.mjs';
 
 /** @type {Readonly<Record<string, { files: readonly string[], env?: Record<string, string>, browser?: boolean }>>} */
 const checks = {
-  // What the wizards say of a configuration, and what they expect to be told of it again, on every line.
+  // Checks the wizards' validation, and the configuration they expect servers to report back, on every release line.
   rules: {
     files: ['stream', 'consumer'].flatMap((kind) =>
       ['agreement', 'round-trip'].map((test) => `src/domain/${kind}-config/${test}.real.test.ts`),
     ),
     env: { CONCLAVE_EVERY_LINE: '1' },
   },
-  // Servers with many streams are emptied under traffic.
+  // Evacuates servers with many streams under traffic.
   evacuation: {
     files: ['src/commands/evacuation.real.test.ts'],
     env: { CONCLAVE_FULL: '1', CONCLAVE_EVACUATED_STREAMS: '60' },
   },
-  // Nothing is wrong for ten minutes, and nothing is said to be.
+  // A healthy cluster shows no problems for ten minutes.
   calm: { files: ['calm.check'], browser: true },
-  // What pages say while things break, in twenty ways.
+  // Checks what pages show in twenty failure scenarios.
   truth: { files: ['truth.check'], browser: true },
 };
 

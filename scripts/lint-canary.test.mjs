@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const canary = 'scripts/lint-canary';
 
-/** Files of the canary that import what they must not; the others are there to be imported. */
+/** The canary files with illegal imports. The others exist only to be imported. */
 const offenders = /^(?!rules\/).*(-in-|cycle-|engine\/read)/;
 
 test('each deliberately illegal import is reported by the layer rules', { timeout: 60_000 }, () => {
@@ -20,7 +20,7 @@ test('each deliberately illegal import is reported by the layer rules', { timeou
   expect([...new Set(reported)]).toEqual(expected);
 });
 
-test('each file of the rules is reported by what its first line names, and by nothing else', () => {
+test('each rule fixture triggers exactly the rule named in its first line', () => {
   const files = filesOf(`${canary}/rules`);
   const expected = files.map((name) => {
     const [first = ''] = readFileSync(`${root}/${canary}/rules/${name}`, 'utf8').split('\n');
@@ -46,7 +46,7 @@ function filesOf(folder) {
 }
 
 /**
- * What a package's program says as JSON. Its exit code tells of the findings, which are wanted here.
+ * Runs a package's binary and parses its JSON output. The exit code is ignored, because violations are expected here.
  * @param {string} file
  * @param {string[]} args
  */

@@ -1,5 +1,5 @@
 // @ts-check
-/** `npm run screenshots`: draws the pictures of `docs/screenshots/` anew, from made-up clusters of three sizes. */
+/** `npm run screenshots`: regenerates `docs/screenshots/` from simulated clusters of three sizes. */
 import { demoBuild, ensureBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';

@@ -1,5 +1,5 @@
 // @ts-check
-/** `npm start`: sets everything up, starts a real cluster, or two, with data and traffic, and serves the console. */
+/** `npm start`: sets everything up, starts one or two real clusters with data and traffic, and serves the console. */
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -14,13 +14,13 @@ import { demoBuild, ensureBuild } from './setup/build.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
 
-/** Of the first server; the next ones count on. */
+/** Ports of the first server. The others count up from these. */
 const preferred = { client: 4222, websocket: 8080, route: 6222, monitor: 8222, gateway: 7222, leaf: 7422 };
 
 requireNode();
 const options = understood(process.argv.slice(2));
 
-/** What has to be undone, in this order, when the demo ends. @type {(() => unknown)[]} */
+/** Cleanup steps, run in this order when the demo ends. @type {(() => unknown)[]} */
 const undo = [];
 let ending = false;
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => void endDemo(0));
@@ -39,7 +39,7 @@ async function startDemo() {
   let perform = () => Promise.reject(new Error('the demo is still starting'));
   const { folder, release } = await takeDemo((command) => perform(command));
   undo.unshift(release);
-  // The data of one cluster is none for two.
+  // The two topologies cannot share data.
   const data = `${folder}/${topology === 'super' ? 'super-cluster' : 'cluster'}`;
   if (options.fresh) rmSync(data, { recursive: true, force: true });
 
@@ -79,7 +79,7 @@ async function startDemo() {
   undo.unshift(() => cluster.dispose());
   pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
 
-  // Packages may be imported only now that they are installed for sure.
+  // Packages can be imported only now that they are known to be installed.
   const [{ fillDemo }, { startTraffic }] = await Promise.all([import('./demo/fill.mjs'), import('./demo/traffic.mjs')]);
   const traffic = options.hasTraffic ? startTraffic : undefined;
   await step(
@@ -122,7 +122,8 @@ function credentials(cluster) {
 }
 
 /**
- * Servers of the last start, `add` and `remove` included: a member that is not started again would stay a silent peer.
+ * The servers of the previous run, after any `add` and `remove`. A peer that is not restarted would stay in the meta
+ * group without responding.
  * @param {string} directory
  * @returns {{ names?: string[] }}
  */
@@ -172,7 +173,7 @@ async function step(name, work, describe) {
 }
 
 /**
- * Ends everything that was started, and nothing else.
+ * Stops everything that this script started, and nothing else.
  * @param {number} code exit code
  * @param {unknown} [reason]
  */

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm test`: sets everything up, then checks everything, and ends with `N passed, N failed`.
- * By hand each thing once, on the newest nats-server; with CI=true or --full the older versions and the matrices too.
+ * `npm test`: sets everything up, runs all checks and ends with `N passed, N failed`. By default each check runs once,
+ * on the newest nats-server. With CI=true or --full, the older versions and the matrices run too.
  */
 import { newestLine } from './nats-server/lines.mjs';
 import { prepareLines } from './nats-server/tested-lines.mjs';
@@ -22,7 +22,7 @@ const env = full ? { CONCLAVE_FULL: '1' } : {};
 const tally = new Tally();
 
 await tally.step('packages', () => ensureDependencies().then(() => undefined));
-// What waits, for the network and then for real servers, leaves the cores to what computes.
+// Steps that mostly wait, for the network and then for real servers, run alongside the CPU-bound ones.
 await Promise.all([
   (async () => {
     await tally.step('Chromium', async () => {

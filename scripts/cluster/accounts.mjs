@@ -28,7 +28,10 @@ import { isAtLeast } from './version.mjs';
 
 const JETSTREAM_ACCOUNTS = ['APP', 'ORDERS'];
 
-/** What the observer may ask of servers. CONNZ and SUBSZ are left out: they show other users' addresses and inboxes. */
+/**
+ * Requests that the observer may send. CONNZ and SUBSZ are excluded because they expose other users' addresses and
+ * inboxes.
+ */
 const OBSERVER_REQUESTS = [
   ...['VARZ', 'JSZ', 'STATSZ', 'HEALTHZ', 'ROUTEZ', 'GATEWAYZ', 'LEAFZ', 'RAFTZ', 'IPQUEUESZ', 'ACCOUNTZ', 'IDZ'].map(
     (request) => `$SYS.REQ.SERVER.*.${request}`,
@@ -36,7 +39,7 @@ const OBSERVER_REQUESTS = [
   '$SYS.REQ.ACCOUNT.*.JSZ',
 ];
 
-/** What the observer hears. */
+/** Events that the observer receives. */
 const OBSERVER_EVENTS = [
   '$SYS.SERVER.*.STATSZ',
   '$SYS.SERVER.*.SHUTDOWN',
@@ -62,7 +65,7 @@ export function usesImports(version) {
 }
 
 /**
- * The accounts of the demo: `$SYS` that administers `ORDERS` and `APP` through imports, and `MON` for observers.
+ * The demo's accounts: `$SYS`, which administers `ORDERS` and `APP` through imports, and `MON` for observers.
  * @param {string} version of the servers, such as `2.15.1`
  * @param {Partial<Record<LoginName, string>>} [passwords] random ones are made for those left out
  * @returns {Accounts}
@@ -78,8 +81,8 @@ export function demoAccounts(version, passwords = {}) {
     app: { user: 'app', password: password('app') },
   };
   const imports = usesImports(version);
-  // A leaf node shares `$SYS` with the servers that it hangs on. Were its own JetStream accounts imported there, too, it would
-  // answer each request to theirs a second time.
+  // A leaf node shares `$SYS` with its hub. If it imported its own JetStream accounts too, every request to the hub's
+  // accounts would get a second response.
   return { text: accountsText(logins, imports, imports), leafText: accountsText(logins, imports, false), logins };
 }
 

@@ -45,7 +45,7 @@ import { isAtLeast, serverVersion } from './version.mjs';
 
 const REMOVED_NAME_IS_REFUSED_MS = 5 * 60_000;
 
-/** Running servers on 127.0.0.1: one cluster, or a super-cluster. Made by `startCluster`. */
+/** A cluster or super-cluster running on 127.0.0.1. Created by `startCluster`. */
 export class Cluster {
   /** @type {ReturnType<typeof startGuardian> | undefined} */
   #guardian;
@@ -72,16 +72,16 @@ export class Cluster {
       single: singleServers,
     };
     this.#topology = topologies[options.topology ?? 'one']();
-    /** Of the one cluster, or of all that are joined. */
+    /** Name of the single cluster, or of the whole super-cluster. */
     this.clusterName = this.#topology.name;
-    /** Names of the clusters; more than one are joined by gateways. */
+    /** Cluster names. Multiple clusters are connected by gateways. */
     this.clusters = this.#topology.clusters;
     this.#temporary = options.dir === undefined;
     this.dir = options.dir === undefined ? makeTemporaryFolder() : resolve(options.dir);
     const { accounts = 'demo', passwords } = options;
     this.#accounts = accounts === 'demo' ? demoAccounts(this.version, passwords) : accounts;
     if (options.separateRoutes) this.#routes = new SeparateRoutes();
-    /** Who may log in. Passwords are new with every start unless they were given. */
+    /** The users. Passwords are regenerated on every start unless provided. */
     this.logins = this.#accounts.logins;
   }
 
@@ -103,7 +103,7 @@ export class Cluster {
   }
 
   /**
-   * SIGKILL: the server is gone at once and tells nobody.
+   * SIGKILL: the server exits immediately, without notifying its peers.
    * @param {string} name
    */
   async kill(name) {
@@ -111,7 +111,7 @@ export class Cluster {
   }
 
   /**
-   * SIGTERM, as an operator stops a server; waits for its end.
+   * SIGTERM, as an operator would send. Waits for the server to exit.
    * @param {string} name
    */
   async stop(name) {
@@ -121,8 +121,8 @@ export class Cluster {
   }
 
   /**
-   * Lame duck mode: the server hands its leaders over, takes no new clients, and ends once it has sent away those it has.
-   * Does not wait for that.
+   * Lame duck mode: the server transfers its leaderships, accepts no new clients and exits once it has drained the
+   * existing ones. Does not wait for the exit.
    * @param {string} name
    */
   async lameDuck(name) {
@@ -130,7 +130,7 @@ export class Cluster {
   }
 
   /**
-   * Deletes what a stopped server has stored: it starts again with an empty disk.
+   * Deletes a stopped server's data, so that it restarts with an empty disk.
    * @param {string} name
    */
   wipe(name) {
@@ -140,7 +140,7 @@ export class Cluster {
   }
 
   /**
-   * SIGSTOP: the server keeps its connections and says nothing.
+   * SIGSTOP: the server keeps its connections open but stops responding.
    * @param {string} name
    */
   async freeze(name) {
@@ -148,7 +148,7 @@ export class Cluster {
   }
 
   /**
-   * SIGCONT: a frozen server goes on.
+   * SIGCONT: resumes a frozen server.
    * @param {string} name
    */
   async thaw(name) {
@@ -156,7 +156,8 @@ export class Cluster {
   }
 
   /**
-   * Closes the route between two servers at once and lets none be made, whoever dials. Needs `separateRoutes`.
+   * Closes the route between two servers immediately and blocks reconnection from both sides. Requires
+   * `separateRoutes`.
    * @param {string} a
    * @param {string} b
    */
@@ -165,7 +166,7 @@ export class Cluster {
   }
 
   /**
-   * Lets two servers make a route again. They do so within some 2 s.
+   * Unblocks the route between two servers. They reconnect within about 2 s.
    * @param {string} a
    * @param {string} b
    */
@@ -174,7 +175,7 @@ export class Cluster {
   }
 
   /**
-   * Starts a server that was stopped or killed, with its data.
+   * Starts a stopped or killed server with its existing data.
    * @param {string} name
    */
   async start(name) {
@@ -193,7 +194,7 @@ export class Cluster {
   }
 
   /**
-   * Starts one more server and waits until it is a current member of the meta group (a leaf node: until it answers).
+   * Adds a server and waits until it is a current peer of the meta group or, for a leaf node, until it responds.
    * @param {string} name where there is more than one cluster, it tells which one is joined: see `superCluster`
    */
   async add(name) {
@@ -212,8 +213,8 @@ export class Cluster {
   }
 
   /**
-   * Takes a server out for good: stops it if it still runs, takes it out of the meta group, deletes its data. What only it
-   * held is lost.
+   * Removes a server permanently: stops it if it is running, removes it from the meta group and deletes its data. Data
+   * stored only on that server is lost.
    * @param {string} name
    */
   async remove(name) {
@@ -237,7 +238,7 @@ export class Cluster {
   }
 
   /**
-   * Asks a server over HTTP what it sees.
+   * Queries a server's HTTP monitoring endpoint.
    * @param {string} name
    * @param {string} path such as `/jsz?streams=true`
    * @param {number} [timeoutMs] milliseconds, 10,000 unless told: a loaded machine is no dead server
@@ -248,7 +249,7 @@ export class Cluster {
   }
 
   /**
-   * Waits until all running servers name the same meta leader and it is one of them.
+   * Waits until all running servers agree on a meta leader that is itself running.
    * @param {number} [timeoutMs] milliseconds, 30,000 unless told
    * @returns {Promise<string>} the leader's name; where there is no meta group, that of the first server
    */
@@ -259,9 +260,9 @@ export class Cluster {
   }
 
   /**
-   * Waits until every running server finds itself healthy: it follows the meta leader and has all of its streams and
-   * consumers back, and is a member of the meta group. Until then requests may be dropped in silence, above all after a
-   * start with kept data. A server that the meta leader does not hear is started again, which helps.
+   * Waits until every running server reports healthy (it follows the meta leader and has recovered all its streams and
+   * consumers) and is a peer of the meta group. Until then requests may be dropped without an error, especially after a
+   * start with existing data. A server that the meta leader does not see is restarted, which fixes it.
    * @param {number} [timeoutMs] milliseconds, 30,000 unless told
    */
   async waitUntilHealthy(timeoutMs = 30_000) {
@@ -278,14 +279,14 @@ export class Cluster {
     }
   }
 
-  /** Every server with the state of its process, and the meta leader where one is agreed on. */
+  /** Every server with its process state, and the meta leader if the servers agree on one. */
   async status() {
     const metaLeader = await agreedMetaLeader(this.#servers).catch(() => undefined);
     const { clusterName, version, dir, servers } = this;
     return { clusterName, version, dir, metaLeader: metaLeader?.name, servers };
   }
 
-  /** Ends every server. Data in a folder that was asked for stays, a temporary folder is removed. */
+  /** Stops every server. A temporary folder is removed; a folder given by the caller is kept. */
   async dispose() {
     const alive = this.#servers.filter((server) => server.state !== 'stopped');
     await Promise.all(alive.map((server) => this.#endForGood(server)));
@@ -339,7 +340,7 @@ export class Cluster {
 
   /** @param {Server} server */
   async #endForGood(server) {
-    // Data that stays is worth a polite end; one that hangs is ended all the same.
+    // Shut down gracefully if the data is kept. A server that hangs is killed anyway.
     const polite = !this.#temporary && server.state === 'running';
     if (polite) await server.signal('SIGTERM', 'stopped').catch(() => undefined);
     if (server.state !== 'stopped') await server.signal('SIGKILL', 'stopped');
@@ -373,15 +374,15 @@ export class Cluster {
 
   #saveState() {
     const servers = this.#servers.map((server) => server.record);
-    // The guardian first: what it does not know of outlives a crash.
+    // Notify the guardian first: any process it does not know about would survive a crash.
     this.#guardian?.watch(servers.flatMap((server) => server.process ?? []));
     writeState(stateFile(this.dir), { clusterName: this.clusterName, servers });
   }
 }
 
 /**
- * Starts one cluster, or a super-cluster. It has no meta leader yet: see `waitForMetaLeader`. Its servers end with `dispose`, and with this
- * process however that ends.
+ * Starts a cluster or super-cluster. There is no meta leader yet: see `waitForMetaLeader`. The servers stop on
+ * `dispose`, or when this process exits for any reason.
  * @param {ClusterOptions} options
  * @returns {Promise<Cluster>}
  */

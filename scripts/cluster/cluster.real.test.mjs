@@ -20,7 +20,7 @@ beforeAll(async () => {
   binary = (await ensureNatsServer({ line: newestLine })).path;
 }, 120_000);
 
-describe('a cluster of five', () => {
+describe('a five-server cluster', () => {
   /** @type {import('./cluster.mjs').Cluster} */
   let cluster;
   beforeAll(async () => {
@@ -33,7 +33,7 @@ describe('a cluster of five', () => {
   const untilAnswering = (name, wanted) =>
     waitFor(async () => wanted(await cluster.monitor(name, '/varz', 300).then(Boolean, () => false)), { what: name });
 
-  /** Names that the meta leader takes for current members. */
+  /** Names of the peers that the meta leader reports as current. */
   const currentMembers = async () => {
     const leader = await cluster.waitForMetaLeader();
     const { meta_cluster: meta } = await cluster.monitor(leader, '/jsz');
@@ -45,22 +45,22 @@ describe('a cluster of five', () => {
   const untilFive = () =>
     waitFor(async () => (await currentMembers()).join() === five.join(), { what: 'five current members' });
 
-  test('five servers elect a meta leader, spread over three zones', async () => {
+  test('five servers across three zones elect a meta leader', async () => {
     await untilFive();
     expect(cluster.servers.map((server) => server.tags[0])).toEqual(['az:a', 'az:b', 'az:c', 'az:a', 'az:b']);
   });
 
-  test('the administrator reaches the accounts through imports, the observer asks every server', async () => {
+  test('the administrator reaches the accounts through imports, and the observer can query every server', async () => {
     const { clientPort } = cluster.server('n1');
     const info = await request(clientPort, cluster.logins.admin, 'ORDERS.$JS.API.INFO');
     expect(info.type).toBe('io.nats.jetstream.api.v1.account_info_response');
-    // The observer is for WebSocket only.
+    // The observer may connect over WebSocket only.
     await expect(request(clientPort, cluster.logins.observer, '$SYS.REQ.SERVER.PING.VARZ')).rejects.toThrow(
       /Authorization/,
     );
   });
 
-  test('kill: the survivors choose another meta leader', async () => {
+  test('kill: the remaining servers elect a new meta leader', async () => {
     const leader = await cluster.waitForMetaLeader();
     await cluster.kill(leader);
     expect(cluster.server(leader)).toMatchObject({ state: 'stopped', pid: undefined });
@@ -70,7 +70,7 @@ describe('a cluster of five', () => {
     await cluster.waitUntilHealthy();
   });
 
-  test('stop: the meta leader says offline', async () => {
+  test('stop: the meta leader reports the server as offline', async () => {
     const follower = cluster.servers.find((server) => server.name !== 'n1')?.name ?? '';
     await cluster.stop(follower);
     await waitFor(
@@ -84,7 +84,7 @@ describe('a cluster of five', () => {
     await cluster.start(follower);
   });
 
-  test('freeze and thaw: the process stays and says nothing', async () => {
+  test('freeze and thaw: the process stays alive but stops responding', async () => {
     await cluster.freeze('n2');
     expect(cluster.server('n2').state).toBe('frozen');
     await untilAnswering('n2', (answers) => !answers);
@@ -93,7 +93,7 @@ describe('a cluster of five', () => {
     await untilAnswering('n2', (answers) => answers);
   });
 
-  /** Names that the meta leader knows, current or not. */
+  /** Names of all peers that the meta leader knows, current or not. */
   const knownMembers = async () => {
     const leader = await cluster.waitForMetaLeader();
     const { meta_cluster: meta } = await cluster.monitor(leader, '/jsz');
@@ -105,7 +105,7 @@ describe('a cluster of five', () => {
   const untilKnown = (names) =>
     waitFor(async () => (await knownMembers()).join() === names.join(), { what: `${names.join()} alone are known` });
 
-  test('add and at once remove: both have happened when they return', async () => {
+  test('add, then remove immediately: each is complete when it returns', async () => {
     await untilFive();
     await cluster.add('n6');
     await waitFor(async () => (await currentMembers()).includes('n6'), { what: 'n6 is a current member' });
@@ -115,7 +115,7 @@ describe('a cluster of five', () => {
     await expect(cluster.add('n6')).rejects.toThrow('use another name');
   });
 
-  test.each(['killed', 'frozen'])('remove: a %s server leaves the meta group, too', async (how) => {
+  test.each(['killed', 'frozen'])('remove: a %s server also leaves the meta group', async (how) => {
     const name = `n-${how}`;
     await cluster.add(name);
     await (how === 'killed' ? cluster.kill(name) : cluster.freeze(name));
@@ -124,7 +124,7 @@ describe('a cluster of five', () => {
     expect(cluster.servers.map((server) => server.name)).not.toContain(name);
   });
 
-  test('remove: the meta leader may be the one that goes', async () => {
+  test('remove: works on the meta leader itself', async () => {
     await cluster.add('n7');
     const placement = { placement: { preferred: 'n7' } };
     const leads = async () => {
@@ -138,7 +138,7 @@ describe('a cluster of five', () => {
     await untilKnown(five);
   });
 
-  test('a pid that belongs to something else is not signalled', async () => {
+  test('a pid that belongs to another process is not signalled', async () => {
     const bystander = spawn('sleep', ['60'], { stdio: 'ignore' });
     const identity = identify(bystander.pid ?? 0);
     expect(() => signalProcess({ ...identity, startTime: '1' }, 'SIGKILL')).toThrow('left alone');
@@ -148,14 +148,14 @@ describe('a cluster of five', () => {
     expect(signalProcess(identity, 'SIGKILL')).toBe(false);
   });
 
-  test('unknown and impossible requests say what is wrong', async () => {
+  test('unknown and impossible requests fail with a clear error', async () => {
     await expect(cluster.kill('n9')).rejects.toThrow('there is no server n9');
     await expect(cluster.start('n1')).rejects.toThrow('n1 is running already');
     await expect(cluster.add('../x')).rejects.toThrow('cannot be the name');
   });
 });
 
-test('the state is for its owner only, and two clusters stand side by side', async () => {
+test('the state file is private to its owner, and two clusters can run side by side', async () => {
   const both = await Promise.all(
     ['C1', 'C2'].map((clusterName) => startCluster({ binary, names: ['n1'], clusterName })),
   );
@@ -165,7 +165,7 @@ test('the state is for its owner only, and two clusters stand side by side', asy
   expect(both.some((cluster) => existsSync(cluster.dir))).toBe(false);
 });
 
-test('a server that another program starts is the same process, before and after', async () => {
+test('a server started by a wrapper script keeps its process identity after exec', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-program-'));
   const program = join(folder, 'nats-server');
   writeFileSync(program, `#!/bin/sh\nexec '${binary}' "$@"\n`, { mode: 0o700 });
@@ -179,14 +179,14 @@ test('a server that another program starts is the same process, before and after
   }
 });
 
-test('a server that cannot start says why', async () => {
+test('a server that fails to start reports the reason', async () => {
   await expect(startCluster({ binary, names: ['n1'], extraConfig: 'no_such_field: 1' })).rejects.toThrow(
     /unknown field/,
   );
 });
 
 describe('a parent killed by SIGKILL', () => {
-  /** Starts a cluster, with one server frozen, in a process of its own. */
+  /** Starts a cluster in a separate process and freezes one server. */
   async function parentOfTwo() {
     const library = new URL('./cluster.mjs', import.meta.url).href;
     const program = `
@@ -204,23 +204,23 @@ describe('a parent killed by SIGKILL', () => {
     return { dir, processes, kill: () => parent.kill('SIGKILL') };
   }
 
-  test('leaves no server behind, a frozen one neither, and no folder', async () => {
+  test('leaves no server, not even a frozen one, and no folder behind', async () => {
     const { dir, processes, kill } = await parentOfTwo();
     kill();
     await waitFor(() => !processes.some(isRunning), { what: 'the servers have ended' });
     await waitFor(() => !existsSync(dir), { what: 'their folder is removed' });
   });
 
-  test('leaves no server behind either when the folder goes first', async () => {
+  test('leaves no server behind when the folder is deleted first', async () => {
     const { dir, processes, kill } = await parentOfTwo();
-    // Its servers still write there.
+    // The servers are still writing to it.
     rmSync(dir, { recursive: true, force: true, maxRetries: 20 });
     kill();
     await waitFor(() => !processes.some(isRunning), { what: 'the servers have ended' });
   });
 });
 
-test('servers left by an earlier run in the same folder are ended, a foreign process recorded there is not', async () => {
+test('servers left over from an earlier run in the same folder are killed, but an unrelated process recorded there is not', async () => {
   const first = await startCluster({ binary, names: ['n1'] });
   const bystander = spawn('sleep', ['60'], { stdio: 'ignore' });
   const file = stateFile(first.dir);

@@ -17,7 +17,7 @@
  */
 
 /**
- * Writes the configuration of one server. It listens on 127.0.0.1 only.
+ * Generates the configuration of one server, which listens on 127.0.0.1 only.
  * @param {ServerConfig} config
  * @returns {string}
  */
@@ -63,7 +63,8 @@ ${routes === undefined ? '' : `  advertise: ${quote(routes.advertise)}\n`}\
 `;
 
 /**
- * All clusters are listed, the own one too: a server of another cluster that is not listed is not refused, it is found by gossip.
+ * Lists all clusters, including the server's own. A server of an unlisted cluster is not rejected; it is discovered by
+ * gossip.
  * @param {ServerConfig} config
  */
 const gateways = ({ server, others, clusters }) => `gateway {
@@ -76,8 +77,8 @@ ${clusters.map((name) => `    { name: ${quote(name)}, urls: ${quote(urls(others,
 `;
 
 /**
- * The leaf node hangs on any server of the first cluster. It shares the system account, so that it is seen, and `APP`, whose
- * streams may then be copied between the domains.
+ * The leaf node connects to any server of the first cluster. It shares the system account, which makes it visible, and
+ * `APP`, whose streams can then be replicated between the domains.
  * @param {ServerConfig} config
  */
 function leafRemotes({ others, clusters: [hub = ''], logins }) {

@@ -4,19 +4,19 @@ import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const inMemory = '/dev/shm';
-/** Bytes that a cluster under test is allowed to fill; none comes near it. */
+/** Bytes that a test cluster may use. No test comes close. */
 const room = 4 * 2 ** 30;
 
 /**
- * Makes an empty folder for servers whose data nobody keeps: in memory where there is room, because they write each vote and
- * each new group through to the disk, and wait for it: a cluster with the streams of the demo takes twice as long there.
+ * Creates an empty folder for disposable server data, in memory if there is room. Servers sync every vote and every new
+ * group to disk, so a cluster with the demo's streams takes twice as long on disk.
  * @returns {string} its path
  */
 export function makeTemporaryFolder() {
   return mkdtempSync(join(hasRoom() ? inMemory : tmpdir(), 'conclave-'));
 }
 
-/** A container may have 64 MB there, and some systems nothing at all. */
+/** A container may have only 64 MB there, and some systems have none. */
 function hasRoom() {
   try {
     const { bavail, bsize } = statfsSync(inMemory);

@@ -2,10 +2,10 @@
 /**
  * The guardian of one cluster: `node guard.mjs <folder> keep|remove`.
  *
- * It holds the end of a pipe whose other end is the parent's. Through it the parent tells which processes it has started,
- * one line of JSON with all of them each time. When the parent ends, for whatever reason and also by SIGKILL, the system
- * closes the pipe; the guardian then ends every one of them that still runs. It is a process of its own, in its own
- * session, because nothing inside the parent survives SIGKILL, and it reads no file, because the folder may go first.
+ * It reads from a pipe held by the parent, which sends the full list of processes it has started as one line of JSON on
+ * every change. When the parent exits for any reason, including SIGKILL, the system closes the pipe and the guardian
+ * kills every listed process that is still running. It is a separate process in its own session because nothing in the
+ * parent survives SIGKILL, and it reads no files because the folder may be deleted first.
  */
 import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -17,7 +17,7 @@ const [, , folder = '', onEnd] = process.argv;
 /** @type {import('./process.mjs').ProcessIdentity[]} */
 let processes = [];
 
-// Ctrl-C and a polite kill are for the parent; the guardian ends when the parent has ended.
+// Ctrl-C and catchable signals are meant for the parent. The guardian exits after the parent does.
 for (const signal of /** @type {NodeJS.Signals[]} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => {});
 
 process.stdin.on('error', () => {});
@@ -28,7 +28,7 @@ createInterface(process.stdin)
 async function endEverything() {
   for (const identity of processes) {
     try {
-      // SIGKILL because it ends a frozen process, too.
+      // SIGKILL also terminates a frozen process.
       signalProcess(identity, 'SIGKILL');
     } catch (error) {
       if (!(error instanceof ForeignProcessError)) throw error;

@@ -9,7 +9,7 @@ import { waitFor } from './wait.mjs';
 const program = fileURLToPath(new URL('./guard.mjs', import.meta.url));
 
 /**
- * Starts the process that ends the servers of a folder when this process has ended, however it did: see `guard.mjs`.
+ * Starts the process that kills a folder's servers when this process exits for any reason. See `guard.mjs`.
  * @param {string} folder
  * @param {'keep' | 'remove'} onEnd what becomes of the folder then
  */
@@ -18,13 +18,13 @@ export function startGuardian(folder, onEnd) {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });
-  guard.stdin.on('error', () => {}); // it ended before us: there is nothing to tell it
+  guard.stdin.on('error', () => {}); // the guardian has already exited
   guard.unref();
   /** @type {import('node:net').Socket} */ (/** @type {unknown} */ (guard.stdin)).unref();
   return {
     /** @param {import('./process.mjs').ProcessIdentity[]} processes all that it has to end */
     watch: (processes) => void guard.stdin.write(`${JSON.stringify(processes)}\n`),
-    /** Lets it end what still runs, and waits for its own end. */
+    /** Has the guardian kill any remaining servers, then waits for it to exit. */
     async end() {
       if (guard.exitCode !== null) return;
       const ended = once(guard, 'exit');
@@ -36,7 +36,7 @@ export function startGuardian(folder, onEnd) {
 }
 
 /**
- * Ends what an earlier run left in this folder. Its guardian may be at it just now.
+ * Kills servers left over from an earlier run in this folder. That run's guardian may be doing the same concurrently.
  * @param {string} folder
  */
 export async function endLeftOvers(folder) {

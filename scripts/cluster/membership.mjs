@@ -1,5 +1,5 @@
 // @ts-check
-/** The meta group, as its servers tell it over HTTP. A leaf node with a JetStream domain of its own is not in it. */
+/** The meta group as its servers report it over HTTP. A leaf node with its own JetStream domain is not part of it. */
 import { request } from './request.mjs';
 import { waitFor } from './wait.mjs';
 
@@ -33,8 +33,8 @@ export function waitForMetaLeader(servers, timeoutMs) {
 }
 
 /**
- * Waits until every running server finds itself healthy, and the meta leader takes each of them for a current member. A
- * young cluster has a leader before that, and one that is killed then was never a member.
+ * Waits until every running server reports healthy and the meta leader reports each as a current peer. A new cluster
+ * has a leader before that, and a server killed in between never becomes a peer.
  * @param {readonly Server[]} servers
  * @param {number} timeoutMs milliseconds
  */
@@ -65,8 +65,8 @@ async function membersOf(leader) {
 }
 
 /**
- * Waits until the meta leader takes a started server for a current member. Before, it can neither be given copies nor be
- * removed: the request is answered with "server is not a member of the cluster".
+ * Waits until the meta leader reports a started server as a current peer. Until then it cannot be assigned replicas or
+ * be removed: the request fails with "server is not a member of the cluster".
  * @param {() => readonly Server[]} servers
  * @param {string} name
  */
@@ -89,9 +89,9 @@ async function areMembers(servers, some) {
 }
 
 /**
- * Servers that run and follow, and that the meta leader still does not hear some seconds after it was elected. On 2.10.27 that
- * happens in a few of a hundred starts of three or five servers at once, more rarely to one that joins, and lasts until
- * the server is started again.
+ * Running followers that the meta leader still has not seen several seconds after its election. On 2.10.27 this happens
+ * in a few percent of simultaneous starts of three or five servers, less often to a server that joins later, and
+ * persists until the server is restarted.
  * @param {readonly Server[]} servers
  * @returns {Promise<Server[]>}
  */
@@ -110,11 +110,12 @@ export async function unheard(servers) {
   );
 }
 
-/** Followers answer each heartbeat, once a second. @param {Member} member */
+/** Followers respond to every heartbeat, once a second. @param {Member} member */
 const isHeard = ({ active }) => active < 5e9;
 
 /**
- * Takes a stopped server out of the meta group: asks until its leader knows it no more. Nothing is done about one that is no member.
+ * Removes a stopped server from the meta group, retrying until the leader no longer lists it. Does nothing if it is not
+ * a peer.
  * @param {() => readonly Server[]} servers
  * @param {string} name
  * @param {import('./accounts.mjs').Login} admin
@@ -128,6 +129,6 @@ export async function removeMember(servers, name, admin) {
     if (reply.error) throw new Error(reply.error.description);
     return !(await isMember());
   };
-  // The leader may change between two questions, and answers are lost.
+  // The leader may change between two requests, and responses can be lost.
   await waitFor(isOut, { what: `${name} is out of the meta group` });
 }

@@ -15,16 +15,18 @@ import { join } from 'node:path';
  * @property {number} leaf for leaf nodes, used where there are some
  */
 
-// Below the range from which systems take ports for outgoing connections: a port that is free now is then not taken by
-// some connection before the server listens, or while the server is down for a test. And above 10080, the last port that
-// browsers and fetch refuse to connect to.
+// Below the ephemeral port range, so that an outgoing connection cannot take a free port before the server listens or
+// while it is down for a test. Above 10080, the highest port that browsers and fetch block.
 const LOWEST = 10_081;
 const HIGHEST = 32_000;
 
 /** @type {Set<number>} ports given out by this process, so that clusters started together do not get the same ones */
 const given = new Set();
 
-/** One file for each port that a process of this user has given out: between the choice and the listening it looks free. */
+/**
+ * One file per port allocated by any process of this user, because a port still looks free between allocation and
+ * listening.
+ */
 const claims = join(tmpdir(), `conclave-ports-${process.getuid?.() ?? 'all'}`);
 
 /** @param {number} port */
@@ -106,7 +108,7 @@ export async function choosePorts(preferred = {}) {
 }
 
 /**
- * Gives a port back.
+ * Releases a port.
  * @param {number} port
  */
 export function releasePort(port) {

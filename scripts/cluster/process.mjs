@@ -1,8 +1,7 @@
 // @ts-check
 /**
- * Knows one process from another. A pid is used again by the system once its process has ended, so a recorded pid alone
- * must never be signalled: the start time has to be the one that was recorded with it. The command line would not do: it
- * changes when a process runs another program, and is empty for a moment then.
+ * Identifies processes. The system reuses a pid after its process exits, so a recorded pid is signalled only if the
+ * start time matches too. The command line is unsuitable: it changes on exec and is briefly empty then.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -27,7 +26,7 @@ export class ForeignProcessError extends Error {
 const hasProc = existsSync('/proc/self/stat');
 
 /**
- * Reads what a pid is now.
+ * Reads the process that currently has this pid.
  * @param {number} pid
  * @returns {ProcessInfo | undefined} undefined when no such process runs (one that ended but was not reaped counts as ended)
  */
@@ -43,7 +42,8 @@ export function readProcess(pid) {
 function readFromProc(pid) {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The second field is the program's name in brackets and may hold spaces, so fields are counted from its end.
+    // The second field is the program name in parentheses and may contain spaces, so fields are counted from the end of
+    // it.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return { pid, state: fields[0] ?? '', startTime: fields[19] ?? '' };
   } catch {
@@ -69,12 +69,12 @@ function readFromPs(pid) {
 }
 
 /**
- * Reads the identity of a process that was just started, to be recorded.
+ * Reads the identity of a newly started process so that it can be recorded.
  * @param {number} pid
  * @returns {ProcessIdentity}
  */
 export function identify(pid) {
-  // Ended already: an identity that nothing can equal, so that nothing is ever signalled through it.
+  // If it has already exited, returns an identity that matches no process, so nothing is ever signalled.
   return { pid, startTime: readProcess(pid)?.startTime ?? 'ended' };
 }
 

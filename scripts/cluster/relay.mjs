@@ -1,7 +1,9 @@
 // @ts-check
 import { connect, createServer } from 'node:net';
 
-/** Passes connections on to another port of 127.0.0.1 while it is open. Like the servers, it does not keep this process alive. */
+/**
+ * Forwards connections to another port on 127.0.0.1 while open. Like the servers, it does not keep this process alive.
+ */
 export class Relay {
   /** @type {Set<import('node:net').Socket>} both ends of each connection */
   #sockets = new Set();
@@ -22,7 +24,7 @@ export class Relay {
     });
   }
 
-  /** Ends every connection now, and each new one at once, until `open`. */
+  /** Closes all connections, and closes new ones immediately until `open` is called. */
   shut() {
     this.#isOpen = false;
     for (const socket of this.#sockets) socket.destroy();
@@ -33,7 +35,7 @@ export class Relay {
   }
 
   /**
-   * Ends every connection now, and leads the next ones elsewhere, as a port does that is forwarded anew.
+   * Closes all connections and sends new ones to another target, like a port forward that is re-created.
    * @param {number} target
    */
   leadTo(target) {
@@ -41,7 +43,7 @@ export class Relay {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** Ends for good. */
+  /** Closes the relay permanently. */
   async close() {
     await this.port;
     this.shut();
@@ -66,7 +68,7 @@ export class Relay {
    */
   #endWith(socket, other) {
     this.#sockets.add(socket.unref());
-    socket.on('error', () => {}); // the close that follows tells the other end
+    socket.on('error', () => {}); // the close event that follows ends the other side
     socket.on('close', () => {
       this.#sockets.delete(socket);
       other.destroy();

@@ -3,13 +3,13 @@ import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** The request reached nobody. */
+/** The request had no responders. */
 class NoResponders extends Error {}
 
 /**
- * Sends one request over a connection of its own. Enough of the NATS protocol for that, so that the library needs no
- * package. It waits for a responder: other servers learn of a new stream's or consumer's subjects a moment after its creation
- * is confirmed. A request that may have reached somebody is never sent again.
+ * Sends one request over a dedicated connection, implementing just enough of the NATS protocol to need no dependency.
+ * Retries on "no responders", because other servers learn a new stream's or consumer's subjects shortly after its
+ * creation is confirmed. A request that may have been delivered is never resent.
  * @param {number} port of the client listener on 127.0.0.1
  * @param {import('./accounts.mjs').Login} login
  * @param {string} subject
@@ -63,7 +63,7 @@ function send(port, login, subject, body, timeoutMs) {
 }
 
 /**
- * Looks for the reply in what has come so far.
+ * Looks for the reply in the data received so far.
  * @param {Buffer} received everything since the connection was opened
  * @param {string} subject for the error
  * @returns {Error | { reply: unknown } | undefined} undefined while it is not there in full

@@ -11,10 +11,10 @@ import { Relay } from './relay.mjs';
  */
 
 /**
- * The routes of a cluster, each through a relay of its own, so that one can be cut while all others stay. A server dials every
- * other one at an address that only it is told. By gossip it would find the direct one, therefore each server advertises an
- * address at which nobody listens: what is found by gossip is dialled once, and given up. (One that takes connections and ends
- * them is dialled twenty times a second by each server, for ever.)
+ * Runs each route of a cluster through its own relay, so that one can be cut without affecting the others. Each server
+ * dials every other server at an address given only to it. Gossip would reveal the direct address, so each server
+ * advertises one with no listener: an address learned by gossip is dialled once and then abandoned. (An address that
+ * accepts and closes connections is redialled twenty times a second by every server, indefinitely.)
  */
 export class SeparateRoutes {
   /** @type {Map<string, Relay>} by who dials and who is dialled */
@@ -24,8 +24,8 @@ export class SeparateRoutes {
   #nobody = choosePort();
 
   /**
-   * What a server is told of its routes. Its own address stays in the list: by the length of the list a new meta group knows
-   * how many members to wait for.
+   * A server's route configuration. Its own address stays in the list, because a new meta group derives the expected
+   * number of peers from the list's length.
    * @param {Server} server
    * @param {readonly Server[]} others all of its cluster, this one included
    * @returns {Promise<RouteAddresses>}
@@ -59,7 +59,7 @@ export class SeparateRoutes {
   }
 
   /**
-   * Ends the routes of a server that goes for good; another one of its name is joined to all again.
+   * Closes the routes of a permanently removed server. A later server of the same name starts fully connected.
    * @param {string} name
    */
   async forget(name) {

@@ -21,7 +21,7 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
   }, 120_000);
   afterAll(() => cluster.dispose());
 
-  /** By ids: 2.9 does not tell names. @param {string} name */
+  /** Matched by id, because 2.9 does not report names. @param {string} name */
   const routesOf = async (name) => {
     const ids = await Promise.all(names.map(async (other) => (await cluster.monitor(other, '/varz')).server_id));
     /** @type {{ routes: { remote_id: string }[] }} */
@@ -44,7 +44,7 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
       { what: `all routes but ${missing.join(', ') || 'none'}` },
     );
 
-  test('one that is cut is missing at both ends, and stays so though a server starts again and dials all', async () => {
+  test('a cut route is missing at both ends, even after a server restarts and redials', async () => {
     await untilMissing();
     cluster.cutRoute('n1', 'n4');
     await untilMissing('n1 n4');
@@ -57,7 +57,7 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
     await untilMissing();
   });
 
-  test('a server that is added has relays, too, and none once it is removed', async () => {
+  test('an added server gets relays, which are removed with it', async () => {
     await cluster.add('n6');
     cluster.cutRoute('n6', 'n2');
     await waitFor(
@@ -70,20 +70,20 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
     await cluster.remove('n6');
   });
 
-  test('nobody listens where servers tell others that they are, so that each gives it up', async () => {
+  test('the advertised address has no listener, so servers stop dialling it', async () => {
     const config = readFileSync(cluster.server('n1').configPath, 'utf8');
     const port = Number(/advertise: "127\.0\.0\.1:(\d+)"/.exec(config)?.[1]);
     const [error] = await once(connect({ host: '127.0.0.1', port }), 'error');
     expect(error).toMatchObject({ code: 'ECONNREFUSED' });
   });
 
-  test('what cannot be cut is refused', async () => {
+  test('cutting a route that does not exist is rejected', async () => {
     expect(() => cluster.cutRoute('n1', 'n9')).toThrow('there is no server n9');
     expect(() => cluster.cutRoute('n1', 'n1')).toThrow('no route joins n1 and n1');
   });
 });
 
-test('without relays no route can be cut', async () => {
+test('routes cannot be cut without relays', async () => {
   const { path: binary } = await ensureNatsServer({ line: newestLine });
   const cluster = await startCluster({ binary, names: ['n1', 'n2'] });
   expect(() => cluster.cutRoute('n1', 'n2')).toThrow('separateRoutes');

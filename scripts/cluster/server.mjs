@@ -75,7 +75,7 @@ export class Server {
   }
 
   /**
-   * Starts the process and waits until it answers.
+   * Starts the process and waits until it responds.
    * @param {string} binary
    * @param {string} config
    * @param {() => void} onSpawned called as soon as there is a process, so that it is recorded before anything can fail
@@ -84,7 +84,7 @@ export class Server {
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     writeFileSync(this.configPath, config, { mode: 0o600 });
     const log = openSync(this.logPath, 'a', 0o600);
-    // A session of its own: Ctrl-C in the terminal reaches the parent only, which then ends the servers in order.
+    // In its own session, so that Ctrl-C reaches only the parent, which then shuts the servers down cleanly.
     const child = spawn(binary, ['-c', this.configPath], { detached: true, stdio: ['ignore', log, log] });
     closeSync(log);
     /** @type {Error | undefined} */
@@ -103,7 +103,7 @@ export class Server {
   }
 
   /**
-   * Signals the process and waits until it is in the state that follows.
+   * Signals the process and waits until it reaches the expected state.
    * @param {NodeJS.Signals} signal
    * @param {ServerInfo['state']} next
    */
@@ -130,7 +130,7 @@ export class Server {
     return (await this.monitor('/varz', 2_000)).server_name === this.name && (await this.#takesClients());
   }
 
-  /** The listener for clients is opened last. Rejects while nobody listens. */
+  /** The client listener opens last. Rejects until it does. */
   async #takesClients() {
     const socket = connect(this.ports.client, '127.0.0.1');
     try {

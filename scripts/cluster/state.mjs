@@ -32,7 +32,7 @@ export function readState(file) {
 }
 
 /**
- * Writes the state. At once and in one piece, so that whoever reads it after a crash finds every started process.
+ * Writes the state synchronously and atomically, so that it lists every started process even after a crash.
  * @param {string} file
  * @param {ClusterState} state
  */

@@ -22,7 +22,7 @@ describe('a super-cluster', () => {
   const namesOf = (/** @type {string} */ clusterName) =>
     cluster.servers.filter((server) => server.cluster === clusterName).map((server) => server.name);
 
-  /** Names of the members that the meta leader takes for current. */
+  /** Names of the peers that the meta leader reports as current. */
   const currentMembers = async () => {
     const leader = await cluster.waitForMetaLeader();
     const { meta_cluster: meta } = await cluster.monitor(leader, '/jsz');
@@ -35,7 +35,8 @@ describe('a super-cluster', () => {
   const asApp = (at, subject, body) => request(cluster.server(at).clientPort, cluster.logins.app, subject, body);
 
   /**
-   * Creates a stream. The meta leader places copies on servers whose storage it has heard of, some time after they joined.
+   * Creates a stream. The meta leader places replicas only on servers that have reported their storage, which happens
+   * some time after they join.
    * @param {{ name: string, placement?: object, num_replicas: number }} config
    */
   const createStream = (config) =>
@@ -62,14 +63,14 @@ describe('a super-cluster', () => {
     }
   });
 
-  test('the six servers of both clusters are one meta group, the leaf node is in none', async () => {
+  test('the six servers of both clusters form one meta group, without the leaf node', async () => {
     await waitFor(async () => (await currentMembers()).join() === six.join(), { what: 'six current members' });
     const leaf = await cluster.monitor('leaf1', '/jsz');
     expect(leaf.meta_cluster).toBeUndefined();
     expect(leaf.config.domain).toBe('edge1');
   });
 
-  test('the leaf node is seen at the cluster that it hangs on, and by a system request there', async () => {
+  test('the leaf node is visible from its hub cluster, including through a system request', async () => {
     const hung = async () => {
       const replies = await Promise.all(namesOf('c1').map((name) => cluster.monitor(name, '/leafz')));
       return replies.flatMap((reply) => reply.leafs ?? []).map(({ name, account }) => `${name} ${account}`);
@@ -85,7 +86,7 @@ describe('a super-cluster', () => {
     expect(reply.server).toMatchObject({ name: 'leaf1', domain: 'edge1' });
   });
 
-  test.each(['c1', 'c2'])('a stream placed in %s has copies there only', async (clusterName) => {
+  test.each(['c1', 'c2'])('a stream placed in %s has replicas only there', async (clusterName) => {
     const info = await createStream({
       name: `IN_${clusterName}`,
       num_replicas: 3,
@@ -95,14 +96,14 @@ describe('a super-cluster', () => {
     expect(copiesOf(info)).toEqual(namesOf(clusterName));
   });
 
-  test('a name on the leaf node is another stream than the same name outside', async () => {
+  test('a stream on the leaf node is distinct from one of the same name in the clusters', async () => {
     await createStream({ name: 'SAME', num_replicas: 1 });
     const missing = await asApp('leaf1', '$JS.API.STREAM.INFO.SAME');
     expect(missing.error).toMatchObject({ err_code: 10059 });
     expect((await asApp('n2-c1', '$JS.edge1.API.INFO')).domain).toBe('edge1');
   });
 
-  test('kill, start, add and remove act on a server of either cluster, and on the leaf node', async () => {
+  test('kill, start, add and remove work on servers of either cluster and on the leaf node', async () => {
     await cluster.kill('n3-c2');
     await cluster.start('n3-c2');
     await cluster.add('n4-c2');

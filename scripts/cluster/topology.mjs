@@ -33,8 +33,8 @@ export function oneCluster(clusterName, names = ['n1', 'n2', 'n3', 'n4', 'n5']) 
 const joined = ['c1', 'c2'];
 
 /**
- * Two clusters of three servers each, joined by gateways into one meta group of six, and a leaf node at `c1`. A server's name
- * tells where it stands: `n4-c2` would join `c2`, `leaf2` would be a leaf node, too.
+ * Two clusters of three servers, joined by gateways into one meta group of six, and a leaf node connected to `c1`. A
+ * server's name determines its place: `n4-c2` would join `c2`, and `leaf2` would be another leaf node.
  * @param {string[]} [names] `n1-c1` to `n3-c1`, `n1-c2` to `n3-c2` and `leaf1` unless told
  * @returns {Topology}
  */
@@ -52,7 +52,8 @@ export function superCluster(names) {
 }
 
 /**
- * Servers without a meta group: `hub`, which is in no cluster, and `leaf1`, a leaf node at it with a JetStream domain of its own.
+ * Servers without a meta group: the standalone `hub`, and `leaf1`, a leaf node connected to it with its own JetStream
+ * domain.
  * @returns {Topology}
  */
 export function singleServers() {
@@ -79,7 +80,7 @@ function unplaced(name) {
 }
 
 /**
- * By the name and not by its turn, so that a server keeps its zone whichever others come and go.
+ * Derived from the name rather than the position, so that a server keeps its zone when others are added or removed.
  * @param {string} name
  */
 const zoneOf = (name) => [`az:${'abc'[(Number(/\d+/.exec(name)?.[0] ?? 1) + 2) % 3]}`];

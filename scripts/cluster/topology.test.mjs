@@ -9,7 +9,7 @@ describe('one cluster', () => {
     expect(placeOf('n6')).toEqual({ kind: 'member', cluster: 'C1', tags: ['az:c'] });
   });
 
-  test('takes servers whose names hold no number', () => {
+  test('accepts server names without a number', () => {
     expect(oneCluster('C1', ['east']).placeOf('east').tags).toEqual(['az:a']);
   });
 });
@@ -17,7 +17,7 @@ describe('one cluster', () => {
 describe('a super-cluster', () => {
   const { names, placeOf } = superCluster();
 
-  test('has three zones in each cluster, and a leaf node with a domain of its own', () => {
+  test('has three zones in each cluster, and a leaf node with its own domain', () => {
     const places = names.map((name) => `${name} ${placeOf(name).cluster} ${placeOf(name).tags.join()}`);
     expect(places).toEqual([
       'n1-c1 c1 az:a',

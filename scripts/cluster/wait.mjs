@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
 /**
- * Waits until a condition holds. The check is asked again and again, never two at a time.
+ * Polls until a condition holds. Checks never overlap.
  * @template T
  * @param {() => T | Promise<T>} check holds as soon as it gives something truthy; one that throws does not hold yet
  * @param {object} options

@@ -3,17 +3,18 @@ import { waitFor } from '../cluster/wait.mjs';
 
 /** @typedef {{ api_error?: { code?: number, err_code?: number }, code?: string }} Refusal what the client library throws */
 
-/** The server's words for "no suitable peers for placement" and "stream not found". */
+/** Server error codes for "no suitable peers for placement" and "stream not found". */
 const [noSuitablePeers, noStream] = [10005, 10059];
-/** Of the client library: no reply in time, or nobody there to reply. */
+/** Client library codes for a timeout and for no responders. */
 const unanswered = ['TIMEOUT', '503'];
-/** Of the API, for example while there is no meta leader. */
+/** API status, for example while there is no meta leader. */
 const unavailable = 503;
 
 /**
- * Whether asking again may help. A young or loaded cluster drops a request now and then, or has nobody yet who hears it. And the
- * meta leader places copies on servers whose storage it has heard of, some time after they joined: nothing but its answer tells when.
- * A stream answers that it is made, and the meta leader may know of it a moment later (seen on 2.10).
+ * Whether a retry may succeed. A new or busy cluster occasionally drops a request or has no responder yet. The meta
+ * leader places replicas only on servers that have reported their storage, some time after they join, and only its
+ * response reveals when. A stream may also confirm its creation shortly before the meta leader knows about it (seen on
+ * 2.10).
  * @param {unknown} error
  */
 export function mayPass(error) {
@@ -23,7 +24,8 @@ export function mayPass(error) {
 }
 
 /**
- * Asks until there is an answer. Only for what may be asked twice: to create once more what is there as wanted changes nothing.
+ * Retries until there is a response. For idempotent requests only, such as creating something that already exists with
+ * the same configuration.
  * @template T
  * @param {string} what for the error
  * @param {() => Promise<T>} ask

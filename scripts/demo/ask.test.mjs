@@ -5,7 +5,7 @@ import { askUntilAnswered, mayPass } from './ask.mjs';
 /** @param {string} code @param {object} [apiError] */
 const natsError = (code, apiError) => Object.assign(new Error(code), { code, api_error: apiError });
 
-describe('what may pass', () => {
+describe('transient errors', () => {
   test.each([
     ['no reply in time', natsError('TIMEOUT')],
     ['nobody there to reply', natsError('503')],
@@ -32,27 +32,27 @@ function asked(answers) {
   return { ask, times: () => times };
 }
 
-describe('asking until there is an answer', () => {
-  test('goes on over what may pass, and takes the first answer', async () => {
+describe('retrying until there is a response', () => {
+  test('retries transient errors and returns the first response', async () => {
     const { ask, times } = asked([natsError('503'), natsError('TIMEOUT'), 'made']);
     expect(await askUntilAnswered('a stream', ask)).toBe('made');
     expect(times()).toBe(3);
   });
 
-  test('an empty answer is one', async () => {
+  test('accepts an empty response', async () => {
     const { ask, times } = asked(['']);
     expect(await askUntilAnswered('a stream', ask)).toBe('');
     expect(times()).toBe(1);
   });
 
-  test('a refusal that will not change is thrown at once', async () => {
+  test('throws a permanent error immediately', async () => {
     const refusal = natsError('400', { code: 400, err_code: 10058 });
     const { ask, times } = asked([refusal, 'made']);
     await expect(askUntilAnswered('a stream', ask)).rejects.toBe(refusal);
     expect(times()).toBe(1);
   });
 
-  test('in the end it says what was asked for, and what came last', async () => {
+  test('reports the request and the last error on timeout', async () => {
     const last = natsError('503');
     const { ask } = asked([last]);
     await expect(askUntilAnswered('a stream', () => ask().then(() => Promise.reject(last)), 0)).rejects.toMatchObject({

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * What the demo holds: about thirty streams of every kind, small enough to stay small. Plain data in the words of the
- * JetStream API, so that it reads like a configuration.
+ * The demo's assets: about thirty streams of every kind, with limits that keep them small. Written as plain data with
+ * the JetStream API's field names, so that it reads like a configuration.
  */
 
 /** @typedef {Record<string, unknown> & { name: string }} StreamConfig */
@@ -12,7 +12,7 @@
 const MiB = 1024 * 1024;
 const seconds = 1_000_000_000;
 
-/** Keeps the disk small however long the demo runs. */
+/** Bounds disk usage however long the demo runs. */
 const bounds = { max_msgs: 50_000, max_bytes: 16 * MiB, discard: 'old' };
 
 /**
@@ -147,14 +147,14 @@ const app = [
   { account: 'app', config: { name: 'EMPTY', subjects: ['empty.>'], num_replicas: 3, ...bounds } },
 ];
 
-/** Of one cluster of five servers. */
+/** For a single cluster of five servers. */
 export const demoStreams = [...orders, ...app];
 
-/** Made by the client library, so that other clients recognise them. */
+/** Created through the client library, so that other clients recognise them. */
 export const demoBuckets = { keyValue: ['settings', 'carts'], objects: ['reports'] };
 
 /**
- * Gentle traffic, about 200 messages a second in all.
+ * Light traffic, about 200 messages per second in total.
  * @type {readonly Publishing[]}
  */
 export const demoTraffic = [
@@ -183,8 +183,8 @@ export const demoTraffic = [
 ];
 
 /**
- * Who reads, and how slowly: messages a second taken from a pull consumer. Less than what comes in is a consumer that
- * falls behind until the stream's limits bound it.
+ * Pull consumers and their read rates in messages per second. A consumer that reads slower than messages arrive falls
+ * behind until the stream's limits cap its backlog.
  * @type {readonly { account: 'orders' | 'app', stream: string, consumer: string, rate: number }[]}
  */
 export const demoReaders = [
@@ -206,8 +206,8 @@ export const demoReaders = [
 ];
 
 /**
- * Readers whose consumers live with them: `ephemeral` ones are named by the server, `ordered` ones are what client
- * libraries make for those who only watch.
+ * Readers whose consumers last only as long as the client: `ephemeral` consumers are named by the server, and `ordered`
+ * ones are what client libraries create for watchers.
  * @type {readonly { account: 'orders' | 'app', stream: string, kind: 'ephemeral' | 'ordered', rate: number }[]}
  */
 export const demoWatchers = [

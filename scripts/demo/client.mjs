@@ -1,5 +1,5 @@
 // @ts-check
-/** The client of the demo and of tests: runs after `npm ci`, so packages may be used here. */
+/** The client for the demo and tests. It runs after `npm ci`, so it may import packages. */
 import * as nats from 'nats.ws';
 import { WebSocket } from 'ws';
 
@@ -7,8 +7,8 @@ import { WebSocket } from 'ws';
 /** @typedef {import('nats.ws').NatsConnection} NatsConnection */
 
 /**
- * Node 20 has no WebSocket of its own. Without compression: `ws` inflates one frame at a time on another thread, and on a busy
- * machine falls further and further behind.
+ * Node 20 has no built-in WebSocket. Compression is off because `ws` inflates one frame at a time on another thread and
+ * falls ever further behind on a busy machine.
  */
 const transport = {
   wsFactory: (/** @type {string} */ url) =>
@@ -16,7 +16,7 @@ const transport = {
 };
 
 /**
- * Connects to a cluster as one of its logins, to whichever server is there, and again whenever that one goes.
+ * Connects to any available server of a cluster as one of its users, and reconnects when that server goes down.
  * @param {Cluster} cluster
  * @param {import('../cluster/accounts.mjs').LoginName} login
  * @param {readonly import('../cluster/server.mjs').ServerInfo[]} [servers] all but leaf nodes unless told: there a client

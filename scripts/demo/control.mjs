@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The running demo is commanded over a socket in its folder, so that one process owns the servers and one library acts
- * on them. Only the user who started the demo can open the socket's folder.
+ * The running demo is controlled through a socket in its folder, so that one process owns the servers and one library
+ * manages them. Only the user who started the demo can open that folder.
  */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -15,7 +15,7 @@ import { cacheDirectory } from '../setup/run.mjs';
 
 const demoFolders = `${cacheDirectory}/demo`;
 
-/** Bytes of a socket's path that every system takes; of a longer one it may use the beginning without a word. */
+/** The longest socket path, in bytes, that all systems accept. A longer one may be truncated without an error. */
 const longestPath = 100;
 
 /**
@@ -40,7 +40,7 @@ export function knownDemos() {
 }
 
 /**
- * Asks the running demo to do something.
+ * Sends a command to the running demo.
  * @param {number} number 1 for the first demo on this machine
  * @param {Command} command
  * @param {string} [folders]
@@ -80,8 +80,8 @@ function answersAt(path) {
 }
 
 /**
- * Takes the first folder that no running demo holds, so that two can run side by side, and obeys commands there. The socket
- * is the lock: the system gives its address to one process only, and nobody answers at it once that one has ended.
+ * Claims the first folder not used by a running demo, so that several can run side by side, and serves commands there.
+ * The socket is the lock: only one process can bind it, and it stops responding when that process exits.
  * @param {(command: Command) => Promise<string>} perform called for one command after the other
  * @param {string} [folders]
  * @returns {Promise<{ number: number, folder: string, release: () => void }>}
@@ -105,10 +105,11 @@ async function takeSocket(server, path) {
     const found = markOf(path);
     if (await listens(server, path)) return true;
     if (await answersAt(path)) return false;
-    // One that starts has its address a moment before it answers.
+    // A starting demo binds the socket shortly before it responds.
     await delay(100);
     if (await answersAt(path)) return false;
-    // Left by one that was killed. Another start may clear it away just now: what took its place is not touched.
+    // Left by a killed demo. A concurrent start may be replacing it right now, so remove it only if it is still the
+    // same file.
     if (found === markOf(path)) rmSync(path, { force: true });
   }
 }
@@ -165,7 +166,7 @@ async function answer(text, perform) {
 }
 
 /**
- * One command on a cluster. `reset` is the caller's: it replaces the cluster.
+ * Runs one command on a cluster. The caller handles `reset`, which replaces the cluster.
  * @param {Cluster} cluster
  * @param {{ action: Exclude<Action, 'reset'>, server?: string }} command
  * @returns {Promise<string>} what to print

@@ -24,7 +24,7 @@ afterEach(async () => {
   rmSync(folders, { recursive: true, force: true });
 });
 
-/** Takes a demo in a process of its own, as `npm start` does, and says which one. */
+/** Claims a demo folder in a separate process, as `npm start` does, and returns its number. */
 async function start() {
   const library = new URL('./control.mjs', import.meta.url).href;
   const program = `
@@ -41,8 +41,8 @@ async function start() {
 
 const nobody = () => Promise.resolve('');
 
-describe('the lock of the demo', () => {
-  test('two starts at once get a folder each, and each obeys its own commands', async () => {
+describe('the demo lock', () => {
+  test('two concurrent starts get separate folders, and each serves its own commands', async () => {
     const [one, two] = await Promise.all([start(), start()]);
     expect([one.number, two.number].sort()).toEqual([1, 2]);
     for (const { number, child } of [one, two]) {
@@ -53,7 +53,7 @@ describe('the lock of the demo', () => {
     }
   });
 
-  test('a demo that was killed holds its folder no more, also when two start at once then', async () => {
+  test("a killed demo's folder is reclaimed, even by two concurrent starts", async () => {
     const { child, number } = await start();
     child.kill('SIGKILL');
     await once(child, 'exit');
@@ -63,7 +63,7 @@ describe('the lock of the demo', () => {
     expect(both.map((demo) => demo.number).sort()).toEqual([1, 2]);
   });
 
-  test('a folder that is given back is the next one to be taken', async () => {
+  test('a released folder is reused first', async () => {
     const [first, second] = [await takeDemo(nobody, folders), await takeDemo(nobody, folders)];
     expect([first.number, second.number]).toEqual([1, 2]);
     first.release();
@@ -73,17 +73,17 @@ describe('the lock of the demo', () => {
     third.release();
   });
 
-  test('a path that is too long for a socket is refused: systems cut it off', async () => {
+  test('a path too long for a socket is rejected, because systems truncate it', async () => {
     await expect(takeDemo(nobody, `${folders}/${'x'.repeat(120)}`)).rejects.toThrow('too long a path');
   });
 
-  test('a place where nothing can listen is an error, not the next folder', async () => {
+  test('a socket path that cannot be bound is an error, with no fallback to the next folder', async () => {
     mkdirSync(`${folders}/1/control.sock`, { recursive: true });
     await expect(takeDemo(nobody, folders)).rejects.toThrow('control.sock');
   });
 });
 
-test('commands are obeyed one after the other, and what goes wrong is told', async () => {
+test('commands run one at a time, and errors are reported', async () => {
   /** @type {string[]} */
   const log = [];
   const demo = await takeDemo(async ({ server = '' }) => {
@@ -103,7 +103,7 @@ test('commands are obeyed one after the other, and what goes wrong is told', asy
   demo.release();
 });
 
-test('the status is a table, wide enough for its longest words', () => {
+test('the status is a table whose columns fit their longest values', () => {
   const server = { pid: 7, clientPort: 1, domain: undefined, configPath: '', logPath: '', tags: ['az:a'] };
   const text = describeStatus({
     clusterName: 'c1-c2',

@@ -26,13 +26,13 @@ describe('the demo on a super-cluster', () => {
     await cluster.dispose();
   });
 
-  /** Every copy that a server has. @param {string} server */
+  /** All replicas on a server. @param {string} server */
   const copiesAt = async (server) => {
     const { account_details: accounts = [] } = await cluster.monitor(server, '/jsz?consumers=true&config=true');
     return accounts.flatMap((/** @type {any} */ account) => account.stream_detail ?? []);
   };
 
-  /** Every copy, with the cluster that its server is of. */
+  /** All replicas, each with its server's cluster. */
   const copies = async () => {
     const running = cluster.servers.filter((server) => server.state === 'running');
     const found = await Promise.all(
@@ -41,7 +41,7 @@ describe('the demo on a super-cluster', () => {
     return found.flat();
   };
 
-  /** A consumer by the word of the server that leads it. @param {string} stream @param {(consumer: any) => boolean} is */
+  /** A consumer as reported by its leader. @param {string} stream @param {(consumer: any) => boolean} is */
   const consumerOf = async (stream, is) => {
     const all = (await copies())
       .filter(({ copy }) => copy.name === stream)
@@ -51,14 +51,14 @@ describe('the demo on a super-cluster', () => {
     return all.find((consumer) => consumer.cluster?.leader === consumer.server && is(consumer));
   };
 
-  /** One that was given up before it was read is still there for a while. */
+  /** A consumer that was abandoned before its first read lingers for a while. */
   const isReadOrdered = (/** @type {any} */ { config, delivered }) =>
     config.ack_policy === 'none' && config.mem_storage === true && delivered.consumer_seq > 0;
   const isEphemeral = (/** @type {any} */ { config }) => config.durable_name === undefined;
-  /** The how manyth of its reader. @param {string} name */
+  /** The consumer's serial number within its reader. @param {string} name */
   const serialOf = (name) => Number(name.split('_').at(-1));
 
-  test('no stream spans clusters, and what is placed in one is there', async () => {
+  test('no stream spans clusters, and each is in the cluster it was placed in', async () => {
     const found = (await copies()).filter(({ server }) => server.kind === 'member');
     for (const { config } of superStreams) {
       const clusters = new Set(
@@ -69,7 +69,7 @@ describe('the demo on a super-cluster', () => {
     }
   });
 
-  test('the leaf node has streams in its own domain, one of which is copied into the clusters', async () => {
+  test('the leaf node has streams in its own domain, one of which is mirrored into the clusters', async () => {
     expect((await copiesAt('leaf1')).map((/** @type {any} */ { name }) => name).sort()).toEqual(
       leafStreams.map(({ config }) => config.name).sort(),
     );
@@ -79,13 +79,13 @@ describe('the demo on a super-cluster', () => {
     });
   });
 
-  test('filling again finds everything there', async () => {
+  test('filling a second time creates nothing new', async () => {
     const before = (await copies()).length;
     expect(await fillDemo(cluster)).toEqual(filled);
     expect((await copies()).length).toBe(before);
   });
 
-  test('what is read is acknowledged', async () => {
+  test('consumed messages are acknowledged', async () => {
     await waitFor(
       () =>
         consumerOf(
@@ -98,7 +98,7 @@ describe('the demo on a super-cluster', () => {
     );
   });
 
-  test('a consumer that lives with its client is made anew when its server takes it along', async () => {
+  test('an ephemeral consumer is re-created when its server is lost', async () => {
     const ordered = await waitFor(() => consumerOf('EVENTS', isReadOrdered), { what: 'the ordered consumer reads' });
     await waitFor(() => consumerOf('ORDERS', isEphemeral), { what: 'an ephemeral consumer' });
     await cluster.kill(ordered.server);

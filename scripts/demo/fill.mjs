@@ -11,12 +11,12 @@ import { leafStreams, mirrorOf, superStreams } from './super-assets.mjs';
 /** @typedef {{ streams: number, consumers: number }} Filled what exists now */
 
 const accounts = /** @type {const} */ (['orders', 'app']);
-/** Until a request is taken for one that a young cluster dropped, and sent again (ms). */
+/** Time (ms) after which a request is assumed to have been dropped by a new cluster and is resent. */
 const timeout = 2_000;
 
 /**
- * Creates the demo's streams, consumers and buckets. What is there already stays as it is, so that a second start is
- * quick and what was changed by hand survives it.
+ * Creates the demo's streams, consumers and buckets. Existing ones are left untouched, so a second start is fast and
+ * manual changes survive.
  * @param {Cluster} cluster
  * @returns {Promise<Filled>}
  */
@@ -26,7 +26,7 @@ export async function fillDemo(cluster) {
   const leafs = cluster.servers.filter(({ kind, state }) => kind === 'leaf' && state === 'running');
   const wanted = cluster.clusters.length === 1 ? demoStreams : superStreams;
   const mirrors = leafs.flatMap(({ domain }) => (domain === undefined ? [] : [mirrorOf(domain)]));
-  // The leaf nodes come first: a mirror looks for what it copies when it is made, and then only now and again.
+  // Leaf nodes come first: a mirror looks for its upstream when it is created, and only occasionally after that.
   const filled = await Promise.all(leafs.map((leaf) => fill(cluster, [leaf], leafStreams, false)));
   const members = cluster.servers.filter((server) => server.kind === 'member' && server.cluster === first);
   filled.push(await fill(cluster, members, [...wanted, ...mirrors], true));
@@ -49,7 +49,7 @@ async function fill(cluster, servers, wanted, hasBuckets) {
       withAccount(cluster, servers, account, async (connection, manager) => {
         const own = wanted.filter((stream) => stream.account === account && !isCopy(stream));
         const there = await names(connection, 'STREAM.NAMES');
-        // All at once: each waits for an election of its own, which takes a 2.10 server up to a second.
+        // In parallel: each waits for its own election, which takes up to a second on 2.10.
         const [buckets] = await Promise.all([
           account === 'app' && hasBuckets ? fillBuckets(connection, there) : 0,
           ...own.map((stream) => create(connection, manager, stream, there)),
@@ -66,7 +66,7 @@ async function fill(cluster, servers, wanted, hasBuckets) {
         await Promise.all(
           own.map(async (stream) => {
             await create(connection, manager, stream, there);
-            // One that was there may have been changed by hand, and take from nobody any more.
+            // An existing stream may have been edited by hand and no longer have an upstream.
             if (!there.has(stream.config.name)) await heardOrigins(connection, stream.config.name);
           }),
         );
@@ -80,7 +80,7 @@ async function fill(cluster, servers, wanted, hasBuckets) {
 }
 
 /**
- * The client library adds fields that are undefined to what it is given.
+ * The client library adds undefined fields to the configuration passed to it.
  * @param {DemoStream} stream
  */
 const isCopy = ({ config }) => config['mirror'] !== undefined || config['sources'] !== undefined;
@@ -95,7 +95,7 @@ const isCopy = ({ config }) => config['mirror'] !== undefined || config['sources
 async function withAccount(cluster, servers, account, run) {
   const connection = await connectAs(cluster, account, servers);
   try {
-    // A server that is healthy may not have heard yet of the other servers' interest in the API.
+    // A healthy server may not have received the other servers' interest in the API yet.
     const manager = await askUntilAnswered(`the JetStream API answers ${account}`, () =>
       connection.jetstreamManager({ timeout }),
     );
@@ -106,8 +106,8 @@ async function withAccount(cluster, servers, account, run) {
 }
 
 /**
- * Waits until a mirror or a stream of sources has heard each of its origins: one that it does not reach at once it looks for
- * only now and again. A server tells -1 for never.
+ * Waits until a mirror or sourcing stream has seen each of its upstreams. If the first attempt fails, it retries only
+ * occasionally. Servers report -1 for never.
  * @param {import('nats.ws').NatsConnection} connection
  * @param {string} name
  */
@@ -142,8 +142,8 @@ async function create(connection, manager, { config, consumers = [] }, there) {
 }
 
 /**
- * The meta leader answers this from what it has assigned. A request to create what exists is answered by the leader of
- * that very stream or consumer instead: just after a start there may be none yet, and the request is dropped in silence.
+ * The meta leader responds to this from its assignments. A request to create an existing stream or consumer goes to
+ * that asset's leader instead, and right after a start there may be none, so the request is dropped without an error.
  * @param {import('nats.ws').NatsConnection} connection
  * @param {string} request `STREAM.NAMES` or `CONSUMER.NAMES.<stream>`
  * @returns {Promise<Set<string>>}
@@ -172,7 +172,7 @@ async function fillBuckets(connection, there) {
     ),
     ...objects.map((name) =>
       askUntilAnswered(`the object store ${name} is made`, async () => {
-        // Without `replicas`: the client library passes that name on, which servers from 2.12 on refuse.
+        // No `replicas`: the client library forwards that field name, which servers reject since 2.12.
         const store = await jetstream.views.os(name);
         await store.putBlob({ name: 'summary.txt' }, new TextEncoder().encode('a small report\n'.repeat(200)));
       }),

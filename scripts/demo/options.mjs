@@ -1,5 +1,5 @@
 // @ts-check
-/** What may be written behind `npm start --` and `npm run cluster --`. */
+/** The arguments of `npm start --` and `npm run cluster --`. */
 import util from 'node:util';
 
 export const startUsage = `npm start -- [--port 4173] [--super] [--fresh] [--quiet-cluster]
@@ -99,7 +99,7 @@ function parse(words, usage, options) {
   try {
     return util.parseArgs({ args: [...words], options, allowPositionals: usage === clusterUsage });
   } catch (error) {
-    // The first sentence tells what is wrong; the rest is about a rare case.
+    // The first sentence states the error; the rest covers a rare case.
     const [sentence = ''] = /** @type {Error} */ (error).message.split('. ');
     throw new Error(`${sentence.replace(/\.$/, '')}\n\n${usage}`, { cause: error });
   }

@@ -3,17 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { clusterCommand, clusterUsage, startOptions, startUsage } from './options.mjs';
 
 describe('npm start', () => {
-  test('starts one cluster with traffic unless told', () => {
+  test('starts one cluster with traffic by default', () => {
     expect(startOptions([])).toEqual({ port: 4173, topology: 'one', fresh: false, hasTraffic: true });
   });
 
-  test('takes every option, in any order and in both spellings', () => {
+  test('accepts every option, in any order and in both spellings', () => {
     const wanted = { port: 5000, topology: 'super', fresh: true, hasTraffic: false };
     expect(startOptions(['--fresh', '--port', '5000', '--super', '--quiet-cluster'])).toEqual(wanted);
     expect(startOptions(['--port=5000', '--quiet-cluster', '--super', '--fresh'])).toEqual(wanted);
   });
 
-  test.each([['--help'], ['-h'], ['--super', '--help']])('%s asks for help', (...words) => {
+  test.each([['--help'], ['-h'], ['--super', '--help']])('%s requests help', (...words) => {
     expect(startOptions(words)).toBe('help');
   });
 
@@ -27,7 +27,7 @@ describe('npm start', () => {
     [['--port', '1e3'], 'not 1e3'],
     [['--port', ''], '--port wants a number'],
     [['--fresh=yes'], "Option '--fresh' does not take an argument"],
-  ])('%j is refused with what may be written', (words, reason) => {
+  ])('rejects %j and shows the usage', (words, reason) => {
     expect(() => startOptions(words)).toThrow(reason);
     expect(() => startOptions(words)).toThrow(startUsage);
   });
@@ -42,7 +42,7 @@ describe('npm run cluster', () => {
     });
   });
 
-  test('without a word it tells what it can do', () => {
+  test('shows help without arguments', () => {
     expect(clusterCommand([])).toBe('help');
   });
 
@@ -54,7 +54,7 @@ describe('npm run cluster', () => {
     [['status', '--demo', 'two'], '--demo wants a number, not two'],
     [['status', '--demo', '0'], '--demo wants a number'],
     [['status', '--all'], "Unknown option '--all'"],
-  ])('%j is refused with what may be written', (words, reason) => {
+  ])('rejects %j and shows the usage', (words, reason) => {
     expect(() => clusterCommand(words)).toThrow(reason);
     expect(() => clusterCommand(words)).toThrow(clusterUsage);
   });

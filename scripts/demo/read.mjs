@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Takes what waits for a consumer, and acknowledges it.
+ * Fetches and acknowledges a consumer's unprocessed messages.
  * @param {import('nats.ws').NatsConnection} connection
  * @param {string} stream
  * @param {string} consumer
@@ -14,14 +14,14 @@ export async function readBatch(connection, stream, consumer, batch) {
     strategy: /** @type {any} */ ('count'),
     maxMessages: batch,
     maxWait: 500,
-    // Messages come under the subject they were published on: the shared inbox of all requests would not know them.
+    // Messages arrive with their original subject, which the shared request inbox would not match.
     noMux: true,
   });
   let last = 0;
   let answered = false;
   for await (const message of replies) {
     answered = true;
-    // Without one it is a status: nothing more waits.
+    // A message without a reply subject is a status: there are no more messages.
     if (!message.reply) break;
     last = streamSequence(message.reply);
     message.respond();

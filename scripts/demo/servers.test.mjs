@@ -14,4 +14,4 @@ test.each([
   [oneCluster('C1', ['east', 'west', 'north']), 'east, west, north in C1'],
   [superCluster(), 'n1-c1 to n3-c1 in c1; n1-c2 to n3-c2 in c2; leaf node leaf1'],
   [superCluster(['n1-c1', 'n1-c2', 'leaf1', 'leaf2']), 'n1-c1 in c1; n1-c2 in c2; leaf node leaf1, leaf2'],
-])('servers are told by their clusters', (topology, text) => expect(described(topology)).toBe(text));
+])('servers are described by cluster', (topology, text) => expect(described(topology)).toBe(text));

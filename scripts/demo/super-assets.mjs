@@ -1,10 +1,10 @@
 // @ts-check
-/** What the super-cluster holds: the streams of the demo, spread over both clusters, and those of leaf nodes. */
+/** The super-cluster's assets: the demo's streams spread over both clusters, plus the streams of leaf nodes. */
 import { demoStreams } from './assets.mjs';
 
 /** @typedef {import('./assets.mjs').DemoStream} DemoStream */
 
-/** Streams placed by name of their cluster. The others go where the client is that creates them. */
+/** Streams placed by cluster name. The rest go to the cluster of the client that creates them. */
 const placed = /** @type {Record<string, readonly string[]>} */ ({
   c1: ['PAYMENTS', 'INVOICES', 'EVENTS'],
   c2: [
@@ -13,7 +13,7 @@ const placed = /** @type {Record<string, readonly string[]>} */ ({
   ],
 });
 
-/** Of a cluster of three: more copies have no room there, and a stream never spans clusters except while it moves. */
+/** Each cluster has three servers, and a stream never spans clusters except while it moves. */
 const mostReplicas = 3;
 
 /** @type {DemoStream[]} */
@@ -35,7 +35,7 @@ const MiB = 1024 * 1024;
 const bounds = { max_msgs: 20_000, max_bytes: 8 * MiB, discard: 'old', num_replicas: 1 };
 
 /**
- * Of each leaf node, in its own domain. `LOGS` is there once more: another domain is another name space.
+ * Created on each leaf node, in its own domain. `LOGS` appears again because each domain is a separate namespace.
  * @type {DemoStream[]}
  */
 export const leafStreams = [
@@ -54,7 +54,7 @@ export const leafTraffic = [
 ];
 
 /**
- * In the clusters: what a leaf node measures, copied out of its domain.
+ * Mirrors a leaf node's sensor data from its domain into the clusters.
  * @param {string} domain of the leaf node
  * @returns {DemoStream}
  */

@@ -10,8 +10,8 @@ import { Watcher } from './watcher.mjs';
 const tickMs = 250;
 
 /**
- * Publishes and reads until it is stopped, through the loss of servers: what fails is tried again at the next tick, since
- * a demo whose servers are killed on purpose has nobody to report to.
+ * Publishes and consumes until stopped, surviving server failures. Errors are not reported, because the demo's servers
+ * are killed on purpose; whatever fails is retried on the next tick.
  * @param {import('../cluster/cluster.mjs').Cluster} cluster
  * @returns {Promise<{ pause: () => Promise<void>, resume: () => void, stop: () => Promise<void> }>} `pause` resolves when
  *   nothing is under way any more

@@ -2,22 +2,25 @@
 import { nuid } from 'nats.ws';
 import { readBatch } from './read.mjs';
 
-/** How long a server keeps a consumer whose client does not ask any more, ns. */
+/** How long a server keeps an inactive consumer (ns). */
 const keptFor = 30 * 1_000_000_000;
-/** Reads in a row without an answer after which a consumer is given up: a new one is heard everywhere a moment later. */
+/**
+ * Consecutive reads without a response before a consumer is abandoned. A new consumer takes a moment to become
+ * reachable from every server.
+ */
 const patience = 8;
-/** Of the client library: nobody listens. */
+/** The client library's code for no responders. */
 const nobody = '503';
 
 /**
- * Reads through a consumer that lives with it, as client libraries do: a server that goes takes the consumer along, and then it
- * is made anew. An ordered one goes on after the last message that was seen.
+ * Reads through an ephemeral consumer, as client libraries do: the consumer is lost with its server and then
+ * re-created. An ordered consumer resumes after the last message seen.
  */
 export class Watcher {
   /** @type {string | undefined} name of the consumer, while there is one */
   #consumer;
   #unanswered = 0;
-  /** It has answered once: when nobody listens any more, it is gone. */
+  /** The consumer has responded at least once, so "no responders" now means it is gone. */
   #isHeard = false;
   #last = 0;
   #serial = 0;
@@ -35,7 +38,7 @@ export class Watcher {
     this.#wanted = wanted;
   }
 
-  /** Messages a second. */
+  /** Messages per second. */
   get rate() {
     return this.#wanted.rate;
   }
@@ -57,7 +60,7 @@ export class Watcher {
    * @param {number} batch
    */
   async #read(consumer, batch) {
-    // Before there is an answer: the read may also fail.
+    // Counted up front, because the read may fail.
     this.#unanswered += 1;
     if (this.#unanswered === patience) this.#consumer = undefined;
     const { answered, last } = await readBatch(this.#connection, this.#wanted.stream, consumer, batch).catch(
@@ -86,7 +89,7 @@ export class Watcher {
     return name;
   }
 
-  /** As client libraries make it: one copy, in memory, nothing acknowledged, a new name each time. */
+  /** As client libraries create it: R1, in memory, no acks, and a new name each time. */
   #ordered() {
     this.#serial += 1;
     const start =

@@ -1,5 +1,5 @@
 // @ts-check
-/** Reads the catalogues: a folder for each language, a file for each namespace. */
+/** Reads the catalogues: one folder per language, one file per namespace. */
 import { readFileSync, readdirSync } from 'node:fs';
 import ts from 'typescript';
 import { parse } from './sources.mjs';
@@ -56,7 +56,7 @@ export function stemOf(key) {
 }
 
 /**
- * The placeholders of each message, over all of its plural forms.
+ * The placeholders of each message, across all its plural forms.
  * @param {Messages} messages
  */
 export function placeholdersOf(messages) {

@@ -5,7 +5,7 @@ import { parse } from './sources.mjs';
 const english = { 'a:title': 'Streams', 'a:lag_one': '{{count}} entry', 'a:lag_other': '{{count}} entries' };
 const chinese = { 'a:title': '流', 'a:lag_other': '{{count}} 个条目' };
 
-/** The problems of a small product that is correct until it is changed. `undefined` removes a message. */
+/** The problems found in a small, valid sample app after the given changes. `undefined` removes a message. */
 function problems({ en = {}, zh = {}, code = '' } = {}) {
   const catalogue = (/** @type {object} */ messages) =>
     new Map(Object.entries(messages).filter(([, text]) => text !== undefined));
@@ -18,7 +18,7 @@ function problems({ en = {}, zh = {}, code = '' } = {}) {
   );
 }
 
-describe('the check of messages', () => {
+describe('the message check', () => {
   it.each([
     '',
     "joinFacts([t('a:title'), t('a:lag', { count })]);",

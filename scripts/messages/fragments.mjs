@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Finds sentences that are put together from parts, which a translator cannot reorder. Messages that each stand alone are
- * combined by `src/ui/locale.ts`, and elements go into a message through `<Message>`.
+ * Finds sentences built from fragments, which a translator cannot reorder. Combine self-contained messages with
+ * `src/ui/locale.ts`, and insert elements into a message with `<Message>`.
  */
 import ts from 'typescript';
 import { descendants, locationOf } from './sources.mjs';
@@ -76,7 +76,7 @@ function initializerOf(name) {
 }
 
 /**
- * What a template, `+` or `join` strings together. Separate lines are not one sentence.
+ * The parts concatenated by a template, `+` or `join`. Separate lines do not count as one sentence.
  * @param {ts.Node} node
  * @returns {readonly ts.Node[]}
  */
@@ -99,7 +99,8 @@ function valuesOf(call) {
 }
 
 /**
- * Whether a message continues in its neighbour: `{t('a')} {count}`, `{t('a')}: <Name />`. A middle dot separates.
+ * Whether a message runs on into adjacent content: `{t('a')} {count}`, `{t('a')}: <Name />`. A middle dot counts as a
+ * separator.
  * @param {readonly ts.JsxChild[]} children
  */
 function runsOn(children) {
@@ -117,7 +118,7 @@ function runsOn(children) {
 }
 
 /**
- * Words in markup. Keys of the keyboard and code are the same in every language.
+ * Hard-coded text in markup. Keyboard keys and code are the same in every language.
  * @param {ts.Node} node
  */
 function isHardCoded(node) {

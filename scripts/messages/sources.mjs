@@ -23,7 +23,7 @@ export function readSources(root) {
 }
 
 /**
- * A node and everything below it.
+ * A node and all its descendants.
  * @param {ts.Node} node
  * @param {ts.Node[]} found
  */

@@ -30,7 +30,7 @@ export function incompleteTranslation(english, language, messages) {
 }
 
 /**
- * Names and keywords stay as they are in English, but three words of prose in a row do not.
+ * Names and keywords may stay in English, but three consecutive words of prose may not.
  * @param {string} language
  * @param {string} text
  * @param {string | undefined} original

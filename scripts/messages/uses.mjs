@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * A key that the code uses must exist and get its values; a key that exists must be used. Keys are literals
- * (`t('overview:title')`) or templates with a literal start (`t(`model:health.${health}`)`), which use every key with that start.
+ * Every key used in the code must exist and be given its values, and every key must be used. Keys are literals
+ * (`t('overview:title')`) or templates with a literal prefix (`t(`model:health.${health}`)`), which count as using
+ * every key with that prefix.
  */
 import ts from 'typescript';
 import { placeholdersOf } from './catalogues.mjs';

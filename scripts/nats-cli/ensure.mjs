@@ -8,7 +8,8 @@ const cache = `${cacheDirectory}/nats-cli`;
 const module_ = 'github.com/nats-io/natscli';
 
 /**
- * The `nats` tool: `NATS_CLI`, PATH, the project's cache, or built by Go from its published module.
+ * Finds the `nats` CLI in `NATS_CLI`, on PATH or in the project's cache, or builds it with Go from its published
+ * module.
  * @returns {Promise<{ path: string, version: string, origin: string }>} rejects with what to do
  */
 export async function ensureNatsCli() {
@@ -32,7 +33,7 @@ export async function ensureNatsCli() {
 }
 
 /**
- * As `go install` would, from a module of its own that asks for nothing but that release.
+ * Equivalent to `go install`, using a temporary module that requires only that release.
  * @param {string} target
  */
 async function build(target) {

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 
 /**
- * Finds the Debian archives that this machine already uses, so that no host needs to be known here.
+ * Finds the Debian archives that this machine already uses, so that no host is hard-coded.
  * @param {string} text of one file
  * @param {'deb822' | 'oneLine'} format `.sources` or `.list`
  * @returns {string[]} URIs of the main archive (those that carry the plain release names), without a slash at the end

@@ -7,8 +7,8 @@ import { machineArchives } from './apt-sources.mjs';
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
 /**
- * Debian's package of one suite, through an apt root of its own: nothing of the system is read but its archive's address
- * and keyring, and nothing of it is changed. Signatures are verified by apt.
+ * Fetches Debian's package for one suite through a private apt root. Only the system's archive address and keyring are
+ * read, and nothing on the system is changed. apt verifies the signatures.
  * @param {import('./lines.mjs').DebianPin} pin
  * @param {string} work an empty folder to work in
  * @param {(line: string) => void} say
@@ -61,21 +61,22 @@ function prepareRoot(work, sources) {
     'Dir::Cache': `${work}/cache`,
     'Dir::Etc::sourcelist': `${work}/sources.list`,
     'Dir::Etc::sourceparts': '/dev/null',
-    // Said here because the machine's own settings, which apt reads too, may be laxer.
+    // Set explicitly, because apt also reads the machine's settings, which may be less strict.
     'Acquire::Check-Valid-Until': 'true',
     'Acquire::Check-Date': 'true',
     'Acquire::AllowInsecureRepositories': 'false',
     'APT::Get::AllowUnauthenticated': 'false',
     'Acquire::Languages': 'none',
     'Acquire::IndexTargets::deb::DEP-11::DefaultEnabled': 'false',
-    // The sandbox user of apt may not enter a folder that belongs to somebody else.
+    // apt's sandbox user cannot enter a folder owned by another user.
     'APT::Sandbox::User': 'root',
   };
   return Object.entries(settings).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
 }
 
 /**
- * Fetches the index; one past its validity date only after apt has refused it for that reason. Its signature counts either way.
+ * Fetches the index. An expired one is accepted only after apt has rejected it for that reason. The signature is
+ * verified either way.
  * @param {readonly string[]} options
  * @returns {Promise<boolean>} whether the index is past its validity date
  */

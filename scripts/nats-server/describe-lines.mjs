@@ -5,8 +5,8 @@ import { hasLine, wantedLines } from './tested-lines.mjs';
 /** @typedef {import('./lines.mjs').Line} Line */
 
 /**
- * `describe.each` of the lines that a test runs on: the newest, and in a full run the named older ones. One that this machine
- * could not get is skipped by its name.
+ * `describe.each` over the release lines that a test runs on: the newest and, in a full run, the given older ones. A
+ * line that is unavailable on this machine is reported as skipped.
  * @param {...Line} older
  * @returns {(title: string, body: (line: Line) => void) => void}
  */

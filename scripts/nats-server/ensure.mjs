@@ -23,8 +23,8 @@ import { lines } from './lines.mjs';
 const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
 
 /**
- * A nats-server to run. Of a named line it is the newest patch, or else the newest that can be had; without a line it is
- * 2.10 or newer, whatever is there soonest. Looked for in `NATS_SERVER`, on PATH and in the project's cache.
+ * Returns a nats-server to run. For a given release line it is the newest patch, or else the newest obtainable. Without
+ * a line it is whichever 2.10 or newer is quickest to get. Searches `NATS_SERVER`, PATH and the project's cache.
  * @param {{ line?: Line, say?: (text: string) => void, cache?: string }} [options] `cache`: a folder with those that were got before
  * @returns {Promise<NatsServer>} rejects with all that was tried and what to do
  */
@@ -34,7 +34,7 @@ export async function ensureNatsServer({
   cache = `${cacheDirectory}/nats-server`,
 } = {}) {
   const present = await findPresent(cache, line);
-  // `npm test` has got what can be had: nothing is built in the middle of a test.
+  // `npm test` has already fetched what is obtainable: never build in the middle of a test.
   if (present !== undefined && (line === undefined || process.env['CONCLAVE_LINES'] !== undefined)) return present;
 
   /** @type {string[]} */
@@ -97,7 +97,7 @@ function cached(cache, line) {
 }
 
 /**
- * Ways of getting a server. Each puts a binary into the folder it is given and returns its path.
+ * Ways to obtain a server. Each puts a binary in the given folder and returns its path.
  * @param {Line | undefined} line
  * @param {(text: string) => void} say
  * @returns {Source[]} the quickest first; of a named line the newest, and of the same version the quickest
@@ -132,7 +132,7 @@ export function sources(line, say) {
 /** @param {string} version @param {string} work */
 async function fromGo(version, work) {
   const module_ = `github.com/nats-io/nats-server/v2@v${version}`;
-  // Without a network the download itself would be tried for minutes.
+  // Without a network, the download itself would keep retrying for minutes.
   const isKnown = await run('go', ['list', '-m', module_], { timeoutMs: 10_000 });
   if (isKnown.code === 127) throw new Error('Go is not installed');
   if (isKnown.code !== 0) throw new Error(lastLine(isKnown.output) || 'no answer within 10 s');
@@ -160,7 +160,7 @@ async function fromRelease({ version, sha256 }, work) {
 }
 
 /**
- * Moves a binary into the cache, in one step, so that two runs at once do not meet half a file.
+ * Moves a binary into the cache atomically, so that concurrent runs never see a partial file.
  * @param {string} cache
  * @param {string} path
  * @param {string} origin

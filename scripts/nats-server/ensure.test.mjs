@@ -7,7 +7,7 @@ import { hasHash } from './debian.mjs';
 import { ensureNatsServer, sources } from './ensure.mjs';
 
 describe('apt sources', () => {
-  test('the main archive is found in the deb822 format, security and disabled ones are passed over', () => {
+  test('finds the main archive in the deb822 format and skips security and disabled ones', () => {
     const text = [
       'Types: deb deb-src\nURIs: http://archive.example/debian/\nSuites: bookworm bookworm-updates\nComponents: main',
       'Types: deb\nURIs: http://archive.example/debian-security\nSuites: bookworm-security\nComponents: main',
@@ -17,7 +17,7 @@ describe('apt sources', () => {
     expect(archiveUris(text, 'deb822')).toEqual(['http://archive.example/debian']);
   });
 
-  test('the one-line format with and without options is understood', () => {
+  test('parses the one-line format with and without options', () => {
     const text = [
       'deb [signed-by=/a/b.gpg arch=amd64] http://one.example/debian bookworm main',
       'deb http://two.example/debian/ trixie main contrib',
@@ -35,13 +35,13 @@ describe('choosing a nats-server', () => {
   /** @param {Parameters<typeof sources>[0]} line */
   const namesOf = (line) => sources(line, () => undefined).map(({ name, version }) => `${name} ${version}`);
 
-  test('of a line the newest patch is tried first, and of equals the quickest', () => {
+  test('for a release line, tries the newest patch first, and the quickest source among equals', () => {
     expect(namesOf('2.15')).toEqual(['go install 2.15.3', 'Debian forky 2.15.1']);
     expect(namesOf('2.12')).toEqual(['go install 2.12.15']);
     expect(namesOf('2.10')).toEqual(['Debian trixie 2.10.27', 'go install 2.10.27', 'release archive 2.10.10']);
   });
 
-  test('without a line the quickest comes first, and 2.9 is none', () => {
+  test('without a release line, tries the quickest source first and excludes 2.9', () => {
     expect(namesOf(undefined)).toEqual([
       'Debian forky 2.15.1',
       'Debian trixie 2.10.27',
@@ -50,7 +50,7 @@ describe('choosing a nats-server', () => {
     ]);
   });
 
-  test('a file with another content than the pinned one, or without a pin, is not accepted', () => {
+  test('rejects a file that does not match its pinned hash or has none', () => {
     const folder = mkdtempSync(`${tmpdir()}/conclave-pin-`);
     writeFileSync(`${folder}/file`, 'content');
     const right = 'ed7002b439e9ac845f22357d822bac1444730fbdb6016d3ec9432297b9ec9f73';
@@ -60,13 +60,13 @@ describe('choosing a nats-server', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('a NATS_SERVER that is no nats-server is an error, not a reason to take another one', async () => {
+  test('fails instead of falling back when NATS_SERVER is not a nats-server', async () => {
     vi.stubEnv('NATS_SERVER', process.execPath);
     await expect(ensureNatsServer()).rejects.toThrow('NATS_SERVER names no nats-server');
   });
 });
 
-describe('a server of a line', () => {
+describe('the server for a release line', () => {
   const folder = mkdtempSync(`${tmpdir()}/conclave-line-`);
   const cache = `${folder}/cache`;
   const asked = `${folder}/asked`;
@@ -88,14 +88,14 @@ describe('a server of a line', () => {
   /** @param {string} version */
   const cached = (version) =>
     program(`${cache}/${version}-${architecture}/nats-server`, `echo nats-server: v${version}`);
-  /** Go that notes what it is asked, and then builds that version, or cannot. @param {string | null} version */
+  /** A fake `go` that logs its arguments and then builds the given version, or fails. @param {string | null} version */
   function go(version) {
     program(`${folder}/built`, `echo nats-server: v${version}`);
     const install = version === null ? 'echo no network; exit 1' : `exec /bin/cp -p ${folder}/built $GOBIN/nats-server`;
     program(`${folder}/bin/go`, `echo "$@" >> ${asked}\n[ "$1" = list ] && exit 0\n${install}`);
   }
 
-  test('is the newest patch where that is there, and Go is not asked', async () => {
+  test('is the newest patch if that is cached, without calling Go', async () => {
     go(null);
     cached('2.12.9');
     cached('2.12.15');
@@ -103,7 +103,7 @@ describe('a server of a line', () => {
     expect(existsSync(asked)).toBe(false);
   });
 
-  test('is built where only an older patch is there, and kept', async () => {
+  test('is built and cached if only an older patch is present', async () => {
     go('2.12.15');
     cached('2.12.9');
     expect(await ensureNatsServer({ line: '2.12', cache })).toMatchObject({ version: '2.12.15', origin: 'go install' });
@@ -111,7 +111,7 @@ describe('a server of a line', () => {
     expect(await ensureNatsServer({ line: '2.12', cache })).toMatchObject({ version: '2.12.15', origin: 'the cache' });
   });
 
-  test('is the older patch where Go cannot build, or the tests have begun', async () => {
+  test('is the older patch if Go cannot build or the tests have already started', async () => {
     go(null);
     cached('2.12.9');
     expect(await ensureNatsServer({ line: '2.12', cache })).toMatchObject({ version: '2.12.9' });
@@ -121,7 +121,7 @@ describe('a server of a line', () => {
     expect(existsSync(asked)).toBe(false);
   });
 
-  test('that cannot be had is an error with all that was tried', async () => {
+  test('fails with a list of all attempts if it cannot be obtained', async () => {
     go(null);
     cached('2.11.17');
     await expect(ensureNatsServer({ line: '2.12', cache })).rejects.toThrow(

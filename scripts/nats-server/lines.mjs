@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The lines of nats-server that the console is for, newest first, and the files that hold one of each. Somewhat newer patches
- * need a change here alone. A hash pins the content, wherever a mirror gets it from.
+ * The supported nats-server release lines, newest first, and the downloads for each. Newer patches need a change only
+ * here. A hash pins the content, whichever mirror serves it.
  */
 
 /** @typedef {'2.15' | '2.14' | '2.12' | '2.11' | '2.10' | '2.9'} Line */
@@ -49,7 +49,7 @@ export const lines = [
       },
     },
   },
-  // For reading only: its accounts cannot be administered over the system account.
+  // Read-only support: its accounts cannot be administered through the system account.
   {
     line: '2.9',
     patch: '2.9.10',
@@ -75,5 +75,5 @@ export const lines = [
 /** @type {Line} */
 export const newestLine = '2.15';
 
-/** The release of the `nats` tool that exports are written for. */
+/** The `nats` CLI release that exports target. */
 export const natsToolVersion = '0.5.1';

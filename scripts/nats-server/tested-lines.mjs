@@ -4,12 +4,12 @@ import { lines, newestLine } from './lines.mjs';
 
 /** @typedef {import('./lines.mjs').Line} Line */
 
-/** What `prepareLines` has got, by way of the environment. */
+/** The lines that `prepareLines` obtained, passed through the environment. */
 const prepared = (process.env['CONCLAVE_LINES'] ?? '').split(' ');
 
 /**
- * The lines that a test is for: the newest, in a full run (`CONCLAVE_FULL`) the named older ones too, and all where it is the
- * lines that are checked (`CONCLAVE_EVERY_LINE`).
+ * The release lines that a test targets: the newest, plus the given older ones in a full run (`CONCLAVE_FULL`), or all
+ * of them with `CONCLAVE_EVERY_LINE`.
  * @param {...Line} older
  * @returns {readonly Line[]}
  */
@@ -19,7 +19,7 @@ export function wantedLines(...older) {
 }
 
 /**
- * Whether a test can run on a line. Without the newest one it has to fail.
+ * Whether a test can run on a release line. If the newest is missing, the test must fail rather than be skipped.
  * @param {Line} line
  */
 export function hasLine(line) {
@@ -27,7 +27,7 @@ export function hasLine(line) {
 }
 
 /**
- * Those of `wantedLines` that this machine could get.
+ * The `wantedLines` that are available on this machine.
  * @param {...Line} older
  */
 export function testedLines(...older) {
@@ -35,7 +35,7 @@ export function testedLines(...older) {
 }
 
 /**
- * Gets a server of each line before the tests start, and tells of each.
+ * Obtains a server for each release line before the tests start, and logs each one.
  * @param {readonly Line[]} wanted
  * @returns {Promise<{ CONCLAVE_LINES: string }>} what the tests are told by the environment; rejects without the newest line
  */

@@ -8,12 +8,16 @@ import { end } from './respond.mjs';
  * @property {() => { name: string, urls: string[], logins: Record<string, object> }} credentials of the running cluster
  */
 
-/** Wrong codes after which nothing is handed out any more: 128 bits cannot be guessed, but why allow trying? */
+/**
+ * Wrong codes after which all requests are refused. 128 bits cannot be guessed, but there is no reason to allow
+ * attempts.
+ */
 const maxWrongCodes = 20;
 const maxBodyBytes = 1024;
 
 /**
- * Hands out the demo's logins: by POST from a page of the same origin that knows the code. Never in a file or a query.
+ * Serves the demo's credentials, only by POST from a same-origin page that knows the code. They never appear in a file
+ * or a query string.
  * @param {Demo} demo
  */
 export function demoLogins(demo) {
@@ -56,7 +60,7 @@ function isCode(body, code) {
   } catch {
     return false;
   }
-  // Hashed, since only texts of equal length can be compared in constant time.
+  // Hashed, because constant-time comparison requires equal lengths.
   const [a, b] = [given, code].map((text) => createHash('sha256').update(String(text)).digest());
   return typeof given === 'string' && a !== undefined && b !== undefined && timingSafeEqual(a, b);
 }

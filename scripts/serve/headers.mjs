@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Headers of every response, also of errors and above all of worker files: a worker does not inherit the policy of its
- * page, it takes the one it was served with.
+ * Headers for every response, including errors and especially worker files: a worker does not inherit its page's policy
+ * but uses the one it was served with.
  * @param {{ wsOrigins: readonly string[], frameAncestors?: readonly string[] }} options origins such as `ws://127.0.0.1:8080`;
  *   `frameAncestors`: who may frame this document, nobody unless told
  * @returns {Record<string, string>}
@@ -17,14 +17,14 @@ export function securityHeaders({ wsOrigins, frameAncestors = [] }) {
     'Referrer-Policy': 'no-referrer',
     'Permissions-Policy': 'screen-wake-lock=(self), clipboard-write=(self), fullscreen=(self)',
     'Cross-Origin-Opener-Policy': 'same-origin',
-    // It cannot name origins, so it goes as soon as somebody may frame.
+    // This header cannot list origins, so it is omitted when any origin may frame the page.
     ...(frameAncestors.length === 0 ? { 'X-Frame-Options': 'DENY' } : {}),
   };
 }
 
 /**
- * What each document carries itself, for a host that sends no headers. A build cannot know the servers, and browsers
- * apply it neither to framing nor to workers. Beside the header, both hold.
+ * The policy embedded in each document, for hosts that send no headers. A build cannot know the servers' addresses, and
+ * browsers do not apply an embedded policy to framing or workers. If the header is also sent, both apply.
  */
 export const documentPolicy = directives(['ws:', 'wss:']).join('; ');
 

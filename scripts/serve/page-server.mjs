@@ -33,8 +33,7 @@ const compressible = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt']);
  */
 
 /**
- * Serves the built app on 127.0.0.1, to pages of this address only: a foreign `Host` is refused, so that a name that
- * somebody makes point here (DNS rebinding) reads nothing.
+ * Serves the built app on 127.0.0.1, to that origin only. A foreign `Host` is rejected to prevent DNS rebinding.
  * @param {PageServerOptions} options
  * @returns {Promise<{ url: string, port: number, close: () => Promise<void>, setWsOrigins: (origins: readonly string[]) => void }>}
  *   `url` without a slash at its end; `setWsOrigins` because a page's address must be known to the servers before theirs to it
@@ -44,7 +43,7 @@ export async function servePages(options) {
   const answerDemo = options.demo === undefined ? undefined : demoLogins(options.demo);
   const files = fileCache();
 
-  // What fails while one request is answered is said to that one: nothing else may end with it.
+  // An error while handling a request fails only that request.
   const server = createServer((request, response) => {
     answer(request, response).catch((error) => {
       console.error(error);
@@ -143,7 +142,7 @@ export function resolveFile(root, path) {
   if (decoded.includes('\0')) return undefined;
   const file = normalize(join(root, decoded.endsWith('/') ? `${decoded}index.html` : decoded));
   const inside = file.startsWith(normalize(root) + sep);
-  // Build data such as the manifest is nobody's business.
+  // Build metadata such as the manifest is not served.
   return inside &&
     !file
       .slice(root.length)

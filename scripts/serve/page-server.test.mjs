@@ -56,7 +56,7 @@ function ask(path, { method = 'GET', headers = {}, body, port = pages.port } = {
 
 describe('pages', () => {
   test.each(['/', '/assets/engine-full-1.js', '/nothing', '/demo/credentials'])(
-    'the policy goes with every response, with %s too',
+    'every response carries the policy, including %s',
     async (path) => {
       const policy = (await ask(path)).headers['content-security-policy'];
       expect(policy).toContain("default-src 'none'");
@@ -65,14 +65,14 @@ describe('pages', () => {
     },
   );
 
-  test('only the embedded document may be framed, and only by those named', async () => {
+  test('only the embedded document may be framed, and only by the listed origins', async () => {
     const embed = await ask('/embed.html');
     expect(embed.headers['content-security-policy']).toContain('frame-ancestors https://console.example');
     expect(embed.headers['x-frame-options']).toBeUndefined();
     expect((await ask('/')).headers['x-frame-options']).toBe('DENY');
   });
 
-  test('a foreign Host reads nothing', async () => {
+  test('a foreign Host is rejected', async () => {
     const reply = await ask('/', { headers: { host: `attacker.example:${pages.port}` } });
     expect(reply.status).toBe(421);
     expect(reply.body).not.toContain('index');
@@ -99,23 +99,23 @@ describe('pages', () => {
     ['GET', '/%ff', 404],
     ['GET', `/${'x'.repeat(8000)}`, 404],
     ['GET', '/?%', 200],
-  ])('an odd address is answered, and the next one after it: %s %.20s', async (method, path, status) => {
+  ])('a malformed URL gets a response and the server keeps serving: %s %.20s', async (method, path, status) => {
     expect((await ask(path, { method })).status).toBe(status);
     expect((await ask(path, { method, headers: { host: 'attacker.example' } })).status).toBe(421);
     expect((await ask('/')).status).toBe(200);
   });
 
-  test('hashed files may be kept for ever, documents are asked for again', async () => {
+  test('hashed files are cached indefinitely, and documents are revalidated', async () => {
     expect((await ask('/assets/engine-full-1.js')).headers['cache-control']).toContain('immutable');
     expect((await ask('/')).headers['cache-control']).toBe('no-cache');
   });
 });
 
-describe('logins of the demo', () => {
+describe("the demo's credentials", () => {
   const json = { 'content-type': 'application/json' };
   const own = () => ({ ...json, origin: pages.url });
 
-  test('are given to a page of this server that knows the code', async () => {
+  test('are served to a same-origin page that knows the code', async () => {
     const reply = await ask('/demo/credentials', { method: 'POST', headers: own(), body: JSON.stringify({ code }) });
     expect(reply.status).toBe(200);
     expect(JSON.parse(reply.body).name).toBe('C1');
@@ -132,12 +132,12 @@ describe('logins of the demo', () => {
     expect(reply.body).not.toContain('admin');
   });
 
-  test('are refused to what is longer than any code', async () => {
+  test('are refused when the body is longer than any code', async () => {
     const reply = await ask('/demo/credentials', { method: 'POST', headers: own(), body: 'x'.repeat(5000) });
     expect(reply.status).toBe(413);
   });
 
-  test('are not there while the cluster is not, which ends nothing', async () => {
+  test('are unavailable until the cluster is up, without stopping the page server', async () => {
     const told = vi.spyOn(console, 'error').mockReturnValue();
     const early = await servePages({
       root: `${folder}/root`,
@@ -159,7 +159,7 @@ describe('logins of the demo', () => {
     await early.close();
   });
 
-  test('are refused to a plain form and, after twenty wrong codes, to everybody', async () => {
+  test('are refused to a plain form, and to everyone after twenty wrong codes', async () => {
     const form = { 'content-type': 'text/plain', origin: pages.url };
     expect(
       (await ask('/demo/credentials', { method: 'POST', headers: form, body: JSON.stringify({ code }) })).status,

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { cacheDirectory, root, runPackage } from './run.mjs';
 
-/** All that a build is made from. */
+/** All inputs of a build. */
 const inputs = [
   'src',
   'public',
@@ -15,12 +15,14 @@ const inputs = [
   'package-lock.json',
 ];
 
-/** The demo variant knows how to ask the demo's page server for its logins; production does not hold that code. */
+/**
+ * The demo variant can fetch credentials from the demo's page server. The production build does not contain that code.
+ */
 export const demoBuild = { mode: 'demo', directory: `${cacheDirectory}/demo-dist` };
 export const productionBuild = { mode: 'production', directory: `${root}/dist` };
 
 /**
- * Builds a variant unless nothing it is made from has changed.
+ * Builds a variant unless its inputs are unchanged.
  * @param {{ mode: string, directory: string }} variant
  * @returns {Promise<boolean>} whether it was built
  */

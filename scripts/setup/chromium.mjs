@@ -4,8 +4,8 @@ import { delimiter } from 'node:path';
 import { run, runPackage } from './run.mjs';
 
 /**
- * Without the windows of a browser around the page, the first one needs a third less CPU time; it is what Playwright loads by
- * itself, too.
+ * The headless shell comes first: without the browser UI it uses a third less CPU time, and it is also what Playwright
+ * downloads.
  */
 const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
@@ -18,8 +18,8 @@ function installed() {
 }
 
 /**
- * A Chromium for the browser tests: the installed one, else Debian's package when root on Debian, else the download of
- * Playwright.
+ * Finds a Chromium for the browser tests: an installed one, else Debian's package when running as root on Debian, else
+ * Playwright's download.
  * @returns {Promise<string | undefined>} its path; undefined: the one that Playwright finds by itself
  */
 export async function ensureChromium() {

@@ -5,7 +5,7 @@ import { npm, root, run } from './run.mjs';
 
 const stamp = `${root}/node_modules/.conclave-lock`;
 
-/** Runs `npm ci` unless the installed packages are those of the lock file. Returns whether it did. */
+/** Runs `npm ci` unless the installed packages match the lock file. Returns whether it ran. */
 export async function ensureDependencies() {
   const wanted = createHash('sha256')
     .update(readFileSync(`${root}/package-lock.json`))

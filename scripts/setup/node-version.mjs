@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * The engines range of package.json, checked by hand: it must be told before anything is installed.
+ * The engines range of package.json, checked by hand because it must be reported before anything is installed.
  * @param {string} version for example `20.19.0`
  */
 export function isSupportedNode(version) {
@@ -9,7 +9,7 @@ export function isSupportedNode(version) {
   return major >= 24 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19);
 }
 
-/** Ends the process with the reason when this Node is too old. */
+/** Exits with an explanation if this Node version is too old. */
 export function requireNode() {
   if (isSupportedNode(process.versions.node)) return;
   console.error(

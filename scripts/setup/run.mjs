@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-/** The checkout, without a slash at its end. */
+/** The checkout's path, without a trailing slash. */
 export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(/[\\/]$/, '');
 
-/** Everything the project makes besides `dist`; ignored by git. */
+/** Everything the project generates besides `dist`. Ignored by git. */
 export const cacheDirectory = `${root}/.cache`;
 
 /**
@@ -16,7 +16,7 @@ export const cacheDirectory = `${root}/.cache`;
  */
 
 /**
- * Runs a command in the checkout and collects what it prints.
+ * Runs a command in the checkout and collects its output.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {Options} [options]
@@ -50,11 +50,11 @@ export function run(command, args, options = {}) {
   });
 }
 
-/** `npm` and `npx` are scripts of their own on Windows. */
+/** `npm` and `npx` are wrapper scripts on Windows. */
 export const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
 
 /**
- * A program of the installed packages, by its file, so that no shell and no `npx` stand between.
+ * Runs an installed package's binary by its file, without a shell or `npx`.
  * @param {string} file below node_modules
  * @param {readonly string[]} args
  * @param {Parameters<typeof run>[2]} [options]

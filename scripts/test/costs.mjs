@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { cacheDirectory } from '../setup/run.mjs';
 
-/** So many of the dearest files are printed; all are in the report. */
+/** How many of the slowest files are printed. The report lists all. */
 const printed = 15;
 
 /**
- * Tells where the time of a run went, the dearest files first, and keeps the whole table in `.cache/reports/costs.tsv`.
+ * Prints where a run spent its time, slowest files first, and saves the full table in `.cache/reports/costs.tsv`.
  * @param {readonly (import('./report.mjs').FileReport & { suite: string })[]} files
  */
 export function printCosts(files) {

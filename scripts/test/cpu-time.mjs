@@ -1,12 +1,12 @@
 // @ts-check
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 
-/** Clock ticks of `/proc` in a second: 100 on every Linux that Node runs on. */
+/** `/proc` clock ticks per second: 100 on every Linux that Node runs on. */
 const ticksPerSecond = 100;
 
 /**
- * CPU time that this process and all that it has started have used until now, also what has ended meanwhile. The servers and
- * browsers of a test are children of its worker, so the difference between two readings is what the test cost.
+ * CPU time used so far by this process and all its descendants, including those that have exited. A test's servers and
+ * browsers are children of its worker, so the difference between two readings is the test's cost.
  * @returns {number | undefined} seconds; undefined on systems without `/proc`
  */
 export function cpuSeconds() {
@@ -23,9 +23,9 @@ export function cpuSeconds() {
 function readStat(pid) {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The program's name in brackets may hold spaces, so fields are counted from its end.
+    // The program name in parentheses may contain spaces, so fields are counted from the end of it.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    // In user and system mode, its own and those of its children that have ended.
+    // User and system time, for the process itself and its exited children.
     const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
     return { pid: Number(pid), parent: Number(fields[1]), ticks };
   } catch {

@@ -4,14 +4,14 @@ import { dirname } from 'node:path';
 import { cacheDirectory } from '../setup/run.mjs';
 
 /**
- * What a file of tests came to and cost. `cpuSeconds` covers its worker with all servers and browsers; undefined where the
- * system does not tell it.
+ * The results and cost of one test file. `cpuSeconds` covers its worker with all servers and browsers, and is undefined
+ * if the system does not report it.
  * @typedef {{ file: string, passed: number, failed: number, skipped: number, wallSeconds: number, cpuSeconds?: number | undefined }} FileReport
  */
 
 /** @typedef {{ files: FileReport[], errors: number }} Report `errors`: outside of any test */
 
-/** Names the file that a runner's reporter writes to. */
+/** The environment variable that names the file a runner's reporter writes to. */
 export const reportVariable = 'CONCLAVE_TEST_REPORT';
 
 /** @param {string} name @returns {string} path of a report, from which an earlier one is gone */

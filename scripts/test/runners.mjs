@@ -46,7 +46,7 @@ export async function playwright(projects, env) {
       'test',
       ...projects.map((project) => `--project=${project}`),
       '--reporter=list,./scripts/test/playwright-reporter.mjs',
-      // Each run empties its folder first: what a failure of the run before left has to stay.
+      // Each run empties its output folder first, so separate folders preserve the previous run's failure artifacts.
       `--output=test-results/${projects.join('-')}`,
     ],
     { env: { ...env, [reportVariable]: report }, onLine: (line) => console.log(line) },
@@ -55,7 +55,7 @@ export async function playwright(projects, env) {
 }
 
 /**
- * What failed and why, which comes last, without the thousands of lines about what passed.
+ * The failure details at the end of the output, without the thousands of lines about passing tests.
  * @param {string} output
  */
 function failuresIn(output) {

@@ -1,7 +1,7 @@
 // @ts-check
 import { readReport } from './report.mjs';
 
-/** Counts what a run has checked and tells it as it goes. */
+/** Counts a run's checks and prints each result as it arrives. */
 export class Tally {
   passed = 0;
   failed = 0;
@@ -26,7 +26,7 @@ export class Tally {
   }
 
   /**
-   * A runner with a count of its own. A runner that found nothing to run has failed.
+   * Runs a test runner that keeps its own counts. A runner that finds no tests counts as failed.
    * @param {string} name
    * @param {() => Promise<{ code: number, report: string, output: string }>} body
    */

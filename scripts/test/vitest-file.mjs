@@ -1,5 +1,8 @@
 // @ts-check
-/** Runs before each file of unit tests: notes what the file cost, for `vitest-reporter.mjs`, and leaves nothing of it to the next. */
+/**
+ * Runs before each unit test file: records the file's cost for `vitest-reporter.mjs` and resets stubs so that nothing
+ * leaks into the next file.
+ */
 import { afterAll, vi } from 'vitest';
 import { cpuSeconds } from './cpu-time.mjs';
 

@@ -16,7 +16,7 @@ export default class VitestReporter {
       return {
         file: module.relativeModuleId,
         passed: states.filter((state) => state === 'passed').length,
-        // A file that cannot be loaded fails without a failed test.
+        // A file that fails to load has no failed test.
         failed: module.ok() ? failed : Math.max(1, failed),
         skipped: states.filter((state) => state === 'skipped').length,
         wallSeconds: (duration + collectDuration + setupDuration + prepareDuration + environmentSetupDuration) / 1000,

@@ -9,7 +9,7 @@ import { AccountAccessProbe } from './account-access-probe';
 const account = { id: accountId('APP'), name: 'APP' };
 const hub = domainName('');
 
-/** Answers every request, or none while it is slow. */
+/** Responds to every request, or to none while `slow` is set. */
 function connection() {
   const asked: string[] = [];
   const state = { slow: false };
@@ -28,7 +28,7 @@ function accessOver(transport: Pick<Transport, 'request'>) {
   return new AccountAccessProbe({ transport, clock: fakeClock(), take, signal, pattern, untold: () => [] });
 }
 
-it('reaches an account under its prefix while its own connection is slow, and over that one as soon as it answers', async () => {
+it('uses the account prefix while the account connection is slow, and switches to the connection once it responds', async () => {
   const access = accessOver(connection());
   const own = connection();
   own.state.slow = true;
@@ -44,7 +44,7 @@ it('reaches an account under its prefix while its own connection is slow, and ov
   expect(own.asked).toHaveLength(asked);
 });
 
-it('stays reached under the prefix while its own connection is asked again', async () => {
+it('keeps using the prefix while the account connection is probed again', async () => {
   const access = accessOver(connection());
   const own = connection();
   own.state.slow = true;

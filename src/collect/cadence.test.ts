@@ -4,8 +4,8 @@ import { Cadence, type AfterPoll } from './cadence';
 import { Coalescer } from './coalescer';
 import { HeavyRequestQueue } from './heavy-request-queue';
 
-describe('a cadence', () => {
-  it('polls at once and then every period', async () => {
+describe('a poll schedule', () => {
+  it('polls immediately and then once per period', async () => {
     const clock = fakeClock();
     const at: number[] = [];
     const cadence = new Cadence(clock, {
@@ -20,7 +20,7 @@ describe('a cadence', () => {
     expect(at.map((time) => time - (at[0] ?? 0))).toEqual([0, 1000, 2000, 3000]);
   });
 
-  it('begins with a random part of its period, so that many consoles do not poll in step', async () => {
+  it('starts with a random fraction of its period, so that multiple consoles do not poll in lockstep', async () => {
     const clock = { ...fakeClock(), random: () => 0 };
     const at: number[] = [];
     new Cadence(clock, {
@@ -32,7 +32,7 @@ describe('a cadence', () => {
     expect(at.map((time) => time - (at[0] ?? 0))).toEqual([0, 500, 1500]);
   });
 
-  it('polls once more after a poll during which it was kicked, however often', async () => {
+  it('polls just once more when triggered repeatedly during a poll', async () => {
     const clock = fakeClock();
     let polls = 0;
     const polled = (): AfterPoll => {
@@ -50,7 +50,7 @@ describe('a cadence', () => {
     expect(polls).toBe(2);
   });
 
-  it('rests while it has no period, and wakes when kicked', async () => {
+  it('idles without a period and polls when triggered', async () => {
     const clock = fakeClock();
     let polls = 0;
     const polled = (): AfterPoll => {
@@ -70,7 +70,7 @@ describe('a cadence', () => {
     expect(polls).toBe(2);
   });
 
-  it('goes on after an error, and reports it', async () => {
+  it('reports an error and keeps polling', async () => {
     const clock = fakeClock();
     const errors: unknown[] = [];
     new Cadence(clock, {
@@ -84,7 +84,7 @@ describe('a cadence', () => {
 });
 
 describe('a coalescer', () => {
-  it('sends the first at once and what follows together', async () => {
+  it('sends the first item immediately and batches the rest', async () => {
     const clock = fakeClock();
     const sent: string[] = [];
     const coalescer = new Coalescer<string>(clock, 250, (items) => sent.push([...items].join()));
@@ -99,8 +99,8 @@ describe('a coalescer', () => {
   });
 });
 
-describe('the lane of heavy requests', () => {
-  it('lets one through at a time, the more urgent first', async () => {
+describe('the queue of heavy requests', () => {
+  it('runs one request at a time, most urgent first', async () => {
     const lane = new HeavyRequestQueue();
     const order: string[] = [];
     const ends = new Map<string, () => void>();
@@ -120,7 +120,7 @@ describe('the lane of heavy requests', () => {
     expect(order).toEqual(['sweep', 'event', 'placement']);
   });
 
-  it('goes on after a failure', async () => {
+  it('continues after a failure', async () => {
     const lane = new HeavyRequestQueue();
     await expect(lane.run(1, () => Promise.reject(new Error('boom')))).rejects.toThrow('boom');
     await expect(lane.run(1, () => Promise.resolve(7))).resolves.toBe(7);

@@ -67,7 +67,7 @@ const summaries = (requests: Requests) => named(requests, 'PING.JSZ').filter(({ 
 const accounts = (requests: Requests) => requests.filter(({ subject }) => subject.startsWith('$SYS.REQ.ACCOUNT.'));
 
 describe('polling a small cluster', () => {
-  it('asks for a sign of life every 2 s, for totals every 5 s, for placement every 5 s, for configuration every 15 s', async () => {
+  it('polls liveness every 2 s, totals every 5 s, placement every 5 s and configuration every 15 s', async () => {
     const { clock, transport, since } = await running();
     await clock.advance(10_000);
     const from = transport.requests.length;
@@ -79,7 +79,7 @@ describe('polling a small cluster', () => {
     expect(whole(minute).filter(({ body }) => body.includes('config'))).toHaveLength(4);
   });
 
-  it('asks how the servers are every 30 s, and every 5 s while one says that it is unhealthy', async () => {
+  it('polls server health every 30 s, and every 5 s while a server reports unhealthy', async () => {
     const { clock, cluster, transport, since } = await running();
     const asked = async (ms: number) => {
       const from = transport.requests.length;
@@ -96,7 +96,7 @@ describe('polling a small cluster', () => {
     expect(await asked(30_000)).toHaveLength(1);
   });
 
-  it('asks it at once after a server came or went, and of none while one of them would change something', async () => {
+  it('polls health immediately after a server joins or leaves, and never while that has side effects on any server', async () => {
     const { clock, cluster, transport } = await running();
     await clock.advance(1_000);
     const before = named(transport.requests, 'PING.HEALTHZ').length;
@@ -108,7 +108,7 @@ describe('polling a small cluster', () => {
     expect(named(old.transport.requests, 'PING.HEALTHZ')).toEqual([]);
   });
 
-  it('asks streams that are named alone why nobody runs them, and no others', async () => {
+  it('requests the offline reason only for streams that are known by name alone', async () => {
     const why = 'unsupported - required API level: 4, current API level: 2';
     const { clock, transport, seen } = await running({}, (cluster) => {
       cluster.imports.add('APP');
@@ -121,14 +121,14 @@ describe('polling a small cluster', () => {
     expect(told).toContainEqual(['NEWER', why]);
   });
 
-  it('asks for compressed replies where they are large, and only there', async () => {
+  it('requests compression only for large replies', async () => {
     const { clock, transport } = await running();
     await clock.advance(20_000);
     expect(whole(transport.requests).every(({ gzip }) => gzip)).toBe(true);
     expect(named(transport.requests, 'PING.IDZ').some(({ gzip }) => gzip)).toBe(false);
   });
 
-  it('never asks for leaders only, nor for a part of the accounts', async () => {
+  it('never requests leaders only or a subset of the accounts', async () => {
     const { clock, transport, collector } = await running();
     collector.setDetails(new Set([accountId('APP')]));
     await clock.advance(120_000);
@@ -136,7 +136,7 @@ describe('polling a small cluster', () => {
     expect(bodies).not.toMatch(/leader_only|"offset"/);
   });
 
-  it('has one heavy request in flight', async () => {
+  it('keeps at most one heavy request in flight', async () => {
     const { clock, transport, collector } = await running();
     transport.heavyMs = 900;
     collector.setDetails(new Set([accountId('APP'), accountId('ORDERS')]));
@@ -144,7 +144,7 @@ describe('polling a small cluster', () => {
     expect(transport.mostHeavy()).toBe(1);
   });
 
-  it('spaces out a poll that takes more than a fifth of its period', async () => {
+  it('slows down a poll that takes more than a fifth of its period', async () => {
     const { clock, transport, since } = await running();
     transport.heavyMs = 2000;
     await clock.advance(30_000);
@@ -155,7 +155,7 @@ describe('polling a small cluster', () => {
     expect(placements.length).toBeGreaterThanOrEqual(5);
   });
 
-  it('goes on asking for a sign of life every 2 s while a server is silent: waiting for it is no load', async () => {
+  it('keeps polling liveness every 2 s while a server is not responding, because waiting is not load', async () => {
     const { clock, cluster, transport, since } = await running();
     nodeOf(cluster, 'n5').up = false;
     await clock.advance(10_000);
@@ -164,7 +164,7 @@ describe('polling a small cluster', () => {
     expect(named(since(from), 'PING.IDZ')).toHaveLength(10);
   });
 
-  it('goes on asking for placement every 5 s after a server froze in the middle of it', async () => {
+  it('keeps polling placement every 5 s after a server freezes mid-poll', async () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(10_000);
     nodeOf(cluster, 'n5').up = false;
@@ -176,7 +176,7 @@ describe('polling a small cluster', () => {
     expect(asked.length).toBeGreaterThanOrEqual(6);
   });
 
-  it('polls the details of a watched account every 2 s, and stops with the watch', async () => {
+  it('polls the details of a watched account every 2 s until the watch ends', async () => {
     const { clock, transport, collector, since } = await running();
     collector.setDetails(new Set([accountId('APP')]));
     await clock.advance(10_000);
@@ -190,7 +190,7 @@ describe('polling a small cluster', () => {
     expect(accounts(since(from))).toEqual([]);
   });
 
-  it('goes on with liveness and a slow summary only, while hidden', async () => {
+  it('polls only liveness and a slow summary while the page is hidden', async () => {
     const { clock, transport, collector, since } = await running();
     collector.setVisible(false);
     await clock.advance(70_000);
@@ -205,7 +205,7 @@ describe('polling a small cluster', () => {
     expect(whole(since(from)).length).toBeGreaterThan(0);
   });
 
-  it('asks for placement on a new connection, hidden or not: the streams tell which cluster it is with', async () => {
+  it('polls placement on a new connection even while hidden, because the streams identify the cluster', async () => {
     const { clock, transport, collector, since } = await running();
     collector.setVisible(false);
     await clock.advance(70_000);
@@ -221,7 +221,7 @@ describe('polling a small cluster', () => {
 });
 
 describe('polling a large cluster', () => {
-  it('asks account by account, every account once in 15 s', async () => {
+  it('polls account by account, each once every 15 s', async () => {
     const names = Array.from({ length: 20 }, (_, i) => `A${i}`);
     const { clock, transport, since } = await running({ streams: 5000, accounts: names, r3Share: 0.02 });
     await clock.advance(40_000);
@@ -233,7 +233,7 @@ describe('polling a large cluster', () => {
     expect(new Set(rounds.map(({ subject }) => subject)).size).toBe(20);
   });
 
-  it('reads many small accounts together, no more at a time than a request for all streams may bring', async () => {
+  it('polls many small accounts concurrently, up to the size limit of a request for all streams', async () => {
     const names = Array.from({ length: 100 }, (_, i) => `A${i}`);
     const { clock, transport } = await running({ streams: 1100, accounts: names, r3Share: 1 });
     await clock.advance(100);
@@ -242,7 +242,7 @@ describe('polling a large cluster', () => {
     expect(transport.mostHeavy()).toBeLessThanOrEqual(90);
   });
 
-  it('reads an account whose name cannot stand in a subject, too', async () => {
+  it('also reads an account whose name is not valid in a subject', async () => {
     const { clock, seen } = await running({ streams: 5000, accounts: ['My team', 'a.b', 'PLAIN'] });
     await clock.advance(5_000);
     const read = seen.flatMap(({ observation }) =>
@@ -253,7 +253,7 @@ describe('polling a large cluster', () => {
 });
 
 describe('liveness', () => {
-  it('ends a round as soon as all have answered, and at 1 s when one has not', async () => {
+  it('ends a poll as soon as all servers respond, or after 1 s if one does not', async () => {
     const { clock, cluster, seen } = await running();
     await clock.advance(4000);
     nodeOf(cluster, 'n4').up = false;
@@ -267,7 +267,7 @@ describe('liveness', () => {
     expect(rounds.at(-1)!.interrupted).toBe(false);
   });
 
-  it('shows a crash to the model within 3 s, urgently, and asks the others at once', async () => {
+  it('reports a crash to the model urgently within 3 s and polls the other servers immediately', async () => {
     const { clock, cluster, seen, transport, since } = await running();
     await clock.advance(10_000);
     const [from, news] = [transport.requests.length, seen.length];
@@ -282,7 +282,7 @@ describe('liveness', () => {
     expect(whole(since(from)).length + summaries(since(from)).length).toBeGreaterThanOrEqual(2);
   });
 
-  it('asks for the meta group after every round while a new server is about to join it, but not for ever', async () => {
+  it('refreshes the meta group after every poll while a new server is joining, for a limited time', async () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(20_000);
     const added = { ...nodeOf(cluster, 'n5'), name: 'n6', id: 'NEW' };
@@ -290,14 +290,14 @@ describe('liveness', () => {
     transport.emit({ subject: '$SYS.SERVER.NEW.STATSZ', json: statsz(cluster, added) });
     const from = transport.requests.length;
     await clock.advance(20_000);
-    // One every 5 s, and three besides.
+    // One every 5 s, plus three extra.
     expect(summaries(since(from))).toHaveLength(4 + 3);
     const later = transport.requests.length;
     await clock.advance(20_000);
     expect(summaries(since(later))).toHaveLength(4);
   });
 
-  it('asks all for their load when one of them broadcasts it no more, as in lame duck mode', async () => {
+  it('polls all servers for their load when one stops broadcasting it, as in lame duck mode', async () => {
     const { clock, cluster, transport, since } = await running();
     const broadcast = (silent: string) => {
       for (const node of cluster.nodes.values())
@@ -318,7 +318,7 @@ describe('liveness', () => {
     expect(asked).toBeLessThanOrEqual(4);
   });
 
-  it('calls the link stale after a round without any reply, and dials another server after two', async () => {
+  it('marks the connection stale after one poll without replies and tries another server after two', async () => {
     const { clock, collector, transport } = await running();
     await clock.advance(5000);
     transport.silent = true;
@@ -331,7 +331,7 @@ describe('liveness', () => {
     expect(collector.linkState).toBe('live');
   });
 
-  it('says nothing about single servers in a round that nobody answered', async () => {
+  it('draws no conclusions about individual servers from a poll without replies', async () => {
     const { clock, seen, transport } = await running();
     await clock.advance(5000);
     const from = seen.length;
@@ -344,14 +344,14 @@ describe('liveness', () => {
     expect(rounds.filter(({ answered }) => answered.length === 0).every(({ interrupted }) => interrupted)).toBe(true);
   });
 
-  it('asks with STATSZ where IDZ is not known', async () => {
+  it('falls back to STATSZ on servers without IDZ', async () => {
     const { clock, transport } = await running({ version: '2.9.10' });
     await clock.advance(10_000);
     expect(named(transport.requests, 'PING.IDZ')).toEqual([]);
     expect(named(transport.requests, 'PING.STATSZ').length).toBeGreaterThan(4);
   });
 
-  it('asks for everything at once when time has jumped', async () => {
+  it('polls everything immediately after a clock jump', async () => {
     const { clock, collector, transport, since } = await running();
     await clock.advance(5000);
     const from = transport.requests.length;
@@ -366,7 +366,7 @@ describe('liveness', () => {
 });
 
 describe('events', () => {
-  it('bring one refresh of the meta group at once', async () => {
+  it('trigger one immediate refresh of the meta group', async () => {
     const { clock, cluster, transport, seen, since } = await running();
     await clock.advance(9000);
     const from = transport.requests.length;
@@ -377,7 +377,7 @@ describe('events', () => {
     expect(summary).toMatchObject({ urgent: true, observation: { reply: { meta: { leader: 'n3' } } } });
   });
 
-  it('of a meta leader are not held up by a refresh that was sent before and cannot know of it', async () => {
+  it('for a meta leader election are not delayed by a refresh sent before the election', async () => {
     const { clock, cluster, transport, seen } = await running();
     const node = nodeOf(cluster, 'n2');
     transport.emit({ subject: `$SYS.SERVER.${node.id}.SHUTDOWN`, json: serverInfo(cluster, node) });
@@ -388,7 +388,7 @@ describe('events', () => {
     expect(summary).toMatchObject({ urgent: true, observation: { reply: { meta: { leader: 'n3' } } } });
   });
 
-  it('of a meta leader that takes a moment to say so itself have it asked again soon, and less and less often', async () => {
+  it('for a meta leader that is slow to confirm trigger quick retries with backoff', async () => {
     const { clock, cluster, transport, seen, since } = await running();
     await clock.advance(9000);
     const from = transport.requests.length;
@@ -407,7 +407,7 @@ describe('events', () => {
     expect(summaries(since(from))).toHaveLength(asked);
   });
 
-  it('of a meta leader that never says so itself are left to the ordinary polls in the end', async () => {
+  it('for a meta leader that never confirms eventually fall back to regular polling', async () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(5001);
     electMetaLeader(cluster, 'n3', (event) => {
@@ -420,7 +420,7 @@ describe('events', () => {
     expect(summaries(since(from))).toHaveLength(2);
   });
 
-  it('bring one refresh of the account of a stream', async () => {
+  it("trigger one refresh of the stream's account", async () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(9000);
     const from = transport.requests.length;
@@ -430,7 +430,7 @@ describe('events', () => {
     expect(accounts(since(from)).map(({ subject }) => subject)).toEqual([`$SYS.REQ.ACCOUNT.${stream.account}.JSZ`]);
   });
 
-  it('in a burst bring at most four refreshes a second', async () => {
+  it('in a burst trigger at most four refreshes per second', async () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(9000);
     const from = transport.requests.length;
@@ -445,7 +445,7 @@ describe('events', () => {
     expect(refreshes.size).toBeGreaterThanOrEqual(4);
   });
 
-  it('of an orderly stop reach the model urgently', async () => {
+  it('for a graceful shutdown reach the model urgently', async () => {
     const { clock, cluster, transport, seen } = await running();
     const node = nodeOf(cluster, 'n2');
     transport.emit({ subject: `$SYS.SERVER.${node.id}.SHUTDOWN`, json: serverInfo(cluster, node) });
@@ -456,7 +456,7 @@ describe('events', () => {
     });
   });
 
-  it('of load are taken in without hurry', async () => {
+  it('with load statistics are not urgent', async () => {
     const { cluster, transport, seen } = await running();
     const node = nodeOf(cluster, 'n2');
     transport.emit({ subject: `$SYS.SERVER.${node.id}.STATSZ`, json: statsz(cluster, node) });
@@ -464,8 +464,8 @@ describe('events', () => {
   });
 });
 
-describe('access to accounts', () => {
-  it('is probed once, and names are asked for where there is access', async () => {
+describe('account access', () => {
+  it('is probed once, and stream names are requested for accessible accounts', async () => {
     const { clock, seen } = await running({ imports: ['APP'] });
     await clock.advance(5000);
     const found = seen.flatMap(({ observation }) => (observation.kind === 'access' ? [observation] : []));
@@ -478,7 +478,7 @@ describe('access to accounts', () => {
     expect(names[0]!.names).toHaveLength(10);
   });
 
-  it('that was found while nobody led the meta group is whole with the next leader, not a minute later', async () => {
+  it('probed without a meta leader is completed as soon as one is elected, not a minute later', async () => {
     const started = await running({ imports: ['APP'] }, (cluster) => (cluster.metaLeader = null));
     const { clock, cluster, transport, collector } = started;
     await clock.advance(3000);
@@ -489,7 +489,7 @@ describe('access to accounts', () => {
     expect(collector.apiPrefix(app, domainName(''))).toEqual(['APP', '$JS', 'API']);
   });
 
-  it('that nobody answered for is tried again within seconds, also where no event tells of a leader', async () => {
+  it('is probed again within seconds after no response, even without an election event', async () => {
     const { clock, cluster, collector } = await running({ imports: ['APP'] }, (made) => (made.metaLeader = null));
     await clock.advance(3000);
     cluster.metaLeader = 'n2';
@@ -497,7 +497,7 @@ describe('access to accounts', () => {
     expect(collector.apiPrefix(accountId('APP'), domainName(''))).toEqual(['APP', '$JS', 'API']);
   });
 
-  it('reads every page of the names', async () => {
+  it('reads every page of stream names', async () => {
     const { clock, seen } = await running({ imports: ['APP'], accounts: ['APP'], streams: 2500, r3Share: 0 });
     await clock.advance(5000);
     const names = seen.flatMap(({ observation }) => (observation.kind === 'names' ? [observation] : []));
@@ -506,7 +506,7 @@ describe('access to accounts', () => {
 });
 
 describe('the recording', () => {
-  it('gives the same model again, and holds nothing of the login', async () => {
+  it('replays to the same model and contains no credentials', async () => {
     const { clock, cluster, recording, seen, collector } = await running({ imports: ['APP'] });
     await clock.advance(7000);
     nodeOf(cluster, 'n5').up = false;
@@ -528,11 +528,11 @@ describe('the recording', () => {
     }
   });
 
-  it('leaves out lines that are none of its own', () => {
+  it('skips invalid lines', () => {
     expect(replay('nonsense\n{"kind":"reply","at":1}\n{"kind":"boom","at":1}\n', () => undefined)).toBe(3);
   });
 
-  it('forgets the oldest beyond its size', () => {
+  it('drops the oldest entries when it exceeds its size limit', () => {
     const recording = new IntakeRecording();
     const payload = new Uint8Array(1024 * 1024).fill(65);
     for (let at = 0; at < 20; at += 1) {
@@ -543,7 +543,7 @@ describe('the recording', () => {
     expect(lines.at(-1)).toContain('"s19"');
   });
 
-  it('leaves what it forgets to the garbage collector', async () => {
+  it('releases dropped entries to the garbage collector', async () => {
     setFlagsFromString('--expose-gc');
     const collectGarbage = runInNewContext('gc') as () => void;
     const recording = new IntakeRecording();
@@ -552,7 +552,7 @@ describe('the recording', () => {
       recording.add({ kind: 'event', at: at as never, subject: `s${at}`, payload });
       return new WeakRef(payload);
     });
-    // What was looked at stays until the end of the turn.
+    // The target of a WeakRef stays alive until the current event loop turn ends.
     await nextTurn();
     collectGarbage();
     expect(payloads.filter((payload) => payload.deref() !== undefined)).toHaveLength(15);

@@ -29,7 +29,7 @@ function ask(...replies: readonly Reply[]) {
   return requestOwnUser({ gather, server }, new AbortController().signal);
 }
 
-it('the rights of a leaf node are not taken for ours', async () => {
+it("permissions reported by a leaf node are not mistaken for the user's own", async () => {
   const leaf = wordOf('LEAF', ['$JS.API.>']);
   const rights = { publish: { deny: ['secret'] } };
   expect(await ask(leaf, wordOf('HUB', ['secret']))).toMatchObject({

@@ -30,13 +30,13 @@ function polling() {
 }
 
 describe('Raft logs', () => {
-  it('are not asked for while nobody looks', async () => {
+  it('are not polled unless watched', async () => {
     const { clock, asked } = polling();
     await clock.advance(60_000);
     expect(asked).toEqual([]);
   });
 
-  it('are asked for by group, every 2 s, and those of no other group', async () => {
+  it('are polled every 2 s, for the watched group only', async () => {
     const { clock, asked, poll } = polling();
     expect(poll.watch([group('S-1')])).toBe(true);
     poll.cadence.kick();
@@ -47,7 +47,7 @@ describe('Raft logs', () => {
     expect(new Set(asked).size).toBe(1);
   });
 
-  it('say when another group is looked at, which is a reason to ask at once', () => {
+  it('signal a newly watched group, so that it can be polled immediately', () => {
     const { poll } = polling();
     expect(poll.watch([group('S-1')])).toBe(true);
     expect(poll.watch([group('S-1')])).toBe(false);
@@ -56,7 +56,7 @@ describe('Raft logs', () => {
     expect(poll.watch([{ ...group('S-1'), account: accountId('OTHER') }])).toBe(true);
   });
 
-  it('are no longer asked for when nobody looks any more, nor for a hidden page', async () => {
+  it('stop being polled when the watch ends or the page is hidden', async () => {
     const { clock, asked, state, poll } = polling();
     poll.watch([group('S-1')]);
     poll.cadence.kick();
@@ -73,7 +73,7 @@ describe('Raft logs', () => {
     expect(asked).toHaveLength(hidden);
   });
 
-  it('are not asked for again by a login that may not', async () => {
+  it('are not polled again after a permission error', async () => {
     const { clock, asked, state, poll } = polling();
     state.denied = true;
     poll.watch([group('S-1'), group('S-2')]);

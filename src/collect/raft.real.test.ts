@@ -39,7 +39,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
       },
       { what: 'a stream' },
     );
-    // Its subject is known everywhere a moment after it stands.
+    // The stream's subject takes a moment to propagate after the stream is created.
     const publish = (count: number) => () => request(port, cluster.logins.app, 's.x', { count });
     for (let count = 0; count < 20; count += 1) await waitFor(publish(count), { what: 'an acknowledgement' });
     const { user, password } = cluster.logins.admin;
@@ -65,9 +65,9 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
     return runRound({ transport, clock, take, signal: new AbortController().signal }, withExpected(everybody, spec));
   }
 
-  /** The name of the stream's group, as its leader tells. */
+  /** The name of the stream's Raft group, as reported by its leader. */
   async function groupOf(): Promise<string | null> {
-    // Who is late for one round is in the next.
+    // A server that misses one poll is included in the next.
     await waitFor(async () => (await ask(accountStreams(app, true))).answered.size === everybody.size, {
       what: 'all five servers',
     });
@@ -78,7 +78,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
     );
   }
 
-  /** What the members say, by server. */
+  /** The Raft state that each peer reports, by server. */
   async function nodes(group: string): Promise<ReadonlyMap<string, RaftNode>> {
     const from = taken.length;
     await ask(raftGroup(app, group));
@@ -113,7 +113,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
   }
 
   if (knows) {
-    it('are those of the members only, whom every server that answers is told from', async () => {
+    it("come from the group's peers only, although every server responds", async () => {
       const group = (await groupOf())!;
       expect(group).toMatch(/^S-R3F-/);
       const answers = async () => {
@@ -129,9 +129,9 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
       expect([...members.values()].every((node) => node.account === app && node.group === group)).toBe(true);
     });
 
-    it('tell first, applied, committed and last index, term and queues, and the leader what each has confirmed', async () => {
+    it("include first, applied, committed and last index, term, queues and, on the leader, each peer's confirmed index", async () => {
       const group = (await groupOf())!;
-      // Each tells of a moment of its own: they agree once there is nothing to do.
+      // Each peer reports at a different instant, so they agree only once the group is idle.
       const alike = { timeout: 30_000, interval: 50 };
       await expect
         .poll(async () => inWords(await nodes(group)), alike)
@@ -141,7 +141,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
         });
     });
 
-    it('are none for a group or an account that is not there', async () => {
+    it('are empty for an unknown group or account', async () => {
       expect((await nodes('S-R3F-none')).size).toBe(0);
       const from = taken.length;
       await ask(raftGroup(accountId('NOBODY'), 'S-R3F-none'));
@@ -149,7 +149,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
       expect(groups).toEqual([]);
     });
   } else {
-    it('are not told: nobody answers, and the group has no name', async () => {
+    it('are unavailable: no server responds and the group has no name', async () => {
       expect(await groupOf()).toBeNull();
       const { answered, failure } = await ask(raftGroup(app, 'S-R3F-any'));
       expect(answered.size).toBe(0);

@@ -35,14 +35,14 @@ async function running(servers = 5) {
   return { clock, cluster, transport, collector, recording, seen, asked };
 }
 
-describe('the links between servers', () => {
-  it('are not asked for while nobody looks', async () => {
+describe('links between servers', () => {
+  it('are not polled unless watched', async () => {
     const { clock, asked } = await running();
     await clock.advance(120_000);
     expect([...asked('ROUTEZ'), ...asked('GATEWAYZ'), ...asked('LEAFZ')]).toEqual([]);
   });
 
-  it('are asked for at once when somebody begins to look, and every 3 s after that, compressed', async () => {
+  it('are polled with compression as soon as they are watched, then every 3 s', async () => {
     const { clock, collector, asked, transport } = await running();
     collector.setTopology(true);
     await clock.advance(0);
@@ -53,7 +53,7 @@ describe('the links between servers', () => {
     for (const what of ['ROUTEZ', 'GATEWAYZ', 'LEAFZ']) expect(asked(what, from)).toHaveLength(20);
   });
 
-  it('are no longer asked for when nobody looks any more, nor in a hidden tab', async () => {
+  it('stop being polled when the watch ends or the tab is hidden', async () => {
     const { clock, collector, asked, transport } = await running();
     collector.setTopology(true);
     await clock.advance(6000);
@@ -72,7 +72,7 @@ describe('the links between servers', () => {
     expect(asked('ROUTEZ', left)).toEqual([]);
   });
 
-  it('are asked for at once when a server falls silent, and every second while they may change', async () => {
+  it('are polled immediately when a server stops responding, then every second while they may change', async () => {
     const { clock, cluster, collector, asked, transport } = await running();
     collector.setTopology(true);
     await clock.advance(20_000);
@@ -86,7 +86,7 @@ describe('the links between servers', () => {
     expect(asked('ROUTEZ', settled)).toHaveLength(6);
   });
 
-  it('are asked for less often of many servers, whose replies grow with the square', async () => {
+  it('are polled less often in large clusters, where replies grow quadratically', async () => {
     const { clock, collector, asked, transport } = await running(45);
     collector.setTopology(true);
     await clock.advance(40_000);
@@ -95,7 +95,7 @@ describe('the links between servers', () => {
     expect(asked('ROUTEZ', from)).toHaveLength(2);
   });
 
-  it('become observations of every server, the same from a recording', async () => {
+  it('yield observations for every server, and the same ones when replayed from a recording', async () => {
     const { clock, cluster, collector, recording, seen } = await running(3);
     cutRoute(cluster, 'n1', 'n3');
     collector.setTopology(true);

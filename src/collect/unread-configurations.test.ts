@@ -22,14 +22,14 @@ const streamOf = (account: string, name: string) => ({
 });
 const [app, orders] = [streamOf('APP', 'EVENTS'), streamOf('ORDERS', 'ORDERS')];
 
-describe('configurations that nobody has told yet', () => {
-  it('are no matter of its own before the ordinary polls have asked for all', () => {
+describe('configurations that have not been reported yet', () => {
+  it('are not requested before the first regular poll of all configurations', () => {
     const { asked, configurations } = unread();
     configurations.seen([app]);
     expect(asked).toEqual([]);
   });
 
-  it('are asked for at once, those of several accounts together, and not more often than every 2 s', async () => {
+  it('are requested immediately, batched across accounts, at most every 2 s', async () => {
     const { clock, asked, configurations } = unread();
     configurations.asked();
     configurations.seen([app]);
@@ -41,7 +41,7 @@ describe('configurations that nobody has told yet', () => {
     expect(asked).toEqual(['APP', 'APP', 'ORDERS']);
   });
 
-  it('are left to the ordinary polls after three tries, and asked for again after those', async () => {
+  it('are left to the regular poll after three attempts, and requested again after that poll', async () => {
     const { clock, asked, configurations } = unread();
     configurations.asked();
     for (let second = 0; second < 20; second += 1) {
@@ -54,7 +54,7 @@ describe('configurations that nobody has told yet', () => {
     expect(asked).toHaveLength(4);
   });
 
-  it('of a stream that came later are asked for, whatever was tried before it', async () => {
+  it('are requested for a new stream regardless of earlier attempts', async () => {
     const { clock, asked, configurations } = unread();
     configurations.asked();
     for (let second = 0; second < 20; second += 1) {
@@ -71,7 +71,7 @@ describe('configurations that nobody has told yet', () => {
     expect(asked.slice(before)).toEqual(['APP', 'APP', 'APP', 'APP', 'APP']);
   });
 
-  it('are asked for no more once it is stopped', async () => {
+  it('are not requested after stopping', async () => {
     const { clock, asked, configurations } = unread();
     configurations.asked();
     configurations.seen([app]);

@@ -26,11 +26,11 @@ import type { Transport } from '../transport/transport';
 import { createCommands } from './create-commands';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
-/** By hand each thing is tried once. */
+/** Local runs test each case only once. */
 const onlyInFull = isFull ? describe : () => undefined;
 const anonymous: Credentials = { kind: 'anonymous' };
 
-/** What a server's own monitoring port says: outside of all that is tested here. */
+/** The response of a server's monitoring port, which is independent of the code under test. */
 interface Jsz {
   readonly account_details?: readonly {
     readonly id: string;
@@ -57,7 +57,7 @@ async function clientOf(credentials: Credentials, at: readonly string[] = urls()
   return opened.value;
 }
 
-/** A young or loaded cluster is asked again. */
+/** Retries, because the cluster may be newly started or under load. */
 async function makeStream(client: Transport, name: string, replicas: number): Promise<void> {
   const body = JSON.stringify({ name, subjects: [`${name}.>`], num_replicas: replicas });
   await waitFor(
@@ -82,7 +82,7 @@ async function reachOf(page: TestPage, account: string): Promise<AccountReachabi
   return report.ok ? report.value.accounts.find(({ id }) => id === accountId(account)) : undefined;
 }
 
-/** The route of an account, as soon as it is the one that is waited for. */
+/** Waits until the account has the expected kind of route. */
 async function untilRoute(page: TestPage, account: string, kind: string): Promise<AccountReachability> {
   let last: AccountReachability | undefined;
   await waitFor(
@@ -103,7 +103,7 @@ const add = (page: TestPage, account: string | null, credentials: Credentials, a
     inboxPrefix: null,
   });
 
-/** Streams can be known before the first round of liveness has ended, and until then everything is refused. */
+/** Streams can be known before the first liveness poll ends, and every action is refused until then. */
 function planOf(page: TestPage, command: Command): Promise<Plan> {
   return waitFor(
     async () => {
@@ -127,7 +127,7 @@ async function streamIn(page: TestPage, account: string, name: string) {
   return rows.find((row) => row.account === accountId(account) && row.name === name)!;
 }
 
-/** The leader of a stream, by the servers' own word. */
+/** The stream's leader, as reported by the servers themselves. */
 async function leaderOf(account: string, name: string): Promise<string | undefined> {
   for (const { name: server } of cluster.servers) {
     const jsz = (await cluster.monitor(server, '/jsz?accounts=true&streams=true')) as Jsz;
@@ -138,7 +138,7 @@ async function leaderOf(account: string, name: string): Promise<string | undefin
   return undefined;
 }
 
-/** Refused without the connection, done over it, and held against the servers. */
+/** Expects a step-down to be refused without the account connection and to succeed over it, then checks the servers. */
 async function expectStepDownOverOwn(page: TestPage, account: string, credentials: Credentials, name: string) {
   const { key } = await streamIn(page, account, name);
   const command: Command = { kind: 'streamStepDown', stream: key, preferred: null };
@@ -162,7 +162,7 @@ async function expectStepDownOverOwn(page: TestPage, account: string, credential
   expect(await leaderOf(account, name)).toBe(outcome.value.result.leader);
 }
 
-/** Neither a message of the engine, nor what it records, holds a login. */
+/** Expects no credentials in the engine's messages or its recording. */
 async function expectSecret(page: TestPage, credentials: Credentials) {
   const secrets =
     credentials.kind === 'password'
@@ -194,7 +194,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
     afterAll(() => cluster.dispose());
 
-    it('there is none to an account that is not imported until a connection is added, which then carries its changes', async () => {
+    it('an account that is not imported is inaccessible until a connection is added, which then carries its actions', async () => {
       const page = await connected(world.system);
       const { ORDERS, IMPORTED } = world.ids;
       await streamIn(page, IMPORTED, 'OTHER');
@@ -211,13 +211,13 @@ describeLines('2.10')('access to accounts on %s', (line) => {
       await expectSecret(page, world.of.ORDERS);
     }, 90_000);
 
-    it('a connection that is taken back, or whose session ends, leaves nothing behind', async () => {
+    it('a connection leaves nothing behind when it is removed or its session ends', async () => {
       const page = await connected(world.system);
       const { ORDERS } = world.ids;
       await streamIn(page, ORDERS, 'THREE');
       await untilRoute(page, ORDERS, 'none');
       const own = await add(page, ORDERS, world.of.ORDERS);
-      // Older servers call users and accounts of operator mode by their keys alone.
+      // In operator mode, older servers identify users and accounts only by their keys.
       const isNamed = kind === 'configuration' || isAtLeast(line, 2, 12);
       expect(own).toMatchObject({
         ok: true,
@@ -239,7 +239,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
       await waitFor(async () => (await connectionsOf('ORDERS', ORDERS)) === 0, { what: 'no connection' });
     }, 90_000);
 
-    /** Clients of an account, by the servers' own word. */
+    /** The number of clients in an account, as reported by the servers themselves. */
     async function connectionsOf(name: string, id: string): Promise<number> {
       let count = 0;
       for (const server of cluster.servers) {
@@ -260,7 +260,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
     afterAll(() => cluster.dispose());
 
-    it('it is reached by a connection without a login', async () => {
+    it('the account is accessed over an anonymous connection', async () => {
       const page = await connected(world.system);
       await streamIn(page, '$G', 'THREE');
       expect(routeOf(await untilRoute(page, '$G', 'none'))).toEqual({ kind: 'none', reason: 'notImportable' });
@@ -276,7 +276,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
     afterAll(() => cluster.dispose());
 
-    it('who has no login is refused, and its streams are where they were', async () => {
+    it('anonymous connections are refused and the streams stay in the account', async () => {
       const page = await connected(world.system);
       await streamIn(page, '$G', 'THREE');
       expect(await add(page, '$G', anonymous)).toMatchObject({ ok: false, error: { code: 'connect' } });
@@ -294,7 +294,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     beforeAll(() => start(line, { topology: 'super' }), 120_000);
     afterAll(() => cluster.dispose());
 
-    it('its streams are reached over a connection of the account, by the name of the domain', async () => {
+    it('its streams are accessed by domain name over an account connection', async () => {
       const leaf = cluster.servers.find(({ kind }) => kind === 'leaf')!;
       await makeStream(await clientOf(login(cluster.logins.app), [leaf.wsUrl]), 'EDGE', 1);
       const page = await connected(login(cluster.logins.admin));
@@ -303,7 +303,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
       await untilRoute(page, 'APP', 'prefix');
       const command: Command = { kind: 'streamStepDown', stream: key, preferred: null };
       expect((await planOf(page, command)).permit).toEqual({ kind: 'refused', reason: 'noAccess' });
-      // From the hub through the leaf connection, and from the leaf node itself.
+      // From the hub through the leaf node connection, and from the leaf node itself.
       for (const [at, prefix] of [
         [[], ['$JS', 'edge1', 'API']],
         [[leaf.wsUrl], ['$JS', 'API']],

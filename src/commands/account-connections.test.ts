@@ -20,7 +20,7 @@ interface Own extends Transport {
   state: Transport['state'];
 }
 
-/** A connection of one account, as its server would serve it. */
+/** Simulates an account connection and its server's responses. */
 function ownTransport(of = 'APP', allow: readonly string[] | null = null): Own {
   const sent: string[] = [];
   const answers: Readonly<Record<string, unknown>> = {
@@ -78,8 +78,8 @@ const publish = (allow: readonly string[]): UserPermissions => ({
   subscribe: { allow: null, deny: [] },
 });
 
-describe('a connection of an account', () => {
-  it('makes possible what the account alone may ask, and carries it', async () => {
+describe('an account connection', () => {
+  it('enables and carries requests that only the account may send', async () => {
     const own = ownTransport();
     const { commands, run, plan, changes } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'noAccess' });
@@ -96,7 +96,7 @@ describe('a connection of an account', () => {
     expect(changes).toEqual([]);
   });
 
-  it('does not carry what the meta leader answers', async () => {
+  it('does not carry requests for the meta leader', async () => {
     const own = ownTransport();
     const { commands, run, plan, changes } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
     await commands.connectAccount(login, never);
@@ -105,7 +105,7 @@ describe('a connection of an account', () => {
     expect(own.sent).toEqual([]);
   });
 
-  it('that is down sends nothing, and the control says so', async () => {
+  it('sends nothing while disconnected, and the action shows why', async () => {
     const own = ownTransport();
     const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
     await commands.connectAccount(login, never);
@@ -113,14 +113,14 @@ describe('a connection of an account', () => {
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'accountNotLive' });
   });
 
-  it('sends nothing that its own login may not', async () => {
+  it('sends nothing that its user lacks permission for', async () => {
     const own = ownTransport('APP', ['$JS.API.INFO', '$JS.API.STREAM.NAMES']);
     const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
     await commands.connectAccount(login, never);
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'notPermitted' });
   });
 
-  it('is not kept when it is of another account, or of the system account', async () => {
+  it('is closed if it belongs to another account or to the system account', async () => {
     for (const of of ['ORDERS', '$SYS']) {
       const own = ownTransport(of);
       const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
@@ -132,7 +132,7 @@ describe('a connection of an account', () => {
     }
   });
 
-  it('is told apart from one of another account where it needs its own inbox prefix', async () => {
+  it('that needs its own inbox prefix is not mistaken for one of another account', async () => {
     const own = ownTransport();
     own.gather = () => Promise.resolve(err({ code: 'denied', operation: 'subscribe' }));
     const { commands } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
@@ -141,7 +141,7 @@ describe('a connection of an account', () => {
     expect(own.closed).toBe(true);
   });
 
-  it('ends with the session, also one that comes up only after it', async () => {
+  it('closes with the session, even if it finishes connecting afterwards', async () => {
     const [first, late] = [ownTransport(), ownTransport()];
     const { commands } = await commandSession(createCommands, { imports: [], dialled: ok(first) });
     await commands.connectAccount(login, never);
@@ -154,7 +154,7 @@ describe('a connection of an account', () => {
     expect(late.closed).toBe(true);
   });
 
-  it('is taken back, and the account is as before', async () => {
+  it('can be removed, which restores the previous account access', async () => {
     const own = ownTransport();
     const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
     await commands.connectAccount(login, never);
@@ -164,13 +164,13 @@ describe('a connection of an account', () => {
   });
 });
 
-describe('a login with few rights', () => {
-  it('is refused what it was told it may not send', async () => {
+describe('a user with limited permissions', () => {
+  it('is refused actions that the reported permissions do not allow', async () => {
     const { plan } = await commandSession(createCommands, { permissions: publish(['APP.$JS.API.INFO']) });
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'notPermitted' });
   });
 
-  it('is refused the second time what the server refused the first time', async () => {
+  it('is refused an action that the server has already denied once', async () => {
     const { plan, run, answerWith } = await commandSession(createCommands);
     answerWith(err({ code: 'denied', operation: 'publish' }));
     expect(await run(await plan(command))).toMatchObject({

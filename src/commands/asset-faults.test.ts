@@ -16,7 +16,7 @@ const stream = streamKey(domain, account, streamName('S'));
 const consumer = consumerKey(stream, consumerName('C'));
 const text = (json: Json) => jsonText(json);
 const nothing = () => Promise.resolve();
-/** What servers fill in where it is left out. */
+/** Defaults that servers fill in for omitted fields. */
 const filled = { duplicate_window: 120_000_000_000 };
 
 const tell = ({ stream: one }: CommandTestSession, told: ScriptedConsumer) => void one.consumerStates?.set('C', told);
@@ -27,7 +27,7 @@ const withConsumer =
     tell(session, told);
     return nothing();
   };
-/** It was deleted and made anew under its name. */
+/** The consumer was deleted and re-created under the same name. */
 const madeAnew = (session: CommandTestSession) => tell(session, { created: session.clock.now() });
 
 const until = serverMs(1_900_000_000_000);
@@ -129,7 +129,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
 
 describeFaults(createCommands, cases, !process.env['CONCLAVE_FULL']);
 
-describe('a creation', () => {
+describe('creating a stream', () => {
   it('is not sent when the meta leader has changed', async () => {
     const session = await commandSession(createCommands);
     const { command } = cases['a creation of a stream']!;
@@ -141,7 +141,7 @@ describe('a creation', () => {
     expect(session.changes).toEqual([]);
   });
 
-  it('of which some fields were dropped is told at once with their names, and not called done', async () => {
+  it('reports dropped fields by name immediately and is not verified', async () => {
     const session = await commandSession(createCommands);
     const { command } = cases['a creation of a stream']!;
     session.answerWith(replyOf({}), () => {
@@ -157,8 +157,8 @@ describe('a creation', () => {
   });
 });
 
-describe('a change that was made of what was there', () => {
-  it('is not sent once somebody else has changed it, and says so', async () => {
+describe('an update based on the current configuration', () => {
+  it('is aborted with a reason if another client has changed the configuration', async () => {
     const session = await commandSession(createCommands);
     const { command, interfere } = cases['a change of a stream']!;
     const { basis } = await session.plan(command);
@@ -176,7 +176,7 @@ describe('an age limit', () => {
     [200, 0],
     [40, 69],
     [5, 100],
-  ])('of %i s deletes %i of a hundred messages, one a second and the last of them 10 s ago', async (age, messages) => {
+  ])('of %i s deletes %i of 100 messages published one per second until 10 s ago', async (age, messages) => {
     const session = await commandSession(createCommands);
     Object.assign(session.stream, { lastSeq: 100, lastTime: session.clock.now() - 10_000 });
     const config = { name: 'S', subjects: ['S.>'], num_replicas: 3, max_age: age * 1_000_000_000 };
@@ -187,7 +187,7 @@ describe('an age limit', () => {
 });
 
 describe('a deleted consumer', () => {
-  it('that a client makes anew at once is gone all the same, and told so', async () => {
+  it('counts as deleted when a client re-creates it immediately, and the result reports that', async () => {
     const session = await commandSession(createCommands);
     const { command, prepare } = cases['a deletion of a consumer']!;
     await prepare(session);
@@ -199,8 +199,8 @@ describe('a deleted consumer', () => {
   });
 });
 
-describe('a purge while messages go on arriving', () => {
-  it('is done when what was there is gone, and not by what has come since', async () => {
+describe('a purge while messages keep arriving', () => {
+  it('is verified by the removal of the old messages, regardless of new ones', async () => {
     const done = await commandSession(createCommands);
     done.answerWith(replyOf({ success: true, purged: 90 }), () => {
       done.stream.firstSeq = 91;

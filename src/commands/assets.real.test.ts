@@ -24,7 +24,7 @@ import type { TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 
 const isFull = Boolean(process.env['CONCLAVE_FULL']);
-/** By hand each thing is tried once, and what is longest with `CI=true` only. */
+/** Local runs test each case only once; the slowest tests need `CI=true`. */
 const onlyInFull = isFull ? it : () => undefined;
 
 const account = accountId('APP');
@@ -33,7 +33,7 @@ const stream = (name: string): StreamKey => streamKey(domain, account, streamNam
 const consumer = (of: string, name: string): ConsumerKey => consumerKey(stream(of), consumerName(name));
 const text = (json: Json) => jsonText(json);
 
-/** What a server says of a stream over a client's own connection, as far as it is looked at here. */
+/** The fields of a server's stream info that these tests check, read over a separate client connection. */
 interface Info {
   readonly error?: { readonly err_code: number };
   readonly config: Readonly<Record<string, unknown>>;
@@ -73,7 +73,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
   afterEach(() => operated.closePages());
   afterAll(() => cluster.dispose());
 
-  /** The page has heard of it. */
+  /** Waits until the page shows the stream. */
   const known = (name: string) =>
     page.watch('streams').until((rows) => rows.some((row) => row.name === name && row.source === 'reported'), name);
   const made = async (name: string, more: object = {}) => {
@@ -85,11 +85,11 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
       stream_name: of,
       config: { durable_name: name, name, ack_policy: 'explicit', ...more },
     });
-  /** A message, given to a client and not acknowledged. */
+  /** Fetches a message without acknowledging it. */
   const fetched = (of: string, name: string, more: object = {}) =>
     ask(`$JS.API.CONSUMER.MSG.NEXT.${of}.${name}`, { batch: 1, ...more });
 
-  it('a stream is created as asked for, once, and not beside one whose subjects it would take', async () => {
+  it("a stream is created as requested, only once, and not if its subjects overlap another stream's", async () => {
     const config = text({
       name: 'NEW',
       subjects: ['NEW.>'],
@@ -112,7 +112,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     expect(await refusalOf(page, { kind: 'streamCreate', account, domain, config: wide })).toBe('configInvalid');
   }, 60_000);
 
-  it('a stream is changed in all that is asked for; a field that a server drops without a word is named', async () => {
+  it('a stream update applies every requested field and names any that the server silently drops', async () => {
     await made('CHANGED', { max_age: 3_600_000_000_000, description: 'before' });
     const config = { name: 'CHANGED', subjects: ['CHANGED.>', 'ALSO.>'], num_replicas: 3, max_msgs: 10 };
     const command: Command = { kind: 'streamUpdate', stream: stream('CHANGED'), config: text(config) };
@@ -132,7 +132,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     else expect(outcome).toEqual({ kind: 'notVerified', reason: 'fieldsDropped', fields: ['of_tomorrow'] });
   }, 60_000);
 
-  it('a change by somebody else between the plan and the sending ends it', async () => {
+  it('an update is aborted if another client changes the stream after planning', async () => {
     await made('RACED');
     const config = text({ name: 'RACED', subjects: ['RACED.>'], num_replicas: 3, max_msgs: 7 });
     const plan = await permitted(page, { kind: 'streamUpdate', stream: stream('RACED'), config });
@@ -152,14 +152,14 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
       const config = text({ name: 'SCALED', subjects: ['SCALED.>'], num_replicas: 1 });
       const command: Command = { kind: 'streamUpdate', stream: stream('SCALED'), config };
       expect(await run(page, command)).toMatchObject({ kind: 'verified' });
-      // Who has lost its copy lists it for a moment more.
+      // A server keeps listing a removed replica for a moment.
       const alone = async () => ((await operated.copies('SCALED')).length === 1 ? operated.copies('SCALED') : null);
       expect(await waitFor(alone, { what: 'one copy' })).toMatchObject([{ messages: 50 }]);
     },
     60_000,
   );
 
-  it('messages go by subject, before a sequence, all but some, and one by one; what is protected stays', async () => {
+  it('messages are purged by subject, up to a sequence or down to a count, and deleted singly, unless protected', async () => {
     await made('FULL');
     for (let sent = 0; sent < 30; sent += 1) await ask(`FULL.${sent % 3 === 0 ? 'a' : 'b'}`, { sent });
     const purge = {
@@ -209,7 +209,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     expect(await refusalOf(page, purge)).toBe('sealed');
   }, 90_000);
 
-  it('a consumer is created and changed, and deleted with what it had not been told yet', async () => {
+  it('a consumer is created, updated and deleted along with its unprocessed messages', async () => {
     await publish('HOME', 5);
     const config = { durable_name: 'C', name: 'C', ack_policy: 'explicit', filter_subject: 'HOME.x' };
     const create: Command = { kind: 'consumerCreate', stream: stream('HOME'), config: text(config) };
@@ -232,7 +232,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     const command: Command = { kind: 'consumerDelete', consumer: consumer('HOME', 'C') };
     const plan = await permitted(page, command);
     expect(plan.effect).toMatchObject({ kind: 'consumerGoes', ackPending: 1, pending: 4 });
-    // Deleted and made anew by somebody else: it is another one.
+    // Deleted and re-created by another client, so it is a different consumer.
     await api('CONSUMER.DELETE.HOME.C');
     await madeConsumer('HOME', 'C');
     expect(await page.call('runCommand', plan)).toMatchObject({ value: { kind: 'aborted', reason: 'planChanged' } });
@@ -244,7 +244,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     expect(await refusalOf(page, command)).toBe('consumerGone');
   }, 90_000);
 
-  it('a consumer is paused, goes on and changes its pinned client', async () => {
+  it('a consumer is paused, resumed and unpinned', async () => {
     await made('FLOW');
     await publish('FLOW', 20);
     await madeConsumer('FLOW', 'C');
@@ -275,7 +275,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     expect(await pin()).not.toBe(first);
   }, 90_000);
 
-  it('a consumer begins anew', async () => {
+  it('a consumer is reset', async () => {
     await made('ANEW');
     await publish('ANEW', 20);
     await madeConsumer('ANEW', 'C');
@@ -287,7 +287,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
     expect(await refusalOf(page, reset)).toBe('unchanged');
     for (let sent = 0; sent < 4; sent += 1) await fetched('ANEW', 'C');
     expect(await run(page, reset)).toMatchObject({ kind: 'verified', result: { kind: 'reset', next: 1 } });
-    // What was delivered may still be told as before, which this console sees through: see `isOverwritten`.
+    // The server may still report the old delivered sequence; the console detects this and ignores it.
     expect((await consumerInfo('ANEW', 'C')).ack_floor).toMatchObject({ consumer_seq: 0, stream_seq: 0 });
     expect(await fetched('ANEW', 'C')).toEqual({ sent: 0 });
     expect(await run(page, { ...reset, sequence: 11 })).toMatchObject({ kind: 'verified', result: { next: 11 } });

@@ -66,7 +66,7 @@ describeLines('2.12')('an audit stream on %s', (line) => {
     return { outcome: outcome.value, published: entry?.published };
   }
 
-  it('has the intent before the change and its outcome after, under the name of the user', async () => {
+  it("records the intent before the action and the outcome after it, under the user's name", async () => {
     const page = await connected('audit.console.{user}', 'required');
     const before = await cluster.waitForMetaLeader();
     const { outcome } = await run(page);
@@ -92,7 +92,7 @@ describeLines('2.12')('an audit stream on %s', (line) => {
     ]);
   }, 60_000);
 
-  it('that does not take the intent keeps a change from being sent where it is required', async () => {
+  it('blocks the action if it rejects the intent and auditing is required', async () => {
     const page = await connected('nowhere.{user}', 'required');
     const before = await cluster.waitForMetaLeader();
     const { outcome, published } = await run(page);
@@ -101,7 +101,7 @@ describeLines('2.12')('an audit stream on %s', (line) => {
     expect(await cluster.waitForMetaLeader()).toBe(before);
   }, 60_000);
 
-  it('that does not take it is told of where it is only wished for', async () => {
+  it('lets the action run and reports the failure if it rejects the intent and auditing is best-effort', async () => {
     const page = await connected('nowhere.{user}', 'best-effort');
     const before = await cluster.waitForMetaLeader();
     const { outcome, published } = await run(page);

@@ -10,7 +10,7 @@ const command = { kind: 'metaStepDown', domain: domainName(''), preferred: null 
 const stepDown = '$JS.API.META.LEADER.STEPDOWN';
 const acknowledged = { stream: 'AUDIT', seq: 1 };
 
-/** `answers`: those of the audit stream, one after the other; the last one stays. */
+/** `answers`: the audit stream's responses, in order; the last one repeats. */
 async function session(policy: AuditPolicy | null, answers: readonly unknown[] = [acknowledged]) {
   const kept: AuditEntry[] = [];
   const target = policy === null ? null : { subject: 'audit.console.{user}', policy };
@@ -27,8 +27,8 @@ async function session(policy: AuditPolicy | null, answers: readonly unknown[] =
   return { ...one, kept, sent };
 }
 
-describe('a change', () => {
-  it('is written down in this browser before it is sent, and what came of it after', async () => {
+describe('an action', () => {
+  it('is logged in the browser before it is sent, and its outcome afterwards', async () => {
     const { run, plan, kept, sent } = await session(null);
     await run(await plan(command));
     expect(sent.map(({ subject, kept: before }) => [subject, before])).toEqual([[stepDown, 1]]);
@@ -38,7 +38,7 @@ describe('a change', () => {
     expect(new Set(kept.map(({ id }) => id)).size).toBe(1);
   });
 
-  it('has its intent taken by the audit stream before it is sent, and its outcome after', async () => {
+  it('has its intent stored in the audit stream before it is sent, and its outcome afterwards', async () => {
     const { run, plan, kept, sent } = await session('required');
     await run(await plan(command));
     expect(sent.map(({ subject }) => subject)).toEqual(['audit.console.admin', stepDown, 'audit.console.admin']);
@@ -55,7 +55,7 @@ describe('a change', () => {
     ['nobody listens', null],
     ['the stream refuses it', { error: { code: 503, err_code: 10077, description: 'maximum messages exceeded' } }],
     ['something else answers', { ok: true }],
-  ])('is not sent where an entry is required and %s', async (_what, answer) => {
+  ])('is not sent when auditing is required and %s', async (_what, answer) => {
     const { run, plan, kept, sent } = await session('required', [answer]);
     const outcome = { kind: 'aborted', reason: 'auditNotTaken' };
     expect(await run(await plan(command))).toMatchObject({ ok: true, value: outcome });
@@ -63,20 +63,20 @@ describe('a change', () => {
     expect(kept.at(-1)).toMatchObject({ published: 'failed', end: { outcome } });
   });
 
-  it('is sent all the same where an entry is only wished for, and says that it was not taken', async () => {
+  it('is still sent when auditing is best-effort, and is marked as not published', async () => {
     const { run, plan, kept, sent } = await session('best-effort', [null]);
     expect(await run(await plan(command))).toMatchObject({ ok: true, value: { kind: 'verified' } });
     expect(sent.map(({ subject }) => subject)).toEqual(['audit.console.admin', stepDown]);
     expect(kept.at(-1)).toMatchObject({ published: 'failed', end: { outcome: { kind: 'verified' } } });
   });
 
-  it('says when only its intent was taken', async () => {
+  it('is marked when only its intent was published', async () => {
     const { run, plan, kept } = await session('required', [acknowledged, null]);
     expect(await run(await plan(command))).toMatchObject({ ok: true, value: { kind: 'verified' } });
     expect(kept.at(-1)?.published).toBe('intent');
   });
 
-  it('goes nowhere else where the audit stream is switched off', async () => {
+  it('is not published when the audit stream is disabled', async () => {
     const { run, plan, kept, sent } = await session('off');
     await run(await plan(command));
     expect(sent.map(({ subject }) => subject)).toEqual([stepDown]);

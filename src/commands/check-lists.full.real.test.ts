@@ -47,7 +47,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
   afterAll(() => cluster.dispose());
   afterEach(closePages);
 
-  /** A page that looks, with what its lists are made of. */
+  /** Opens a page that watches the topics the checklists are built from. */
   async function looking() {
     const { page, row } = await connected((rows) => rows.length === 3 && rows.every(({ config }) => config !== null));
     const [whole, servers, streams, runs] = [
@@ -71,7 +71,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     return { page, row, picture, listOf, stateOf, becomes };
   }
 
-  it('a server is restarted, and the next one waits until it is back and everything is whole', async () => {
+  it('a server is restarted, and the next waits until it is back and all replicas are in sync', async () => {
     const { picture } = await looking();
     const since = newestStart(picture(), hub);
     const list = () => rollingRestart(picture(), hub, since, isReached);
@@ -90,13 +90,13 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     expect(list().ended).toBe(false);
   }, 120_000);
 
-  it('a server is taken out for good, each step unlocked by what the cluster shows of the one before', async () => {
+  it('a server is decommissioned, with each step unlocked once the cluster shows the previous one as done', async () => {
     const { page, row, picture, listOf, stateOf, becomes } = await looking();
     const server = leaderOf(row('ONE'))!;
     await becomes(server, 'ready', 'done');
     expect(stateOf(server, 'stop')).toBe('locked');
 
-    // Leaders of streams with more copies, then of the meta group.
+    // Leaders of replicated streams, then the meta leader.
     const leadersAreGone = async () => {
       if ((await cluster.waitForMetaLeader()) === server)
         await run(page, { kind: 'metaStepDown', domain: hub, preferred: null });
@@ -106,7 +106,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
       return stateOf(server, 'leaders') === 'done';
     };
     await waitFor(leadersAreGone, { what: 'that it leads nothing', timeoutMs: 60_000 });
-    // Locked again for as long as a server misses a round.
+    // The step locks again whenever a server misses a poll.
     await becomes(server, 'copies', 'open');
     expect(listOf(server).steps.find(({ id }) => id === 'copies')).toMatchObject({
       state: 'open',
@@ -138,7 +138,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
       ['ONE', 1],
     ] as const)
       expect((await copies(name)).map(({ messages }) => messages)).toEqual(Array(count).fill(20));
-    // A page that comes later finds the same.
+    // A page opened later shows the same state.
     closePages();
     const later = await connected((rows) => rows.length === 3);
     const clusterRow = later.page.watch('cluster');

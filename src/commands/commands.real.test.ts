@@ -32,11 +32,11 @@ interface Jsz {
 }
 
 describeLines('2.10', '2.9')('on five servers of %s', (line) => {
-  // Without the import of an account's API (2.9 refuses it as a cycle) only what the meta leader answers can be done.
+  // Without an import of the account's API (2.9 rejects it as a cycle), only requests handled by the meta leader work.
   const hasAccess = line !== '2.9';
   const knowsServerCalls = line !== '2.9';
   const knowsPreferred = isAtLeast(line, 2, 11);
-  // Below 2.10.9 a crash soon after a move loses the copy.
+  // Before 2.10.9, a crash soon after a move loses the replica.
   const keepsMoved = line !== '2.9';
   const whereReached = hasAccess ? it : () => undefined;
   let cluster: Cluster;
@@ -55,14 +55,14 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const streams = [
       ['ONE', 1],
       ['THREE', 3],
-      // Three servers are left, of two zones at least: a tag tells them apart, wherever the copies are.
+      // Leaves three servers in at least two zones, so a tag can distinguish them wherever the replicas are placed.
       ['MOVED', 2],
       ['DEAD', 3],
       ['SCALED', 1],
       ['WIDE', 5],
     ] as const;
     for (const [name, replicas] of streams) {
-      // A number beyond what a parser keeps exactly: it has to come back as it was.
+      // Beyond the safe integer range of a JSON parser; the value must round-trip unchanged.
       const more = name === 'SCALED' ? { max_age: 9_007_199_254_740_992, description: 'as it was' } : {};
       await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: replicas, ...more });
     }
@@ -82,13 +82,13 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     await waitFor(isElsewhere, { what: 'another meta leader', intervalMs: 500 });
   }
 
-  /** On its monitoring port. */
+  /** Lists the clients of a server through its monitoring port. */
   async function clientsAt(server: string) {
     const connz = (await cluster.monitor(server, '/connz')) as Connz;
     return connz.connections ?? [];
   }
 
-  /** The server that says on its monitoring port that it leads the consumer itself. */
+  /** The server that reports itself as the consumer's leader on its monitoring port. */
   async function consumerLeader(name: string): Promise<string | undefined> {
     for (const { name: server } of cluster.servers) {
       const { account_details: accounts = [] } = (await cluster.monitor(server, '/jsz?consumers=true')) as Jsz;
@@ -99,7 +99,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     return undefined;
   }
 
-  /** As the leader stores it, on its monitoring port; without what servers note themselves. */
+  /** The configuration from the leader's monitoring port, without the metadata that servers add. */
   async function configOf(name: string): Promise<Record<string, unknown>> {
     const [leader] = (await copies(name)).filter(({ leads }) => leads);
     const jsz = (await cluster.monitor(leader!.server, '/jsz?streams=true&config=true')) as Jsz;
@@ -133,7 +133,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     60_000,
   );
 
-  it('the meta leader steps down for one of its cluster, and with a tag', async () => {
+  it('the meta leader steps down in favour of a server in its cluster, and of one with a tag', async () => {
     const { page, row, until } = await connected();
     await until((stream) => stream.health === 'healthy', 'WIDE', 'a picture');
     const { domain } = row('WIDE')!;
@@ -145,7 +145,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const after = await cluster.waitForMetaLeader();
     expect(after).toBe(outcome.result.leader);
     expect(after).not.toBe(before);
-    // Zones a and b have two servers each, so that one of them is there whoever leads.
+    // Zones a and b have two servers each, so there is a candidate whichever server is the leader.
     const withTag = { kind: 'metaStepDown', domain, preferred: null, within: { kind: 'tag', tag: 'az:b' } } as const;
     if (!knowsPreferred) {
       expect(await refusalOf(page, withTag)).toBe('versionTooOld');
@@ -209,7 +209,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     90_000,
   );
 
-  it('a client is asked to go, its connection ended, and never one of this console', async () => {
+  it("a client is asked to reconnect and then disconnected, but never the console's own connection", async () => {
     const { page } = await connected();
     const server = (await page.watch('servers').until((rows) => rows.every(({ id }) => id !== null), 'servers'))[0]!;
     const idle = connect(cluster.server(server.name).clientPort, '127.0.0.1');
@@ -231,7 +231,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const list = await page.call('clients', server.id!);
     expect(list).toMatchObject({ ok: true });
     expect(list.ok && list.value?.clients.map(({ name }) => name)).toContain('idle');
-    // It is told, and stays: it is for the client to go.
+    // The client is notified and stays connected: disconnecting is up to the client.
     const nudged = await run(page, { kind: 'clientNudge', server: server.name, cid });
     expect(nudged).toEqual({ kind: 'notVerified', reason: 'stillConnected' });
     expect(heard.join('')).toContain('"ldm":true');
@@ -240,7 +240,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     await closed;
     expect((await clientsAt(server.name)).map(({ name }) => name)).not.toContain('idle');
     expect(await refusalOf(page, { kind: 'clientClose', server: server.name, cid })).toBe('clientGone');
-    // Our own, wherever it is.
+    // The console's own connection, on whichever server it is.
     const own = [];
     for (const { name } of cluster.servers)
       for (const { cid, type = '' } of await clientsAt(name))
@@ -250,7 +250,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     for (const { wish } of ofConsole) await refusedFor(page, wish, 'ownConnection');
   }, 60_000);
 
-  it('a configuration is loaded anew; one with a mistake is not, and its path on the host is not told', async () => {
+  it('a configuration is reloaded; an invalid one is rejected without revealing its path on the host', async () => {
     const { page } = await connected();
     const rows = await page.watch('servers').until((all) => all.every(({ id }) => id !== null), 'servers');
     const { name } = rows[0]!;
@@ -262,7 +262,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const loadedAt = async () =>
       ((await cluster.monitor(name, '/varz')) as { config_load_time: string }).config_load_time;
     const before = await loadedAt();
-    // The digest is told from 2.11 on.
+    // Servers report the digest from 2.11 on.
     const changed = isAtLeast(line, 2, 11) ? false : null;
     expect(await run(page, command)).toMatchObject({ kind: 'verified', result: { kind: 'reloaded', changed } });
     const after = await loadedAt();
@@ -288,7 +288,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     }
   }, 60_000);
 
-  it('a copy moves to another server, and so does an only copy where it would outlive a crash, with all its messages', async () => {
+  it('a replica moves to another server with all its messages, as does an R1 stream where the move is crash-safe', async () => {
     const { page, row, until } = await connected();
     for (const name of ['MOVED', 'ONE']) {
       await until((stream) => stream.health === 'healthy', name, 'a healthy stream');
@@ -305,7 +305,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     }
   }, 90_000);
 
-  it('a copy goes to a server with the tag that was asked for, and the placement of its stream stays as it was', async () => {
+  it("a replica moves to a server with the requested tag, and the stream's placement is unchanged", async () => {
     const { page, row, until } = await connected();
     const name = keepsMoved ? 'ONE' : 'MOVED';
     await until((stream) => stream.health === 'healthy', name, 'a healthy stream');
@@ -314,7 +314,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const { effect } = await permitted(page, wish);
     if (effect.kind !== 'copyGoes' || typeof effect.tags !== 'object') throw new Error(JSON.stringify(effect));
     const [first] = effect.candidates;
-    // The zone that the meta leader would not take by itself.
+    // A zone that the meta leader would not choose on its own.
     const { tag, servers } = effect.tags.find((choice) => !choice.servers.includes(first!))!;
     const outcome = await run(page, { ...wish, tag });
     if (outcome.kind !== 'verified' || outcome.result.kind !== 'copies') throw new Error(JSON.stringify(outcome));
@@ -325,7 +325,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     expect((await configOf(name))['placement']).toBeUndefined();
   }, 60_000);
 
-  it('a move to a server that froze is taken back, also where it left nobody to lead', async () => {
+  it('a move to a frozen server is cancelled, even if it left the stream without a leader', async () => {
     const target = 'n3';
     const port = cluster.server('n1').clientPort;
     const { admin } = cluster.logins;
@@ -339,7 +339,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const home = leaderOf(row('HELD'))!;
     await cluster.freeze(target);
     try {
-      // The meta leader still takes it for a server that is there; this console would not.
+      // Sent directly: the meta leader still considers the target available, whereas the console would refuse.
       await request(port, admin, '$JS.API.ACCOUNT.STREAM.MOVE.APP.HELD', { server: home, tags: ['az:c'] });
       const stuck = isAtLeast(line, 2, 11) ? 'catchingUp' : 'noQuorum';
       await until((stream) => stream.health === stuck, 'HELD', 'a move that does not go on');
@@ -392,12 +392,12 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     90_000,
   );
 
-  it('a copy among as many servers as copies is neither moved nor removed', async () => {
+  it('a replica is neither moved nor removed when every server already holds one', async () => {
     const { page, row, until } = await connected();
     await until((stream) => stream.health === 'healthy', 'WIDE', 'a healthy stream');
     const { key } = row('WIDE')!;
     const [first] = row('WIDE')!.replicas.map(({ server }) => server!);
-    // Until the servers that were frozen a moment ago have found back there may be other reasons.
+    // Other reasons may apply until the servers that were just frozen have rejoined.
     await refusedFor(page, { kind: 'streamMove', stream: key, from: first! }, 'noRoomElsewhere');
     await refusedFor(page, { kind: 'streamCancelMove', stream: key }, 'notChanging');
     if (hasAccess) await refusedFor(page, { kind: 'streamPeerRemove', stream: key, server: first! }, 'copyAnswers');
@@ -414,7 +414,8 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       try {
         await until((stream) => stream.health === 'reduced', 'DEAD', 'a silent copy');
         await until((stream) => stream.health === 'reduced', 'WIDE', 'a leader of the other');
-        // The dead one may have led the meta group: until another one does that is the reason.
+        // The dead server may have been the meta leader; until a new one is elected, that is the reason for the
+        // refusal.
         const eviction = (name: string, server: ServerName) =>
           ({ kind: 'streamPeerRemove', stream: row(name)!.key, server }) as const;
         await refusedFor(page, eviction('WIDE', dead), 'noRoomElsewhere');
@@ -449,18 +450,18 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       } finally {
         await cluster.start(server);
       }
-      // It does not come back with its server.
+      // The stream does not reappear when the server returns.
       await waitFor(async () => (await copies('WIDE')).length === 5, { what: 'the copies of the server that is back' });
       await waitFor(async () => (await copies('GONE')).length === 0, { what: 'no copy' });
     },
     120_000,
   );
 
-  it('a dead server is removed from the meta group once what is lost with it is given up, and a living one is not', async () => {
+  it('a dead server is removed from the meta group once the data loss is confirmed, and a running one is not', async () => {
     const { page, row, until } = await connected();
     await until((stream) => stream.health === 'healthy', 'ONE', 'a healthy stream');
     const name = row('ONE')!.replicas[0]!.server!;
-    // Which servers hold the other stream of one copy is the cluster's choice: what is lost is asked of the servers.
+    // The cluster chooses where the other R1 stream is placed, so ask the servers which streams will be lost.
     const lost: { account: string; name: string }[] = [];
     for (const stream of ['ONE', 'SCALED']) {
       const held = await copies(stream);
@@ -474,7 +475,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       givenUp: { streams, accounts: hasAccess ? [] : ['APP', 'ORDERS', 'MON', '$SYS'] },
     });
     expect(await refusalOf(page, command(given))).toBe('serverAnswers');
-    // Servers of 2.9 do not always elect a successor to a meta leader that crashed.
+    // 2.9 does not always elect a new meta leader after the old one crashes.
     if (line === '2.9') await moveMetaLeaderOff(name);
     await cluster.kill(name);
     await until((stream) => stream.health === 'unreachable', 'ONE', 'an unreachable stream');
@@ -483,7 +484,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     expect(plan.effect).toMatchObject({ lost: expect.arrayContaining(lost) as unknown, after: { of: 4, need: 3 } });
     expect(await refusalOf(page, command(given - 1))).toBe('streamsLost');
     if (hasAccess) {
-      // Opened after the kill: no server tells of the stream, its account does.
+      // Opened after the kill: no server reports the stream, but its account lists it.
       const named = (rows: readonly StreamModel[]) => rows.some(({ source }) => source === 'named');
       const later = await connected(undefined, named);
       const eviction = { kind: 'streamPeerRemove', stream: row('ONE')!.key, server: name } as const;

@@ -21,7 +21,7 @@ describeLines('2.12')('a page connected with one end of a route that is cut, on 
     await cluster.dispose();
   });
 
-  it('is told that the other end runs, and never offered to remove it', async () => {
+  it('shows that the other end is running and never offers to remove it', async () => {
     await cluster.waitUntilHealthy();
     const leader = await cluster.waitForMetaLeader();
     const [here, there] = cluster.servers.map(({ name }) => name).filter((name) => name !== leader) as [string, string];
@@ -58,7 +58,7 @@ describeLines('2.12')('a page connected with one end of a route that is cut, on 
     );
     const silent = () => only(whole.rows()).findings.find(({ id }) => id === `serverSilent:${there}`);
     await whole.until(() => silent()?.values['heardBy'] === leader, 'a finding that says so', 30_000);
-    // By itself it is as well as before.
+    // The server itself is as healthy as before.
     expect(await cluster.monitor(there, '/jsz')).toMatchObject({ meta_cluster: { leader } });
   }, 120_000);
 });

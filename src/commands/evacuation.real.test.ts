@@ -15,11 +15,11 @@ import { startWriters } from '../testing/engine/traffic';
 import { prove } from '../testing/proofs';
 import { createCommands } from './create-commands';
 
-/** So many streams; `npm run check:evacuation` says more. */
+/** Number of streams; `npm run check:evacuation` uses more. */
 const size = Number(process.env['CONCLAVE_EVACUATED_STREAMS'] ?? 12);
 const hub = domainName('');
 
-/** What a server's own monitoring port says: outside of all that is tested here. */
+/** The response of a server's monitoring port, which is independent of the code under test. */
 interface Jsz {
   readonly streams: number;
   readonly consumers: number;
@@ -63,7 +63,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     return (await cluster.monitor(server, '/jsz?streams=true&consumers=true')) as Jsz;
   }
 
-  /** Where the servers say that a stream has copies, and who leads. */
+  /** The servers that hold a replica of each stream, as reported by the servers themselves. */
   async function holders(): Promise<ReadonlyMap<string, readonly string[]>> {
     const found = new Map<string, string[]>();
     for (const { name: server } of cluster.servers)
@@ -101,10 +101,10 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
       if (!said.ok) throw new Error(said.error.code);
       return said.value;
     };
-    /** On a loaded machine a server may have missed the last round: then it is asked for again. */
+    /** Retries, because on a busy machine a server may have missed the last poll. */
     const begun = (wish: EvacuationRequest) =>
       waitFor(async () => (await ask(wish)) === null, { what: `a beginning: ${JSON.stringify(wish)}` });
-    /** As the page computes it. */
+    /** The evacuation state as the page computes it. */
     const seen = (server: ServerName): Evacuation => {
       const { link, metas, accounts } = only(whole.rows());
       const picture = { link, metas, accounts, servers: servers.rows(), streams: rows.rows() };
@@ -112,7 +112,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     };
     const until = (server: ServerName, what: (state: Evacuation) => boolean, text: string, timeoutMs = 60_000) =>
       waitFor(() => Promise.resolve(what(seen(server))), { what: text, timeoutMs });
-    /** There is none while a server has missed the last poll. */
+    /** There is no verdict while any server has missed the last poll. */
     const verdictOn = (server: ServerName) => {
       const known = () => {
         const { kind } = seen(server).verdict;
@@ -129,7 +129,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     return { page, ask, begun, seen, verdictOn, until, ended, runs };
   }
 
-  /** The server with the most copies, as they say themselves. */
+  /** The server with the most replicas, as reported by the servers themselves. */
   async function fullest(): Promise<ServerName> {
     const counts = new Map<string, number>();
     for (const servers of (await holders()).values())
@@ -140,7 +140,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
 
   const start = (server: ServerName) => ({ kind: 'start', server, domain: hub, pace: 'paced' }) as const;
 
-  /** By the servers alone: nothing is there, and nothing is missing elsewhere. */
+  /** Checks directly on the servers that this one is empty and that no replica is missing elsewhere. */
   async function expectEmpty(server: ServerName): Promise<void> {
     const own = await jsz(server);
     expect({ streams: own.streams, consumers: own.consumers }).toEqual({ streams: 0, consumers: 0 });
@@ -149,7 +149,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     for (const { name, replicas } of streams) expect([name, held.get(name)?.length]).toEqual([name, replicas]);
   }
 
-  it('empties the leader of the meta group under traffic, with a pause, and no acknowledged message is lost', async () => {
+  it('evacuates the meta leader under traffic, with a pause, without losing an acknowledged message', async () => {
     const server = serverName(await cluster.waitForMetaLeader());
     const { ask, begun, until, ended, seen, runs, verdictOn } = await connected();
     const writers = await startWriters(
@@ -187,7 +187,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     }
   }, 400_000);
 
-  it('goes on for a page that comes after the one that began it, and only one page drives it', async () => {
+  it('is resumed by another page after the first one closes, and is run by only one page at a time', async () => {
     const first = await connected();
     const server = await fullest();
     const second = await connected();
@@ -196,14 +196,14 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     const isMoving = ({ rows }: Evacuation) => rows.some(({ phase }) => phase.kind === 'moves');
     await second.until(server, isMoving, 'a move that the other page began');
     first.page.close();
-    // The lock is free as soon as what the first one began has come to its end.
+    // The lock is released once the work started by the first page has finished.
     await waitFor(async () => (await second.ask(start(server))) === null, { what: 'the lock', timeoutMs: 60_000 });
     await second.ended('ended', 300_000);
     await second.until(server, ({ verdict }) => verdict.kind === 'safe', 'that it is safe to stop');
     await expectEmpty(server);
   }, 400_000);
 
-  it('takes back what runs', async () => {
+  it('cancels running moves', async () => {
     const { ask, begun, until, ended, seen, verdictOn } = await connected();
     const server = await fullest();
     const before = await holders();
@@ -214,14 +214,14 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     expect(seen(server).rows.filter(({ phase }) => phase.kind === 'moves')).toEqual([]);
     expect(await verdictOn(server)).toBe('left');
     const after = await holders();
-    // Two at most were begun, and had gone too far at most.
+    // At most two moves were started, and they may have been too far along to cancel.
     const changed = streams.filter(({ name }) => after.get(name)?.join() !== before.get(name)?.join());
     expect(changed.length).toBeLessThanOrEqual(2);
     for (const { name, replicas } of streams) expect([name, after.get(name)?.length]).toEqual([name, replicas]);
     prove(line, 'streamCancelMove', 'moves under way taken back');
   }, 200_000);
 
-  it('asks for all at once only where every stream has a place to go', async () => {
+  it('moves everything at once only if every stream has a target', async () => {
     await api('STREAM.CREATE.WIDE', { name: 'WIDE', subjects: ['WIDE.>'], num_replicas: 5 });
     const { page, begun, until, ended, seen, runs } = await connected();
     const server = await fullest();
@@ -240,7 +240,7 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     await waitFor(isRefused, { what: `a refusal: ${reason}` });
     prove(line, 'serverEvacuate', `refused (${reason})`);
     await api('STREAM.DELETE.WIDE');
-    // Half deleted, it looks like a stream that fits.
+    // While partly deleted, it looks like a stream that can be moved.
     const allFit = ({ rows }: Evacuation) =>
       rows.every(({ stream, phase }) => stream.name !== 'WIDE' && phase.kind === 'waits');
     await until(server, allFit, 'only streams that fit');

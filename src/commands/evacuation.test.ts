@@ -14,7 +14,7 @@ const start = { kind: 'start', server, domain: hub, pace: 'paced' } as const;
 const accepted = replyOf({ type: 'stream' });
 const refused = replyOf({ error: { code: 400, err_code: 10_005, description: 'no suitable peers' } });
 
-/** A session whose servers do what they are told; n3 holds four streams, S among them. */
+/** A session whose servers carry out every request. n3 holds four streams, including S. */
 async function session(isReadOnly = false) {
   const base = await commandSession(createCommands, { isReadOnly });
   for (const name of ['A', 'B', 'C']) addStream(base.cluster, 'APP', name, ['n1', 'n2', 'n3']);
@@ -26,7 +26,7 @@ async function session(isReadOnly = false) {
     },
     stop: () => base.commands.stop(),
   };
-  /** The last one sent is done. */
+  /** Completes the most recently requested move. */
   const move = () => {
     const name = base.changes.at(-1)?.split('.').at(-1);
     const stream = [...base.cluster.streams.values()].find((one) => one.name === name);
@@ -41,8 +41,8 @@ async function session(isReadOnly = false) {
   return { ...base, driver, move, until, becomes, verdict };
 }
 
-describe('the driver of an evacuation', () => {
-  it('moves all streams, each through the pipe and once, and ends', async () => {
+describe('the evacuation runner', () => {
+  it('moves each stream once through the action pipeline, then finishes', async () => {
     const { driver, answerWith, move, becomes, changes, until, verdict } = await session();
     answerWith(accepted, move);
     expect(await driver.ask(start)).toBeNull();
@@ -53,7 +53,7 @@ describe('the driver of an evacuation', () => {
     await until(() => verdict().kind === 'safe');
   });
 
-  it('begins nothing more while it is paused, and goes on', async () => {
+  it('starts no new moves while paused, and resumes', async () => {
     const { driver, answerWith, move, becomes, changes, clock, cluster, commands, plan, until } = await session();
     answerWith(accepted);
     await driver.ask(start);
@@ -65,7 +65,7 @@ describe('the driver of an evacuation', () => {
     await clock.advance(10_000);
     expect(changes).toHaveLength(2);
     answerWith(accepted, move);
-    // The lock is free meanwhile.
+    // The lock is released during the pause.
     const other = await plan({ kind: 'streamCancelMove', stream: driver.run!.streams[0]! });
     const outcome = commands.run(other, new AbortController().signal);
     await clock.advance(1000);
@@ -75,7 +75,7 @@ describe('the driver of an evacuation', () => {
     expect(changes).toHaveLength(4);
   });
 
-  it('stops by itself when a move is refused, and leaves that one out when it is told to go on', async () => {
+  it('stops when a move is refused, and skips that stream when resumed', async () => {
     const { driver, answerWith, move, becomes, changes } = await session();
     answerWith(refused);
     await driver.ask(start);
@@ -90,7 +90,7 @@ describe('the driver of an evacuation', () => {
     expect(driver.run!.failed.length).toBeGreaterThanOrEqual(before);
   });
 
-  it('stops by itself when another server falls silent, and does not begin while one is', async () => {
+  it('stops when another server stops responding, and does not start while one is not responding', async () => {
     const { driver, answerWith, becomes, cluster, changes, clock } = await session();
     answerWith(accepted);
     await driver.ask(start);
@@ -102,7 +102,7 @@ describe('the driver of an evacuation', () => {
     expect(await driver.ask(start)).toEqual({ kind: 'serverSilent', server: 'n5' });
   });
 
-  it('waits for a connection that is dialled anew within seconds, and goes on', async () => {
+  it('waits out a reconnect of a few seconds and continues', async () => {
     const { driver, answerWith, becomes, changes, transport, clock, move } = await session();
     answerWith(accepted, move);
     await driver.ask(start);
@@ -117,7 +117,7 @@ describe('the driver of an evacuation', () => {
     expect(changes).toHaveLength(4);
   });
 
-  it('stops by itself when the link stays lost', async () => {
+  it('stops when the connection stays down', async () => {
     const { driver, answerWith, becomes, transport, clock } = await session();
     answerWith(accepted);
     await driver.ask(start);
@@ -128,9 +128,9 @@ describe('the driver of an evacuation', () => {
     expect(driver.run).toMatchObject({ state: { alarm: { kind: 'linkNotLive' } } });
   });
 
-  it('takes back what runs, and what it does not know', async () => {
+  it('cancels running moves, including those in an unknown state', async () => {
     const { driver, answerWith, becomes, changes, cluster, until } = await session();
-    // As up to 2.10: one copy more, until it is taken back.
+    // As in 2.10 and earlier: the stream has an extra replica until the move is cancelled.
     const grow = () => {
       const [what, name] = [changes.at(-1)?.includes('CANCEL_MOVE'), changes.at(-1)?.split('.').at(-1)];
       const stream = [...cluster.streams.values()].find((one) => one.name === name);
@@ -149,7 +149,7 @@ describe('the driver of an evacuation', () => {
     for (const { copies } of cluster.streams.values()) expect(copies).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('takes back a move that left its stream without a leader, and moves it again', async () => {
+  it('cancels and retries a move that left its stream without a leader', async () => {
     const { driver, answerWith, move, becomes, changes, cluster } = await session();
     const wanderer = [...cluster.streams.values()].find(({ name }) => name === 'S')!;
     let isStuck = false;
@@ -173,14 +173,14 @@ describe('the driver of an evacuation', () => {
     expect(driver.run?.failed).toEqual([]);
   });
 
-  it('asks a few times only while it takes back without a connection, and then goes on', async () => {
+  it('limits its requests while cancelling without a connection, then continues', async () => {
     const { driver, answerWith, becomes, changes, transport, clock, until } = await session();
     answerWith(accepted);
     await driver.ask(start);
     await until(() => changes.length === 2);
     const gather = transport.gather.bind(transport);
     let asked = 0;
-    // As without a connection: answered at once. One that asks without a pause is not answered any more.
+    // Fails immediately, as without a connection. Stops responding to a caller that retries in a tight loop.
     const unheard = new Promise<never>(() => undefined);
     transport.gather = () =>
       (asked += 1) > 200 ? unheard : Promise.resolve(err({ code: 'notLive', state: 'reconnecting' }));
@@ -193,7 +193,7 @@ describe('the driver of an evacuation', () => {
     await becomes('cancelled');
   });
 
-  it('hands the meta group over first', async () => {
+  it('moves the meta leader first', async () => {
     const { driver, answerWith, becomes, cluster, transport, changes, move, clock } = await session();
     electMetaLeader(cluster, 'n3', transport.emit);
     await clock.advance(6000);
@@ -207,7 +207,7 @@ describe('the driver of an evacuation', () => {
     expect(changes).toHaveLength(5);
   });
 
-  it('asks for the whole server again when a server missed the round before it was asked', async () => {
+  it('retries evacuating the whole server if a server missed the poll before the request', async () => {
     const { driver, answerWith, becomes, changes, cluster, clock, until } = await session();
     answerWith(accepted, () => {
       for (const { copies } of cluster.streams.values()) copies.splice(2, 1, 'n4');
@@ -222,7 +222,7 @@ describe('the driver of an evacuation', () => {
     expect(changes).toEqual(['$JS.API.SERVER.EVACUATE']);
   });
 
-  it('does not count a step-down that was not asked for', async () => {
+  it('does not count a step-down that was never sent', async () => {
     const { driver, answerWith, becomes, changes, cluster, transport, clock, until, move } = await session();
     electMetaLeader(cluster, 'n3', transport.emit);
     await clock.advance(6000);
@@ -240,7 +240,7 @@ describe('the driver of an evacuation', () => {
     expect(driver.run?.stepDowns).toBe(1);
   });
 
-  it('is refused to a login that only reads, and while another change runs', async () => {
+  it('is refused for a read-only user and while another action is running', async () => {
     const reader = await session(true);
     expect(await reader.driver.ask(start)).toEqual({ kind: 'readOnly' });
     const { driver, answerWith, commands, plan, model, clock, changes } = await session();

@@ -74,7 +74,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
     command: { kind: 'streamDelete', stream },
     prepare: nothing,
     apply: ({ cluster }) => void cluster.streams.delete(key),
-    // Deleted and created again by somebody else.
+    // Deleted and re-created by another client.
     interfere: ({ stream: one, clock }) => void (one.created = clock.now()),
   },
   'a nudge of a client': {
@@ -101,7 +101,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
       electMetaLeader(session.cluster, null, session.transport.emit);
       for (const name of ['n3', 'n4', 'n5']) nodeOf(session.cluster, name).up = false;
       await session.clock.advance(8000);
-      // Looked at: that begins the ten minutes.
+      // Reading the model starts the ten-minute wait.
       session.model();
       await session.clock.advance(620_000);
     },
@@ -123,8 +123,8 @@ const cases: Readonly<Record<string, FaultCase>> = {
 
 describeFaults(createCommands, cases);
 
-describe('two changes of members at once', () => {
-  it('are one: the second is told that another one runs, and is not sent', async () => {
+describe('two concurrent peer changes', () => {
+  it('run only once: the second is aborted as already running and is not sent', async () => {
     const session = await commandSession(createCommands);
     session.answerWith(replyOf({ success: true }));
     const plan = await session.plan(cases['a move of a copy']!.command);
@@ -134,8 +134,8 @@ describe('two changes of members at once', () => {
   });
 });
 
-describe('an error of a server that did it all the same', () => {
-  it('is told as such: up to 2.10 a peer is removed although the answer is error 10075', async () => {
+describe('a server error for a change that was applied anyway', () => {
+  it('is reported as such: up to 2.10, a peer is removed despite error 10075', async () => {
     const session = await commandSession(createCommands);
     const removal = cases['a removal of a dead copy']!;
     await removal.prepare(session);

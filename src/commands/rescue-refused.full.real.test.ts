@@ -20,10 +20,10 @@ const rescue: Command = { kind: 'metaRescue', domain: domainName(''), checks: re
 describe.each([
   { lost: 'three', left: 2 },
   { lost: 'four', left: 1 },
-])('$lost of five servers lost, one of which is back with an empty disk', ({ left }) => {
+])('$lost of five servers lost, with one of them back on an empty disk', ({ left }) => {
   let cluster: Cluster;
   let page: TestPage;
-  /** Time that is added to that without a leader (ms). */
+  /** Added to the time without a leader (ms). */
   let skipped = 0;
 
   beforeAll(async () => {
@@ -35,7 +35,7 @@ describe.each([
     await cluster.dispose();
   });
 
-  it('are rescued by those that hold the log, though the empty one refuses', async () => {
+  it('the servers that have the Raft log rescue the meta group, although the empty one refuses', async () => {
     const leader = await cluster.waitForMetaLeader();
     const others = cluster.servers.flatMap(({ name }) => (name === leader ? [] : [name]));
     const whole = others.slice(0, left);
@@ -59,7 +59,7 @@ describe.each([
     await cluster.start(emptied);
     const answering = [...whole, emptied].sort();
     await row.until((rows) => only(rows).metas[0]?.quorum.have === answering.length, 'those that answer', 60_000);
-    // After ten minutes none of them knows of a leader; here it takes up to 20 s.
+    // After a real ten minutes, no server would still report a leader; here that takes up to 20 s.
     for (const name of answering) {
       const hasForgotten = async () => !((await cluster.monitor(name, '/jsz')) as Jsz).meta_cluster?.leader;
       await waitFor(hasForgotten, { what: `no leader, by the word of ${name}` });

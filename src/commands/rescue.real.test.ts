@@ -27,7 +27,7 @@ interface Jsz {
 
 describeLines('2.14')('two of three servers of %s lost for good', (line) => {
   const pages: TestPage[] = [];
-  /** Time that is added to that without a leader (ms). */
+  /** Added to the time without a leader (ms). */
   let skipped = 0;
   let cluster: Cluster;
 
@@ -81,14 +81,14 @@ describeLines('2.14')('two of three servers of %s lost for good', (line) => {
     return outcome.value;
   }
 
-  it('the one that is left leads, once ten minutes have passed, and the dead ones are then removed', async () => {
+  it('the survivor becomes leader after ten minutes, and the dead servers are then removed', async () => {
     const page = startTestPage({
       commands: () =>
         Promise.resolve((deps) => createCommands({ ...deps, model: () => leaderlessLonger(deps.model(), skipped) })),
     });
     pages.push(page);
     const { user, password } = cluster.logins.admin;
-    // Not the leader: since when that one leads no more is told by when it was last heard.
+    // The survivor must not be the leader: the time without a leader is measured from when the leader was last seen.
     const leader = await cluster.waitForMetaLeader();
     const [survivor = ''] = cluster.servers.flatMap(({ name }) => (name === leader ? [] : [name]));
     const lost = cluster.servers.flatMap(({ name }) => (name === survivor ? [] : [name]));
@@ -109,7 +109,7 @@ describeLines('2.14')('two of three servers of %s lost for good', (line) => {
       return;
     }
     await until(page, rescue, 'tooSoon');
-    // After ten minutes it knows of none; here it takes up to 20 s.
+    // After a real ten minutes, it would no longer report a leader; here that takes up to 20 s.
     const forgot = async () => !((await cluster.monitor(survivor, '/jsz')) as Jsz).meta_cluster?.leader;
     await waitFor(forgot, { what: 'no leader, by the word of the server itself' });
     skipped = rescueAfter;

@@ -11,7 +11,10 @@ const took = (server: string) => ({ server, server_id: server.toUpperCase(), pre
 const error = { code: 500, err_code: 10224, description: 'log is empty' };
 const refused = (server: string) => ({ server, server_id: server.toUpperCase(), error });
 
-/** n1 and n2 are left of five, and answer a rescue with these, in this order; `leads` is elected meanwhile. */
+/**
+ * Of five servers, n1 and n2 survive and respond to the rescue with `replies`, in order. `leads` is elected in the
+ * meantime.
+ */
 async function rescued(replies: readonly object[], leads: string | null) {
   const session = await commandSession(createCommands);
   const { cluster, transport, clock } = session;
@@ -29,7 +32,7 @@ async function rescued(replies: readonly object[], leads: string | null) {
   return { outcome: ran.ok ? ran.value : null, heard: heard() };
 }
 
-describe('a rescue of the meta group', () => {
+describe('a meta group rescue', () => {
   it.each([
     [
       ['n2', 'n1'],
@@ -39,7 +42,7 @@ describe('a rescue of the meta group', () => {
       ['n1', 'n2'],
       [took('n1'), refused('n2')],
     ],
-  ])('is done when one member takes it, whoever answers first (%s)', async (_, replies) => {
+  ])('succeeds if one peer accepts it, whichever responds first (%s)', async (_, replies) => {
     const { outcome, heard } = await rescued(replies, 'n1');
     expect(outcome).toMatchObject({
       kind: 'verified',
@@ -52,7 +55,7 @@ describe('a rescue of the meta group', () => {
     expect(heard).toBe(2);
   });
 
-  it('has failed when all refuse, in the words of each', async () => {
+  it("fails with each peer's error if all refuse", async () => {
     const { outcome } = await rescued([refused('n2'), refused('n1')], null);
     expect(outcome).toEqual({
       kind: 'failed',
@@ -62,7 +65,7 @@ describe('a rescue of the meta group', () => {
     });
   });
 
-  it('is looked for while one of them has not said what it did', async () => {
+  it('goes on to verification if a peer has not responded', async () => {
     const { outcome } = await rescued([refused('n2')], null);
     expect(outcome).toMatchObject({ kind: 'notVerified', reason: 'leaderless', rescue: [{ server: 'n2' }] });
   });

@@ -18,8 +18,8 @@ function answering(answer: Result<Reply, TransportError>) {
   return () => Promise.resolve(answer);
 }
 
-describe('a step-down of the meta leader', () => {
-  it('is not offered to a login that only reads, and nothing is sent', async () => {
+describe('a meta leader step-down', () => {
+  it('is refused for a read-only user, and nothing is sent', async () => {
     const { commands, run, sent } = await session({ isReadOnly: true });
     const plan = await commands.plan(command);
     expect(plan.permit).toEqual({ kind: 'refused', reason: 'readOnly' });
@@ -27,7 +27,7 @@ describe('a step-down of the meta leader', () => {
     expect(sent()).toEqual([]);
   });
 
-  it('is sent once, with an empty body, and verified by reading', async () => {
+  it('is sent once with an empty body and verified by reading the state', async () => {
     const { commands, run, sent } = await session();
     const plan = await commands.plan(command);
     expect(plan).toMatchObject({
@@ -39,7 +39,7 @@ describe('a step-down of the meta leader', () => {
     expect(sent().map(({ body }) => body)).toEqual(['']);
   });
 
-  it('that was accepted but changed nothing is not called done', async () => {
+  it('is not verified if it was accepted but changed nothing', async () => {
     const { commands, transport, run, sent } = await session();
     transport.change = answering(replyOf({ success: true }));
     expect(await run(await commands.plan(command))).toEqual({
@@ -49,7 +49,7 @@ describe('a step-down of the meta leader', () => {
     expect(sent()).toHaveLength(0);
   });
 
-  it('whose reply was lost is found out by reading, and never sent again', async () => {
+  it('is verified by reading the state if its reply is lost, and is never resent', async () => {
     const { commands, cluster, transport, run } = await session();
     let changes = 0;
     transport.change = () => {
@@ -64,7 +64,7 @@ describe('a step-down of the meta leader', () => {
     expect(changes).toBe(1);
   });
 
-  it('is answered by who leads, and not by a member that hears no leader', async () => {
+  it("uses the leader's response, not that of a peer that sees no leader", async () => {
     const { commands, cluster, answerInTurn, run } = await session();
     const error = { code: 503, err_code: 10008, description: 'JetStream system temporarily unavailable' };
     const heard = answerInTurn([{ error }, { success: true }], () => (cluster.metaLeader = 'n4'));
@@ -74,7 +74,7 @@ describe('a step-down of the meta leader', () => {
     expect(await run(await commands.plan(command))).toMatchObject({ ok: true, value: { kind: 'failed', code: 10008 } });
   });
 
-  it('that the leader refuses has failed, with the words of the server', async () => {
+  it("fails with the server's error if the leader refuses it", async () => {
     const { commands, transport, run } = await session();
     const error = { code: 400, err_code: 10005, description: 'no replacement peer connected' };
     transport.change = answering(replyOf({ error }));
@@ -84,13 +84,13 @@ describe('a step-down of the meta leader', () => {
     });
   });
 
-  it('that the login may not ask for has failed', async () => {
+  it('fails if the user lacks permission', async () => {
     const { commands, transport, run } = await session();
     transport.change = answering(err({ code: 'denied', operation: 'publish' }));
     expect(await run(await commands.plan(command))).toMatchObject({ value: { kind: 'failed', description: 'denied' } });
   });
 
-  it('is not sent when another server leads by then', async () => {
+  it('is not sent if the leader has changed since planning', async () => {
     const { commands, cluster, run, sent } = await session();
     const plan = await commands.plan(command);
     cluster.metaLeader = 'n3';
@@ -98,7 +98,7 @@ describe('a step-down of the meta leader', () => {
     expect(sent()).toEqual([]);
   });
 
-  it('is not sent when the leader no longer answers', async () => {
+  it('is not sent if the leader has stopped responding', async () => {
     const { commands, clock, cluster, run, sent } = await session();
     const plan = await commands.plan(command);
     nodeOf(cluster, 'n1').up = false;
@@ -107,7 +107,7 @@ describe('a step-down of the meta leader', () => {
     expect(sent()).toEqual([]);
   });
 
-  it('waits for a leader that missed one round', async () => {
+  it('waits for a leader that missed one poll', async () => {
     const { commands, clock, cluster, run, sent } = await session();
     const plan = await commands.plan(command);
     nodeOf(cluster, 'n1').up = false;
@@ -118,7 +118,7 @@ describe('a step-down of the meta leader', () => {
     expect(sent()).toHaveLength(1);
   });
 
-  it('is not sent once it was called off', async () => {
+  it('is not sent once cancelled', async () => {
     const { commands, run, sent } = await session();
     const controller = new AbortController();
     controller.abort();

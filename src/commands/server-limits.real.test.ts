@@ -57,7 +57,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
     cluster = await startCluster({
       binary: (await ensureNatsServer({ line })).path,
       names: ['n1', 'n2', 'n3'],
-      // No limit at all, with which the page connects and works like with any other.
+      // No payload limit; the page must connect and work as with any other value.
       extraConfig: 'max_payload: -1',
       jetstream: 'limits { max_ha_assets: 1, duplicate_window: "1m", max_ack_pending: 500, max_request_batch: 100 }',
     });
@@ -70,7 +70,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
     await cluster.dispose();
   });
 
-  /** Before 2.15 the meta leader counts by the statistics that servers broadcast, which a poll can be ahead of. */
+  /** Before 2.15 the meta leader counts from the statistics that servers broadcast, which can lag behind a poll. */
   async function waitUntilMetaLeaderKnowsOfLimit(): Promise<void> {
     const leader = cluster.server(await cluster.waitForMetaLeader());
     const connection = await connectAs(cluster, 'admin', [leader]);
@@ -88,7 +88,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
     }
   }
 
-  it('what is left out is as much as they allow, and that is what was asked for', async () => {
+  it('omitted fields default to the limit, and the result matches the request', async () => {
     expect(await run(page, streamCreate({ name: 'PLAIN', subjects: ['PLAIN.>'] }))).toMatchObject(verified);
     expect((await askApi('STREAM.INFO.PLAIN')).config).toMatchObject({ duplicate_window: 60_000_000_000 });
     const bucket = keyValueStream({ ...emptyBuckets.keyValue, name: 'keys' });
@@ -98,9 +98,9 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
     expect(config).toMatchObject({ max_ack_pending: 500, max_batch: 100 });
   }, 60_000);
 
-  // 2.10 tells none of them.
+  // 2.10 does not report these limits.
   it.skipIf(!isAtLeast(line, 2, 11))(
-    'what is above them is refused before it is sent',
+    'values above the limits are refused before sending',
     async () => {
       const above = { name: 'ABOVE', subjects: ['ABOVE'], duplicate_window: 61_000_000_000 };
       expect(await refusalOf(page, streamCreate(above))).toBe('configInvalid');
@@ -119,7 +119,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
   );
 
   it.skipIf(!isAtLeast(line, 2, 11))(
-    'at the limit of HA assets one copy has its place from 2.15 on, and moves; three have none',
+    'at the HA asset limit, an R1 stream can be placed and moved from 2.15 on, but an R3 stream cannot',
     async () => {
       await api('STREAM.CREATE.THREE', { name: 'THREE', subjects: ['THREE.>'], num_replicas: 3 });
       const atLimit = (servers: readonly { totals: { haAssets: number } | null }[]) =>
@@ -146,7 +146,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
   );
 
   it.skipIf(!isAtLeast(line, 2, 14))(
-    'a consumer that starts at a time begins anew from there on, and not before',
+    'a consumer with a start time can be reset to that point or later, but not earlier',
     async () => {
       await publish('BASE', 3);
       const { time } = ((await askApi('STREAM.MSG.GET.BASE', { seq: 2 })) as unknown as { message: { time: string } })
@@ -156,7 +156,7 @@ describeLines('2.14', '2.10')('beside the limits that servers of %s set for stre
       const consumer = consumerKey(base, consumerName('LATE'));
       const reset = (sequence: number): Command => ({ kind: 'consumerReset', consumer, sequence });
       expect(await refusalOf(page, reset(1))).toBe('resetNotAllowed');
-      // Dropped in silence until the server that is asked knows of the new consumer's subscription.
+      // The request is silently dropped until the new consumer's subscription reaches the connected server.
       const refused = await waitFor(() => askApi('CONSUMER.RESET.BASE.LATE', { seq: 1 }), { what: 'a refusal' });
       expect(refused).toMatchObject({ error: { err_code: 10204 } });
       expect(await run(page, reset(3))).toMatchObject({ kind: 'verified', result: { kind: 'reset', next: 3 } });

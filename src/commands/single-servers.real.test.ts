@@ -56,7 +56,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
     const info = async (of: string) => (await ask(`${prefix}.${of}`)) as { config?: object };
     const configured = { kind: 'verified', result: { kind: 'configured' } };
 
-    it('takes a stream and a consumer, their changes, the seal and the deletion', async () => {
+    it('supports creating, updating, sealing and deleting a stream and its consumer', async () => {
       const config = { name, subjects: [`${name}.>`] };
       expect(await run(page, { kind: 'streamCreate', account, domain, config: text(config) })).toMatchObject(
         configured,
@@ -85,7 +85,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
       expect(await run(page, { kind: 'streamDelete', stream })).toMatchObject({ kind: 'verified' });
     });
 
-    it('keeps keys and objects', async () => {
+    it('stores keys and objects', async () => {
       const keys = { name: 'KV_own', subjects: ['$KV.own.>'], max_msgs_per_subject: 5, allow_rollup_hdrs: true };
       const objects = objectStore(name);
       for (const config of [keys, objects])
@@ -116,7 +116,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
       expect(report.kind === 'download' && report.content?.size).toBe(300_000);
     });
 
-    it('gives a stream back from its backup', async () => {
+    it('restores a stream from its backup', async () => {
       const kept = `KEPT${domainText}`;
       const config = text({ name: kept, subjects: [`${kept}.>`] });
       expect(await run(page, { kind: 'streamCreate', account, domain, config })).toMatchObject(configured);
@@ -142,13 +142,13 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
       });
     }, 120_000);
 
-    it('takes no more than one copy', async () => {
+    it('allows only one replica', async () => {
       const wide = text({ name: 'WIDE', subjects: ['WIDE.>'], num_replicas: 3 });
       expect(await refusalOf(page, { kind: 'streamCreate', account, domain, config: wide })).toBe('configInvalid');
     });
   });
 
-  it('writes to no object store that has a namesake in another domain, unless that is a mirror', async () => {
+  it('refuses writes to an object store if another domain has one with the same name, unless that one is a mirror', async () => {
     const store = objectStore('twin');
     const inDomain = (domain: string) => streamKey(domainName(domain), account, streamName(store.name));
     const upload = async (domain: string, content: string) => {
@@ -187,7 +187,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
   it.each([
     ['another domain', 'edge1', '$JS.edge1.API'],
     ['its own domain', '', '$JS.API'],
-  ])('the keys of a bucket that mirrors one of %s are those of its origin', async (_, domainText, origin) => {
+  ])('a bucket that mirrors one in %s has the keys of its upstream', async (_, domainText, origin) => {
     const [from, to] = [`ORIGIN${domainText}`, `COPY${domainText}`];
     const common = { max_msgs_per_subject: 5, allow_rollup_hdrs: true, allow_direct: true };
     await ask(`${origin}.STREAM.CREATE.KV_${from}`, { name: `KV_${from}`, subjects: [`$KV.${from}.>`], ...common });
@@ -196,7 +196,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
     await api(`STREAM.CREATE.KV_${to}`, { name: `KV_${to}`, mirror, mirror_direct: true, ...common });
 
     const stream = streamKey(domainName(''), account, streamName(`KV_${to}`));
-    // Its subject is heard in the other domain a moment after the stream stands.
+    // The subject takes a moment to propagate to the other domain after the stream is created.
     const write = (key: string, write: KeyWriteArgs['write']) =>
       waitFor(
         async () => {

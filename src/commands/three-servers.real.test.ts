@@ -33,9 +33,10 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
   afterAll(() => cluster.dispose());
   afterEach(closePages);
 
-  // 2.15 makes no such gap when a copy is removed, only when a server is evacuated: see the page's own test.
+  // In 2.15 this gap arises only when a server is evacuated, not when a replica is removed; the page's own test covers
+  // that.
   if (line === '2.10') {
-    it('a copy that was removed although none fits is made anew, by way of a single one, with all messages', async () => {
+    it('a replica removed without a replacement is restored with all messages by scaling to R1 and back', async () => {
       const { page, row, until } = await connected((rows) => rows.length === 1 && rows[0]!.config !== null);
       await until((stream) => stream.health === 'healthy', 'KEPT', 'a healthy stream');
       const { key, replicas: all } = row('KEPT')!;
@@ -50,7 +51,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
     }, 120_000);
   }
 
-  it('its copy stays until a fourth has come; then it is removed, three are three again, and the stream is whole', async () => {
+  it('its replica stays until a fourth server joins; then it is removed and the stream has three healthy replicas again', async () => {
     const { page, row, until } = await connected((rows) => rows.length === 1 && rows[0]!.config !== null);
     await until((stream) => stream.health === 'healthy', 'KEPT', 'a healthy stream');
     const leader = await cluster.waitForMetaLeader();
@@ -58,7 +59,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
     const { key } = row('KEPT')!;
     await cluster.kill(dead);
     await until((stream) => stream.health === 'reduced', 'KEPT', 'a silent copy');
-    // Up to 2.10 this would be answered with an error, and the copy be gone all the same.
+    // Up to 2.10 this would return an error but remove the replica anyway.
     const eviction: Command = { kind: 'streamPeerRemove', stream: key, server: dead };
     await refusedFor(page, eviction, 'noRoomElsewhere');
     expect((await copies('KEPT')).length).toBe(2);

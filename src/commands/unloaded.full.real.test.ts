@@ -27,7 +27,7 @@ afterAll(async () => {
 
 const within = { timeout: 30_000 };
 
-it('an account without clients, whose only copy is on a dead server, is not heard of and has to be given up', async () => {
+it('an account without clients whose R1 stream is on a dead server is not reported, and its loss must be confirmed', async () => {
   const world = await signedAccounts();
   const servers = await startCluster({
     binary: (await ensureNatsServer({ line: newestLine })).path,
@@ -37,7 +37,8 @@ it('an account without clients, whose only copy is on a dead server, is not hear
   cluster = servers;
   await servers.waitUntilHealthy();
   await servers.waitForMetaLeader();
-  // No other one may ever have had a client of the account: each keeps a directory of it, and loads it again.
+  // No other server may ever have had a client of the account: it would keep a directory for the account and load it
+  // again.
   const dead = 'n3';
   const login = { urls: [servers.server(dead).wsUrl], credentials: world.of.ORDERS, inboxPrefix: null };
   const client = await connectTransport(login, systemClock(), new AbortController().signal);
@@ -55,7 +56,8 @@ it('an account without clients, whose only copy is on a dead server, is not hear
     ((await servers.monitor(name, '/jsz?accounts=true')) as Jsz).account_details ?? [];
   const left = ['n1', 'n2'];
   await servers.kill(dead);
-  // All at once: one that starts while another still has the account may learn of it from there.
+  // Restart them together: a server that starts while another still has the account loaded may learn about it from that
+  // one.
   for (const name of left) await servers.stop(name);
   await Promise.all(left.map((name) => servers.start(name)));
   await servers.waitForMetaLeader();
@@ -78,7 +80,7 @@ it('an account without clients, whose only copy is on a dead server, is not hear
     if (!plan.ok || plan.value.effect.kind !== 'serverGoes') throw new Error('no plan');
     return { ...plan.value.effect, permit: plan.value.permit };
   };
-  // The streams of another account may not be listed yet, and a server that is asked for its health loads this one.
+  // Another account's streams may not be listed yet, and a health check makes a server load this account.
   const isKept = (accounts: readonly string[]) =>
     accounts.at(-1) === unloadedAccountsMarker &&
     accounts.every((name) => name === unloadedAccountsMarker || name === 'ORDERS');

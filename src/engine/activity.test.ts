@@ -32,13 +32,13 @@ function after(...observations: readonly Observation[]) {
   return [...activity.rows.values()];
 }
 
-describe('a group that lost its quorum', () => {
-  it('is one entry however often it says so, with its count, its first and its last time', () => {
+describe('a group that lost quorum', () => {
+  it('has one entry for repeated advisories, with a count and the first and last time', () => {
     const rows = after(lost(0, 'S'), lost(3, 'S'), lost(20_000, 'S'), lost(40_000, 'S'));
     expect(rows).toMatchObject([{ kind: 'quorumLost', subject: 'APP/S', times: 4, since: at(0), at: at(40_000) }]);
   });
 
-  it('is an entry of its own beside others that lost theirs, the latest last', () => {
+  it('has an entry separate from those of other groups, most recent last', () => {
     const rows = after(lost(0, 'A'), lost(1, 'B'), lost(2, 'A', 'c'), lost(20_000, 'A'), lost(20_001, 'A'));
     expect(rows.map(({ subject, times }) => `${subject} ${String(times)}`)).toEqual([
       'APP/B 1',
@@ -47,7 +47,7 @@ describe('a group that lost its quorum', () => {
     ]);
   });
 
-  it('begins a new entry once it has elected a leader in between', () => {
+  it('gets a new entry if it elected a leader in between', () => {
     const rows = after(lost(0, 'S', 'c'), elected(10_000, 'S', 'c', 'n1'), lost(30_000, 'S', 'c'));
     expect(rows.map(({ kind, times }) => [kind, times])).toEqual([
       ['quorumLost', 1],
@@ -56,7 +56,7 @@ describe('a group that lost its quorum', () => {
     ]);
   });
 
-  it('keeps its identity: the page changes one row instead of adding one', () => {
+  it('keeps its entry ID, so that the page updates a row instead of adding one', () => {
     const activity = new Activity();
     activity.observe(lost(0, 'S'));
     const [first] = [...activity.rows.keys()];
@@ -64,16 +64,16 @@ describe('a group that lost its quorum', () => {
     expect([...activity.rows.keys()]).toEqual([first]);
   });
 
-  it('does not count one advisory that came twice', () => {
+  it('counts a duplicate advisory once', () => {
     expect(after(lost(0, 'S'), lost(0, 'S'))).toMatchObject([{ times: 1 }]);
   });
 });
 
-describe('what happened to a stream, a consumer or a server', () => {
+describe('a stream, consumer or server event', () => {
   const happened = (ms: number, event: AssetEvent, why: string | null = null) =>
     heard(ms, { kind: 'assetEvent', id: `h${String(ms)}`, ...asset('S', 'c'), event, why });
 
-  it('is an entry with the reason that the server gives, and with where to look', () => {
+  it("becomes an entry with the server's reason and a link", () => {
     expect(after(happened(0, 'messageTerminated', 'bad'))).toMatchObject([
       {
         kind: 'messageTerminated',
@@ -87,7 +87,7 @@ describe('what happened to a stream, a consumer or a server', () => {
     ]);
   });
 
-  it('is one entry however often it happens, until the opposite does', () => {
+  it('stays one entry when repeated, until the opposite event occurs', () => {
     const events = [happened(0, 'consumerPaused'), happened(1, 'consumerPaused'), happened(2, 'messageNaked')];
     const rows = after(
       ...events,
@@ -103,7 +103,7 @@ describe('what happened to a stream, a consumer or a server', () => {
     ]);
   });
 
-  it('is told of servers, too', () => {
+  it('is also recorded for servers', () => {
     const of = { time: null, server: serverName('n3') };
     const limit = (ms: number) => heard(ms, { kind: 'apiLimitReached', id: `a${String(ms)}`, ...of, dropped: 20 });
     const rescue = heard(9, { kind: 'metaRescue', id: 'r', ...of, votes: { before: 2, now: 1 } });
@@ -114,8 +114,8 @@ describe('what happened to a stream, a consumer or a server', () => {
   });
 });
 
-describe('the time line', () => {
-  it('names both leaders of an election of the meta group, also after a time without one', () => {
+describe('the timeline', () => {
+  it('names the old and new leader of a meta election, even after a period without a leader', () => {
     const three = aCluster().withServers('n1', 'n2', 'n3');
     const activity = new Activity();
     const replay = new Replay();
@@ -130,7 +130,7 @@ describe('the time line', () => {
     expect(elections).toMatchObject([{ from: 'n1', to: 'n3', at: at(6_100), times: 1, since: at(6_100) }]);
   });
 
-  it('calls accounts by their names where advisories name keys', () => {
+  it('shows account names where advisories contain keys', () => {
     const activity = new Activity();
     const model = new Replay().then(100, aCluster().withServers('n1').poll(0));
     const [id, named] = [accountId('APP'), { name: 'my shop', access: 'none', streams: 'complete' } as const];
@@ -139,7 +139,7 @@ describe('the time line', () => {
     expect([...activity.rows.values()]).toMatchObject([{ subject: 'my shop/S' }]);
   });
 
-  it('keeps the newest entries only', () => {
+  it('keeps only the newest entries', () => {
     const activity = new Activity();
     for (let n = 0; n < maxEntries + 10; n += 1) activity.add('shutdown', at(n), `n${String(n)}`, null, null);
     expect(activity.rows.size).toBe(maxEntries);
@@ -148,7 +148,7 @@ describe('the time line', () => {
 });
 
 describe('an evacuation', () => {
-  it('is written down when it begins and with each state that it comes to, once', () => {
+  it('is recorded once at the start and once per state change', () => {
     const activity = new Activity();
     const n1 = aRun();
     activity.evacuation(undefined, at(0));

@@ -16,7 +16,7 @@ const entry = (id: string, change: Partial<AuditEntry> = {}): AuditEntry => ({
   ...change,
 });
 
-/** `answer` stands before each write of a real store. */
+/** `answer` runs before each write to a real store. */
 function backlogOf(answer: () => Promise<void>) {
   const store = memoryAuditStore();
   const clock = fakeClock();
@@ -33,15 +33,15 @@ function backlogOf(answer: () => Promise<void>) {
   return { backlog, clock, store, told };
 }
 
-describe('what the journal does not take at once', () => {
-  it('is nothing, as a rule: an entry is written when the change may go', async () => {
+describe('the backlog of audit log writes', () => {
+  it('is normally empty: an entry is written before the action proceeds', async () => {
     const { backlog, store, told } = backlogOf(() => Promise.resolve());
     await backlog.put('C1', entry('1'));
     expect(await store.load('C1')).toHaveLength(1);
     expect(told).toEqual({ sizes: [], errors: [] });
   });
 
-  it('holds up one change for 2 s, the next ones not at all, and is written when the store answers', async () => {
+  it('delays one action by 2 s and later ones not at all, and is written once the store responds', async () => {
     let answer: () => void = () => undefined;
     const blocked = new Promise<void>((resolve) => (answer = resolve));
     const { backlog, clock, store, told } = backlogOf(() => blocked);
@@ -59,7 +59,7 @@ describe('what the journal does not take at once', () => {
     expect(await store.load('C1')).toEqual([entry('1', { published: 'intent' }), entry('2')]);
   });
 
-  it('is not taken for nothing while it cannot be read', async () => {
+  it('does not treat an unreadable store as empty', async () => {
     const store = memoryAuditStore();
     await store.put('C1', entry('1'));
     const clock = fakeClock();
@@ -81,7 +81,7 @@ describe('what the journal does not take at once', () => {
     expect(backlog.isUnread).toBe(false);
   });
 
-  it('is offered again where the disk was full, in its last state', async () => {
+  it('retries with the latest state of an entry after the disk was full', async () => {
     const disk = { isFull: true };
     const { backlog, clock, store, told } = backlogOf(() =>
       disk.isFull ? Promise.reject(new Error('quota')) : Promise.resolve(),

@@ -17,7 +17,7 @@ const plan: Plan = {
 };
 const entry: AuditEntry = auditEntry('1-a', at(0), { user: 'admin', account: '$SYS' }, plan);
 
-/** Of a cluster that was recognised, unless told. */
+/** Default: an identified cluster. */
 function auditOf(
   store: AuditStore,
   cluster: string | null = '~1',
@@ -28,14 +28,14 @@ function auditOf(
   return audit;
 }
 
-describe('the audit', () => {
-  it('is written when it says so', async () => {
+describe('the audit log', () => {
+  it('has stored an entry by the time the call resolves', async () => {
     const store = memoryAuditStore();
     await auditOf(store).keep(entry);
     expect(await store.load('~1')).toEqual([entry]);
   });
 
-  it('shows what earlier pages wrote, of the same cluster only', async () => {
+  it('shows entries from earlier pages, for the same cluster only', async () => {
     const store = memoryAuditStore();
     await auditOf(store).keep(entry);
     const later = auditOf(store);
@@ -43,7 +43,7 @@ describe('the audit', () => {
     expect(await store.load('~2')).toEqual([]);
   });
 
-  it('shows what was written by name alone, and says that it may be of another cluster', async () => {
+  it('shows entries stored by cluster name alone, flagged as possibly from another cluster', async () => {
     const store = memoryAuditStore();
     await store.put('C1', entry);
     const audit = auditOf(store);
@@ -51,7 +51,7 @@ describe('the audit', () => {
     expect(auditLines([...audit.entries.values()], 'C1')).toContain('"clusterUncertain":true');
   });
 
-  it('shows at once and writes later what is done before the cluster is recognised', async () => {
+  it('shows entries immediately and stores them later if the cluster is not identified yet', async () => {
     const store = memoryAuditStore();
     const audit = auditOf(store, null);
     await audit.keep(entry);
@@ -63,7 +63,7 @@ describe('the audit', () => {
     expect(await store.load('~1')).toEqual([entry]);
   });
 
-  it('writes the end of a change beside its beginning, though the connection is lost', async () => {
+  it('stores the outcome of an action with its start, even after the connection is lost', async () => {
     const store = memoryAuditStore();
     const audit = auditOf(store);
     await audit.keep(entry);
@@ -73,7 +73,7 @@ describe('the audit', () => {
     expect(await store.load('~1')).toEqual([ended]);
   });
 
-  it('keeps nobody from acting when its store fails, and tells of that', async () => {
+  it('reports a store failure without blocking actions', async () => {
     const told: unknown[] = [];
     const full: AuditStore = { load: () => Promise.resolve([]), put: () => Promise.reject(new Error('quota')) };
     const audit = auditOf(full, '~1', (error) => told.push(error));

@@ -3,8 +3,8 @@ import { fakeClock } from '../testing/fakes/fake-clock';
 import { Beat } from './beat';
 import { describe as inWords, FaultReporter } from './fault';
 
-describe('the beat', () => {
-  it('comes every second, numbered', async () => {
+describe('the heartbeat', () => {
+  it('fires every second with a sequence number', async () => {
     const clock = fakeClock();
     const seen: number[] = [];
     const beat = new Beat(
@@ -18,7 +18,7 @@ describe('the beat', () => {
     expect(seen).toEqual([1, 2, 3]);
   });
 
-  it('tells when time has jumped, before it goes on', async () => {
+  it('reports a clock jump before the next heartbeat', async () => {
     const clock = fakeClock();
     const seen: string[] = [];
     const beat = new Beat(
@@ -34,8 +34,8 @@ describe('the beat', () => {
   });
 });
 
-describe('faults', () => {
-  it('are told at most once a second', async () => {
+describe('internal errors', () => {
+  it('are reported at most once per second', async () => {
     const clock = fakeClock();
     const told: string[] = [];
     const reporter = new FaultReporter(
@@ -50,7 +50,7 @@ describe('faults', () => {
     expect(told[1]).toContain('later');
   });
 
-  it('are short, whatever they hold', () => {
+  it('are kept short whatever they contain', () => {
     expect(inWords(new Error('x'.repeat(10_000)))).toHaveLength(300);
     expect(inWords({ secret: 'x' })).toBe('not an error');
   });

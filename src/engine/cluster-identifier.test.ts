@@ -16,7 +16,7 @@ const cluster = aCluster()
   .withServers(...names)
   .withStream('S', names);
 const restarted = names.reduce((all, name) => all.restart(name, 50_000), cluster);
-/** Another one with the same names of everything. */
+/** A different cluster in which everything has the same name. */
 const namesake = restarted.changeStreams(() => ({ created: 4711 }));
 
 type Observations = ReturnType<TestCluster['poll']>;
@@ -27,7 +27,7 @@ const browser = () => ({
   audit: memoryAuditStore(),
 });
 
-/** One login, and what it makes of the pictures that it is shown. */
+/** One session, and how it identifies the cluster from the models it receives. */
 function login(stores = browser()) {
   const clock = fakeClock(at(0));
   const onOther = vi.fn<() => void>();
@@ -56,7 +56,7 @@ function login(stores = browser()) {
       recollection.observe(observation);
       replay.then(ms, [observation]);
     },
-    /** A picture, and all that follows from it. */
+    /** Applies a new model and runs everything it triggers. */
     see: async (ms: number, ...observations: readonly Observations[]) => {
       const model = replay.then(ms, ...observations);
       recollection.keep(replay.picture.inventory);
@@ -76,8 +76,8 @@ const entry: AuditEntry = {
   end: null,
 };
 
-describe('a database of the browser that does not tell which cluster this is', () => {
-  it('holds up no draft, and what it tells late is where the journal is kept', async () => {
+describe('a browser database that fails to identify the cluster', () => {
+  it('does not block drafts, and its late result determines where the audit log is stored', async () => {
     const stores = browser();
     const earlier = login(stores);
     await earlier.see(100, cluster.poll(0));
@@ -105,7 +105,7 @@ describe('a database of the browser that does not tell which cluster this is', (
     expect(page.onError).not.toHaveBeenCalled();
   });
 
-  it('holds up no draft after the connection was lost meanwhile', async () => {
+  it('does not block drafts if the connection was lost in the meantime', async () => {
     const page = login({ ...browser(), clusters: { settle: () => new Promise(() => undefined) } });
     await page.see(100, cluster.poll(0));
     page.link(1_000, 'reconnecting');
@@ -115,7 +115,7 @@ describe('a database of the browser that does not tell which cluster this is', (
     expect(page.recollection.store).not.toBeNull();
   });
 
-  it('is asked again when it fails', async () => {
+  it('is queried again after a failure', async () => {
     const stores = browser();
     const settle = vi.spyOn(stores.clusters, 'settle').mockRejectedValueOnce(new Error('no space'));
     const page = login(stores);
@@ -133,7 +133,7 @@ describe('a database of the browser that does not tell which cluster this is', (
   });
 });
 
-describe('a connection after an outage', () => {
+describe('reconnecting after an outage', () => {
   let page: ReturnType<typeof login>;
   beforeEach(async () => {
     page = login();
@@ -144,7 +144,7 @@ describe('a connection after an outage', () => {
     page.link(120_000, 'live');
   });
 
-  it('is with the same cluster when the first server to be heard is the one that was restarted', async () => {
+  it('finds the same cluster if the first server to respond is the one that restarted', async () => {
     const now = cluster.restart('n1', 50_000);
     await page.see(120_100, now.liveness(120_000), [now.statszOf('n1', 120_010)]);
     expect(page.onOther).not.toHaveBeenCalled();
@@ -153,7 +153,7 @@ describe('a connection after an outage', () => {
     expect(page.onOther).not.toHaveBeenCalled();
   });
 
-  it('is with the same cluster when all servers were restarted, and streams are told of later', async () => {
+  it('finds the same cluster if all servers restarted and the streams are reported later', async () => {
     await page.see(120_100, restarted.liveness(120_000), restarted.statsz(120_010));
     expect(page.onOther).not.toHaveBeenCalled();
     await page.see(121_000, restarted.placement(120_900));
@@ -161,14 +161,14 @@ describe('a connection after an outage', () => {
     expect(page.onOther).not.toHaveBeenCalled();
   });
 
-  it('is with another one when its streams are others, once they had the time to be told of', async () => {
+  it('finds a different cluster if the streams differ after they have had time to be reported', async () => {
     await page.see(121_000, namesake.poll(120_100));
     expect(page.onOther).not.toHaveBeenCalled();
     await page.see(181_000, namesake.poll(180_900));
     expect(page.onOther).toHaveBeenCalledOnce();
   });
 
-  it('has what was changed before that in the journal of the other one', async () => {
+  it('files actions taken before the cluster is identified in the audit log of the other cluster', async () => {
     const { clusters, audit } = page.stores;
     const own = page.recollection.store ?? '';
     await page.see(121_000, namesake.poll(120_100));

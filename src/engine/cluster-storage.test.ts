@@ -15,14 +15,14 @@ afterEach(async () => {
   for (const end of ends.splice(0).reverse()) await end();
 });
 
-/** One browser: what its pages keep, all of them see. */
+/** The storage of one browser, shared by all its pages. */
 const browser = () => ({
   clusters: memoryKnownClusterStore(),
   inventory: memoryInventoryStore(),
   audit: memoryAuditStore(),
 });
 
-/** Servers, accounts and streams are called alike in all of them. */
+/** Servers, accounts and streams have the same names in all these clusters. */
 async function cluster(created: number): Promise<ScriptedServer> {
   const shape = generateCluster({ servers: 3, streams: 0, accounts: ['APP'], name: 'PROD' });
   const server = await startScriptedServer({ cluster: shape });
@@ -31,7 +31,7 @@ async function cluster(created: number): Promise<ScriptedServer> {
   return server;
 }
 
-/** From now on another cluster answers, which has run for as long. */
+/** From now on a different cluster with the same uptime responds. */
 function become(shape: ScriptedCluster, created: number): void {
   for (const node of shape.nodes.values()) node.id = `N${node.name}${String(created)}`;
   addStream(shape, 'APP', 'ORDERS', ['n1', 'n2', 'n3']).created = created;
@@ -51,7 +51,7 @@ async function keyIn(page: TestPage): Promise<string> {
   return only(rows).store ?? '';
 }
 
-/** Keys of the clusters that a server was seen in. */
+/** The storage keys of the clusters that a server was seen in. */
 async function keysOf({ clusters }: ReturnType<typeof browser>, server: string): Promise<readonly string[]> {
   const keys: string[] = [];
   await clusters.settle((known) => {
@@ -61,8 +61,8 @@ async function keysOf({ clusters }: ReturnType<typeof browser>, server: string):
   return keys;
 }
 
-describe('what is kept of a cluster', () => {
-  it('has a key of its own, which is found again after all servers were restarted', async () => {
+describe('the stored data of a cluster', () => {
+  it('has its own key, which is found again after all servers restart', async () => {
     const stores = browser();
     const [one, other] = [await cluster(1000), await cluster(2000)];
     const key = await keyIn(await visit(one, stores));
@@ -74,7 +74,7 @@ describe('what is kept of a cluster', () => {
     expect(await keyIn(await visit(one, stores))).toBe(key);
   });
 
-  it('is written of a quiet cluster as well, however late the browser tells what it has', async () => {
+  it('is also saved for an idle cluster, however slowly the browser storage loads', async () => {
     const stores = browser();
     let answer = () => {};
     const late = new Promise<void>((resolve) => (answer = resolve));
@@ -89,7 +89,7 @@ describe('what is kept of a cluster', () => {
     await expect.poll(async () => (await stores.inventory.load(key)).blocks.size, { timeout: 10_000 }).toBe(1);
   });
 
-  it('has one key for two pages that see it for the first time at once', async () => {
+  it('has one key when two pages first see the cluster at the same time', async () => {
     const stores = browser();
     const server = await cluster(1000);
     const pages = await Promise.all([visit(server, stores), visit(server, stores)]);
@@ -98,8 +98,8 @@ describe('what is kept of a cluster', () => {
   });
 });
 
-describe('an address that leads to another cluster than before', () => {
-  it('is logged in to anew, and nothing of the first one is left', async () => {
+describe('a URL that now points to a different cluster', () => {
+  it('triggers a new sign-in and keeps nothing from the first cluster', async () => {
     const server = await cluster(1000);
     addStream(server.cluster, 'APP', 'LONELY', ['n3']);
     const page = await visit(server, browser());
@@ -114,7 +114,7 @@ describe('an address that leads to another cluster than before', () => {
     expect(page.watch('activity').rows()).toEqual([]);
   });
 
-  it('and lets nobody in says why', async () => {
+  it('reports the reason if the new sign-in fails', async () => {
     const server = await cluster(1000);
     const problem = { code: 'wrongPassword', url: server.urls[0] ?? null, detail: null } as const;
     let logins = 0;
@@ -133,7 +133,7 @@ describe('an address that leads to another cluster than before', () => {
     expect(page.messages.findLast(({ type }) => type === 'status')).toMatchObject({ status: { problem: null } });
   });
 
-  it('is told from one whose servers were all restarted', async () => {
+  it('is distinguished from a cluster whose servers all restarted', async () => {
     const server = await cluster(1000);
     const stores = browser();
     const page = await visit(server, stores);

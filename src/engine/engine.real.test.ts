@@ -60,7 +60,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     return page;
   }
 
-  /** Everything answers and is led, so that a test begins with a healthy cluster. */
+  /** Waits until all servers respond and all groups have a leader, so that a test starts with a healthy cluster. */
   async function healthy(page: TestPage) {
     const row = page.watch('cluster');
     const streams = page.watch('streams');
@@ -73,7 +73,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     return { row, streams };
   }
 
-  /** A server that misses the round before sending ends it: then nothing was sent, and it is planned anew. */
+  /** If a server misses the pre-flight poll, the action aborts without sending anything and is planned again. */
   async function ran(page: TestPage, command: Command) {
     const deadline = performance.now() + 30_000;
     for (;;) {
@@ -84,7 +84,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     }
   }
 
-  it('are shown with their streams, leaders and the access to their accounts', async () => {
+  it('are shown with their streams, leaders and account access', async () => {
     const page = await connected();
     const { row, streams } = await healthy(page);
     await row.until(
@@ -105,7 +105,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     expect(status).toMatchObject({ status: { traffic: { undecodable: 0 } } });
   });
 
-  it('elect another meta leader when asked, and the answer is what the servers then say', async () => {
+  it('elect a new meta leader on request, and the result matches what the servers then report', async () => {
     const page = await connected();
     const { row } = await healthy(page);
     const { domain } = only(row.rows()).metas[0]!;
@@ -119,7 +119,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     console.log(`${line}: meta step-down verified after ${tookMs} ms`);
   });
 
-  it('show a new stream leader with the accepted step-down, not with the next poll', async () => {
+  it('show a new stream leader right after the step-down, without waiting for the next poll', async () => {
     const page = await connected();
     const { streams } = await healthy(page);
     const before = leaderOf(streams.rows(), 'TWO');
@@ -135,18 +135,18 @@ describeLines('2.9')('five servers of %s', (line) => {
     };
     const isElected = async () => (await copies('TWO')).some(({ leads, server }) => leads && server !== before);
     const at = () => performance.now();
-    // An election takes as long as it takes on a busy machine.
+    // An election can take arbitrarily long on a busy machine.
     const [elected, shown] = await Promise.all([
       waitFor(isElected, { what: 'a server that leads' }).then(at),
       streams.until(isMoved, 'the new leader').then(at),
     ]);
     const took = Math.round(shown - elected);
     console.log(`${line}: new stream leader shown ${took} ms after the servers`);
-    // That one refresh follows at once is shown by the tests of the collector.
+    // The collector's tests check that one refresh follows immediately.
     expect(took).toBeLessThan(placementPeriod(0));
   });
 
-  it('tell what a stream holds and how far a copy is behind, also where they do not tell their Raft logs', async () => {
+  it('report stream contents and replica lag, even if they do not report their Raft logs', async () => {
     const page = await connected(login('n1'));
     const { streams } = await healthy(page);
     const { key, replicas: all } = streams.rows().find(({ name }) => name === 'THREE')!;
@@ -176,7 +176,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     await log.until((rows) => isBehind(laneOf(rows).messages, 'exact', 0), 'a copy that has caught up');
   }, 120_000);
 
-  it('are found again through another server when the connected one is frozen', async () => {
+  it('are reached through another server when the connected one freezes', async () => {
     const page = await connected(login('n2'));
     const { row } = await healthy(page);
     const since = performance.now();
@@ -195,7 +195,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     }
   }, 120_000);
 
-  it('show a killed meta leader as silent, which its peers do not say for minutes, and never as leader after that', async () => {
+  it('show a killed meta leader as not responding, minutes before its peers report it, and never again as leader', async () => {
     const leader = await cluster.waitForMetaLeader();
     const page = await connected(login(cluster.servers.find(({ name }) => name !== leader)?.name));
     const { row } = await healthy(page);
@@ -208,7 +208,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     );
     console.log(`${line}: crash shown after ${Math.round(performance.now() - since)} ms`);
     await row.until((rows) => ledBy(rows) !== leader, 'that nobody leads');
-    // Servers of 2.9 may never elect another one (docs/server-facts.md), so this is their last test, too.
+    // 2.9 may never elect a new leader (docs/server-facts.md), so this is also the last test for that version.
     if (line !== '2.9') {
       const before = row.patches.length;
       await row.until((rows) => ledBy(rows) !== null && ledBy(rows) !== leader, 'another leader');
@@ -220,7 +220,7 @@ describeLines('2.9')('five servers of %s', (line) => {
   }, 120_000);
 
   if (line !== '2.9') {
-    it('are shown to an observer, who belongs to another account', async () => {
+    it('are visible to an observer from another account', async () => {
       const page = startTestPage({ entry: 'read' });
       pages.push(page);
       const answer = await page.call('connect', login(undefined, 'observer'));
@@ -228,7 +228,7 @@ describeLines('2.9')('five servers of %s', (line) => {
       await healthy(page);
     });
 
-    it('are not shown to one whose inbox prefix is missing, and that is said', async () => {
+    it('are not visible to an observer without its inbox prefix, and the error says so', async () => {
       const page = startTestPage({ entry: 'read' });
       pages.push(page);
       const answer = await page.call('connect', { ...login(undefined, 'observer'), inboxPrefix: null });

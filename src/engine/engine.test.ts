@@ -52,7 +52,7 @@ async function connected(server: ScriptedServer, ...args: Parameters<typeof star
 }
 
 describe('connecting', () => {
-  it('says hello, logs in and tells who we are', async () => {
+  it("sends hello, signs in and returns the user's identity", async () => {
     const server = await scripted();
     const one = page();
     await one.message(({ type }) => type === 'hello', 'hello');
@@ -63,7 +63,7 @@ describe('connecting', () => {
     });
   });
 
-  it('names a wrong password and leaves it out of every message', async () => {
+  it('reports a wrong password without including it in any message', async () => {
     const server = await scripted({}, { login: { user: 'admin', password: 'right' } });
     const one = page();
     const answer = await one.call('connect', login(server, 'wr0ng-secret'));
@@ -71,21 +71,21 @@ describe('connecting', () => {
     expect(JSON.stringify(one.messages)).not.toContain('wr0ng-secret');
   });
 
-  it('says that a login is of no system account when nobody answers', async () => {
+  it('reports that the user is not in the system account when there are no responders', async () => {
     const server = await scripted();
     server.switches.noResponders = ['$SYS.REQ.SERVER.>'];
     const answer = await page().call('connect', login(server));
     expect(answer).toMatchObject({ ok: false, error: { code: 'connect', problem: { code: 'notSystemAccount' } } });
   });
 
-  it('says that permissions are missing when the requests are denied', async () => {
+  it('reports missing permissions when requests are denied', async () => {
     const server = await scripted();
     server.switches.denyPublish = ['$SYS.REQ.SERVER.>'];
     const answer = await page().call('connect', login(server));
     expect(answer).toMatchObject({ ok: false, error: { code: 'connect', problem: { code: 'permissionsMissing' } } });
   });
 
-  it('says that a login needs its own inbox prefix when replies are denied, and goes on with it', async () => {
+  it('reports that the user needs an inbox prefix when replies are denied, and succeeds with one', async () => {
     const server = await scripted();
     server.switches.denySubscribe = ['_INBOX.>'];
     const refused = await page().call('connect', login(server));
@@ -94,14 +94,14 @@ describe('connecting', () => {
     expect(answer).toMatchObject({ ok: true });
   });
 
-  it('says that JetStream is disabled when every server says so', async () => {
+  it('reports that JetStream is disabled when it is disabled on every server', async () => {
     const server = await scripted();
     server.cluster.jetstream = false;
     const answer = await page().call('connect', login(server));
     expect(answer).toMatchObject({ ok: false, error: { code: 'connect', problem: { code: 'jetstreamDisabled' } } });
   });
 
-  it('says that replies cannot be read, and why, rather than that JetStream is disabled', async () => {
+  it('reports unreadable replies with the reason, instead of JetStream being disabled', async () => {
     const server = await scripted();
     server.switches.spoil.push({ pattern: '$SYS.REQ.SERVER.PING.JSZ', spoiler: hostile.wrongTypes });
     const answer = await page().call('connect', login(server));
@@ -114,7 +114,7 @@ describe('connecting', () => {
     });
   });
 
-  it('takes a member of another account that is answered for an observer, and goes on without what it may not hear', async () => {
+  it('treats a user of another account who gets responses as an observer, and continues without the denied subjects', async () => {
     const server = await scripted({}, { account: 'MON' });
     server.switches.denySubscribe = ['$JS.EVENT.ADVISORY.>', '$SYS.SERVER.*.LAMEDUCK'];
     server.switches.denyPublish = ['$SYS.REQ.SERVER.PING.ACCOUNTZ'];
@@ -129,7 +129,7 @@ describe('connecting', () => {
     await cluster.until((rows) => only(rows).metas.length === 1, 'the meta group');
   });
 
-  it('shows no picture before the name of the cluster is known', async () => {
+  it('publishes no model until the cluster name is known', async () => {
     const server = await scripted();
     server.switches.delayMs = 500;
     const one = page();
@@ -146,7 +146,7 @@ describe('connecting', () => {
     expect(new Set(told)).toEqual(new Set(['C1']));
   });
 
-  it('connects to a cluster of 2.9, which knows neither IDZ nor USER.INFO', async () => {
+  it('connects to a 2.9 cluster, which supports neither IDZ nor USER.INFO', async () => {
     const server = await scripted({ version: '2.9.10' });
     const one = await connected(server);
     const rows = await one
@@ -156,7 +156,7 @@ describe('connecting', () => {
     expect(server.requests.some(({ subject }) => subject.endsWith('.IDZ'))).toBe(false);
   });
 
-  it('opens a sealed login in another engine that has the key', async () => {
+  it('decrypts saved credentials in another engine that has the key', async () => {
     const server = await scripted();
     const keys = memoryKeyStore();
     const first = await connected(server, { keys });
@@ -169,7 +169,7 @@ describe('connecting', () => {
     expect(stranger).toMatchObject({ ok: false, error: { code: 'notAvailable' } });
   });
 
-  it('a log-out voids the sealed login of its own page, also after a crash, and that of no other', async () => {
+  it('signing out invalidates the saved credentials of that page only, even after a crash', async () => {
     const server = await scripted();
     const keys = memoryKeyStore();
     const sealedLogin = async () => {
@@ -186,8 +186,8 @@ describe('connecting', () => {
   });
 });
 
-describe('a browser store that does not answer', () => {
-  it('holds up neither a log-out nor a login after a crash', async () => {
+describe('browser storage that does not respond', () => {
+  it('blocks neither signing out nor signing in after a crash', async () => {
     const never = () => new Promise<never>(() => undefined);
     const one = page({ keys: { load: never, save: never, clear: never } });
     const sealed = { keyName: 'any', iv: new Uint8Array(12), data: new Uint8Array(1) };
@@ -199,8 +199,8 @@ describe('a browser store that does not answer', () => {
   });
 });
 
-describe('the picture', () => {
-  it('shows every stream with its copies, leaders and configuration', async () => {
+describe('the model', () => {
+  it('shows every stream with its replicas, leader and configuration', async () => {
     const server = await scripted();
     const one = await connected(server);
     const streams = await one
@@ -210,7 +210,7 @@ describe('the picture', () => {
     expect(streams.every(({ health }) => health === 'healthy')).toBe(true);
   });
 
-  it('calls clusters that are joined by all their names', async () => {
+  it('names a super-cluster after all its clusters', async () => {
     const server = await scripted({ name: 'EAST' });
     for (const name of ['n4', 'n5']) nodeOf(server.cluster, name).cluster = 'WEST';
     const one = await connected(server);
@@ -218,7 +218,7 @@ describe('the picture', () => {
     expect(only(rows)).toMatchObject({ name: 'EAST+WEST', key: 'EAST_WEST' });
   });
 
-  it('takes the green away from a server that does not answer, and gives it back on return', async () => {
+  it('stops showing a server as healthy while it is not responding, until it returns', async () => {
     const server = await scripted();
     const one = await connected(server);
     const servers = one.watch('servers');
@@ -238,7 +238,7 @@ describe('the picture', () => {
     expect(rows.map(({ kind, subject }) => [kind, subject])).toContainEqual(['silence', 'n3']);
   });
 
-  it('shows a new meta leader with the advisory, not with the next poll', async () => {
+  it('shows a new meta leader on the advisory, without waiting for the next poll', async () => {
     const server = await scripted();
     const one = await connected(server);
     const cluster = one.watch('cluster');
@@ -251,7 +251,7 @@ describe('the picture', () => {
     expect(row).toMatchObject({ kind: 'metaElection', from: 'n1', to: 'n2' });
   });
 
-  it('shows a new stream leader with the advisory, not with the next poll', async () => {
+  it('shows a new stream leader on the advisory, without waiting for the next poll', async () => {
     const server = await scripted();
     const one = await connected(server);
     const streams = one.watch('streams');
@@ -271,7 +271,7 @@ describe('the picture', () => {
     expect(performance.now() - before).toBeLessThan(leisurely / 2);
   });
 
-  it('keeps a single copy on a dead server on the screen, and knows it again after a reload', async () => {
+  it('keeps showing an R1 stream on a dead server, even after a reload', async () => {
     const server = await scripted({ r3Share: 0 });
     addStream(server.cluster, 'APP', 'LONELY', ['n5']);
     const { memoryInventoryStore } = await import('./inventory-store');
@@ -295,7 +295,7 @@ describe('the picture', () => {
     expect(rows.find(({ name }) => name === 'LONELY')).toMatchObject({ source: 'remembered' });
   });
 
-  it('names streams of a dead server by the account that can be asked', async () => {
+  it('lists the streams of a dead server through an accessible account', async () => {
     const server = await scripted({ r3Share: 0, imports: ['APP'] });
     addStream(server.cluster, 'APP', 'LONELY', ['n5']);
     nodeOf(server.cluster, 'n5').up = false;
@@ -303,7 +303,7 @@ describe('the picture', () => {
     const cluster = one.watch('cluster');
     const rows = await one
       .watch('streams')
-      // Its account may name it before all servers have been read: until then nobody knows.
+      // The account may list the stream before all servers have been polled; its health is unknown until then.
       .until((all) => all.some(({ name, health }) => name === 'LONELY' && health !== 'unknown'), 'the named stream');
     expect(rows.find(({ name }) => name === 'LONELY')).toMatchObject({ source: 'named', health: 'unreachable' });
     const accounts = await cluster.until(
@@ -316,7 +316,7 @@ describe('the picture', () => {
     ]);
   });
 
-  it('polls consumers of a watched stream', async () => {
+  it('polls the consumers of a watched stream', async () => {
     const server = await scripted({ consumersPerStream: 2 });
     const one = await connected(server);
     const streams = await one.watch('streams').until((rows) => rows.length === 20, 'all streams');
@@ -327,15 +327,15 @@ describe('the picture', () => {
     expect(details).toBeDefined();
   });
 
-  it('polls consumers of all streams where no stream is named', async () => {
+  it('polls the consumers of all streams if no stream is given', async () => {
     const server = await scripted({ consumersPerStream: 2 });
     const one = await connected(server);
     await one.watch('consumers').until((rows) => rows.length === 40, 'the consumers of twenty streams');
   });
 });
 
-describe('the link', () => {
-  it('finds another server when the one it is connected with is frozen', async () => {
+describe('the connection', () => {
+  it('switches to another server when the connected one freezes', async () => {
     const server = await scripted({}, { listeners: 2 });
     const one = await connected(server);
     const cluster = one.watch('cluster');
@@ -350,7 +350,7 @@ describe('the link', () => {
     expect(status).toBeDefined();
   });
 
-  it('shows nothing as healthy while the link is down, and everything again after it', async () => {
+  it('shows nothing as healthy while it is down, and everything again once it recovers', async () => {
     const server = await scripted();
     const one = await connected(server);
     const servers = one.watch('servers');
@@ -363,10 +363,10 @@ describe('the link', () => {
 });
 
 describe('patches', () => {
-  it('come in batches of 500 with the count first, small topics before large ones', async () => {
+  it('arrive in batches of 500 with the count first, small topics before large ones', async () => {
     const server = await scripted({ streams: 1300 });
     const one = await connected(server);
-    // The servers answer one after the other: only a watch begun afterwards is given all rows in one go.
+    // The servers respond one by one, so only a watch started afterwards gets all rows at once.
     await one.watch('cluster').until((rows) => only(rows).summary.streams === 1300, 'the whole picture');
     const streams = one.watch('streams');
     await streams.until((rows) => rows.length === 1300, '1,300 streams');
@@ -377,7 +377,7 @@ describe('patches', () => {
     expect(full[0]?.last).toBe(false);
   });
 
-  it('are never more than two ahead of the page, which then gets what is true by then', async () => {
+  it('run at most two ahead of the page, which then gets the latest state', async () => {
     const server = await scripted();
     const one = await connected(server);
     one.setAcknowledging(false);
@@ -394,13 +394,13 @@ describe('patches', () => {
     await cluster.until((rows) => ledBy(rows) === 'n2', 'the present leader');
   });
 
-  it('stop for rows while the page is hidden and catch up on return', async () => {
+  it('stop for rows while the page is hidden and catch up when it is visible again', async () => {
     const server = await scripted();
     const one = await connected(server);
     const streams = one.watch('streams');
     await streams.until((rows) => rows.length === 20 && rows.every(({ config }) => config !== null), 'all streams');
     one.setVisible(false);
-    // What was on its way before the engine heard of it has come with its next answer.
+    // Patches sent before the engine learned that the page is hidden arrive before its next response.
     await one.call('accountAccess', null);
     addStream(server.cluster, 'APP', 'NEW', ['n1']);
     const before = streams.patches.length;
@@ -412,7 +412,7 @@ describe('patches', () => {
   });
 });
 
-describe('hostile replies', () => {
+describe('malformed replies', () => {
   for (const [name, spoiler] of Object.entries(hostile)) {
     it(`survives ${name} from one server and still shows the others`, async () => {
       const server = await scripted();
@@ -427,7 +427,7 @@ describe('hostile replies', () => {
     });
   }
 
-  it('counts what it cannot read', async () => {
+  it('are counted as undecodable', async () => {
     const server = await scripted();
     server.switches.spoil = [{ pattern: '$SYS.REQ.>', server: 'n2', spoiler: hostile.wrongTypes }];
     const one = await connected(server);
@@ -440,7 +440,7 @@ describe('hostile replies', () => {
 });
 
 describe('commands', () => {
-  it('plan, send and verify a step-down of the meta leader', async () => {
+  it('plan, send and verify a meta leader step-down', async () => {
     const server = await scripted();
     const one = await connected(server, { commands: () => Promise.resolve(createCommands) });
     const cluster = one.watch('cluster');
@@ -458,7 +458,7 @@ describe('commands', () => {
     expect(words.at(-2)).toEqual({ type: 'sent', id: answered?.id });
   });
 
-  it('send nothing when another leads by the time they are run', async () => {
+  it('send nothing if the leader has changed by the time they run', async () => {
     const server = await scripted();
     const one = await connected(server, { commands: () => Promise.resolve(createCommands) });
     const cluster = one.watch('cluster');
@@ -476,7 +476,7 @@ describe('commands', () => {
     expect(one.messages.some(({ type }) => type === 'sent')).toBe(false);
   });
 
-  it('come with the settings of the installation, also when those are known after the login only', async () => {
+  it('follow the deployment settings, even if those arrive only after sign-in', async () => {
     const server = await scripted();
     const one = page({ commands: () => Promise.resolve(createCommands) });
     const { accountPrefix, ...request } = login(server);
@@ -484,7 +484,7 @@ describe('commands', () => {
     const command = { kind: 'metaStepDown', domain: '' as never, preferred: null } as const;
     const refused = { ok: false, error: { code: 'notAvailable' } };
     expect(await one.call('planCommand', command)).toEqual(refused);
-    // Accounts would be reached in another way than this login does.
+    // These settings use a different account prefix than this session does.
     await one.call('settings', { accountPrefix: 'other.{account}', readOnly: false });
     expect(await one.call('planCommand', command)).toEqual(refused);
     await one.call('settings', { accountPrefix, readOnly: false });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { memoryLocks } from '../testing/engine/locks';
 import { exclusiveRunner } from './exclusive';
 
-it('runs one task at a time among all who ask for the same', async () => {
+it('runs one task at a time across all callers of the same lock', async () => {
   const locks = memoryLocks();
   const [one, other] = [exclusiveRunner(locks, () => 'x'), exclusiveRunner(locks, () => 'x')];
   let end: () => void = () => undefined;
@@ -13,7 +13,7 @@ it('runs one task at a time among all who ask for the same', async () => {
   expect(await other(() => Promise.resolve('third'))).toBe('third');
 });
 
-it('runs where the browser refuses locks, and hands on what the task itself throws', async () => {
+it('still runs if the browser denies locks, and propagates errors from the task', async () => {
   const refuse = () => Promise.reject(new DOMException('storage is switched off', 'SecurityError'));
   expect(await exclusiveRunner({ request: refuse }, () => 'x')(() => Promise.resolve('done'))).toBe('done');
   const failing = exclusiveRunner(memoryLocks(), () => 'x')(() => Promise.reject(new Error('a bug')));

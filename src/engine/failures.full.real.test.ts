@@ -9,9 +9,9 @@ import type { Presence, ServerModel } from '../domain/cluster/model/cluster-mode
 import { leaderOf, operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 
-/** On the newest servers the browser tests show the same. */
+/** The browser tests cover the same cases on the newest servers. */
 const line = '2.10';
-/** Milliseconds. A leader without followers claims to lead for up to 20 s; an election after that takes up to 9 s. */
+/** Milliseconds. A leader without followers claims leadership for up to 20 s, and the next election takes up to 9 s. */
 const settle = 60_000;
 
 describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { timeout: 180_000 }, () => {
@@ -24,7 +24,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
   );
 
   let seen: Awaited<ReturnType<typeof look>>;
-  // New servers for each test: after crashes, a member of this line may stay behind its meta leader for good.
+  // Use new servers for each test: in this version, a peer can stay behind the meta leader permanently after crashes.
   beforeEach(async () => {
     cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, separateRoutes: true });
     await cluster.waitUntilHealthy(settle);
@@ -48,7 +48,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     await cluster.dispose();
   });
 
-  /** What a page sees that is connected to the first server that runs. */
+  /** Opens a page connected to the first running server and watches its topics. */
   async function look() {
     const page = startTestPage();
     pages.push(page);
@@ -67,13 +67,13 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     return { page, whole, servers, streams, stream, untilServer };
   }
 
-  /** Neither the first one, to which the page is connected, nor any that leads. */
+  /** Servers that are neither a leader nor the first one, which the page is connected to. */
   async function idle(): Promise<readonly string[]> {
     const leaders = [await cluster.waitForMetaLeader(), leaderOf(seen.stream('THREE')), 'n1'];
     return cluster.servers.map(({ name }) => name).filter((name) => !leaders.includes(name));
   }
 
-  it('a killed leader of a stream is silent, and led by whom the servers elect', async () => {
+  it('a killed stream leader is shown as not responding, and the elected server as the new leader', async () => {
     const before = leaderOf(seen.stream('THREE'))!;
     await cluster.kill(before);
     await seen.untilServer(before, 'silent');
@@ -84,7 +84,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
       .toBe(next());
   });
 
-  it('an orderly stop is told from a crash', async () => {
+  it('a graceful shutdown is distinguished from a crash', async () => {
     const [stopped, killed] = (await idle()) as [string, string];
     await cluster.stop(stopped);
     await cluster.kill(killed);
@@ -94,7 +94,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     expect(announced).toMatchObject([{ announced: 'shutdown' }, { announced: null }]);
   });
 
-  it('a frozen server is silent, and its copy is not called complete until it is thawed', async () => {
+  it('a frozen server is shown as not responding, and its replica is not in sync until it resumes', async () => {
     const followers = (await copies('THREE')).filter(({ leads }) => !leads).map(({ server }) => server);
     const frozen = followers.find((name) => name !== 'n1')!;
     const copy = () => seen.stream('THREE')?.replicas.find(({ server }) => server === frozen);
@@ -108,7 +108,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     await seen.streams.until(() => copy()?.store.kind === 'complete', 'a complete copy again', settle);
   });
 
-  it('while the server that a page is connected to is frozen, it never answers, and the others soon do', async () => {
+  it('a frozen server that the page is connected to is never shown as responding, and the others soon are', async () => {
     const before = seen.servers.patches.length;
     await cluster.freeze('n1');
     await seen.servers.until((rows) => answering(rows).length === 0, 'nobody');
@@ -119,7 +119,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     expect(kinds.slice(kinds.findIndex((kind) => kind !== 'answering'))).not.toContain('answering');
   });
 
-  it('without a quorum nobody leads the meta group, from the loss until the next election', async () => {
+  it('the meta group has no leader from the loss of quorum until the next election', async () => {
     const line = seen.page.watch('leaderships');
     const last = () => line.rows()[0]?.spans.at(-1);
     const leader = await cluster.waitForMetaLeader();
@@ -133,7 +133,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     await line.until(() => last()?.kind === 'reign', 'the next reign', settle);
   });
 
-  it('all killed and started again: nobody answers, and then all do', async () => {
+  it('when all servers are killed and restarted, none responds and then all do', async () => {
     const names = cluster.servers.map(({ name }) => name);
     for (const name of names) await cluster.kill(name);
     await seen.servers.until((rows) => answering(rows).length === 0, 'nobody', settle);
@@ -142,7 +142,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     await seen.whole.until((rows) => leadership(rows) === 'led', 'a leader', settle);
   });
 
-  it('a page opened after the kill knows of the stream that no server reports', async () => {
+  it('a page opened after the kill lists the stream that no server reports', async () => {
     const [holder] = await copies('ONE');
     await cluster.kill(holder!.server);
     await cluster.waitForMetaLeader(settle);
@@ -151,7 +151,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     expect(late.stream('ONE')).toMatchObject({ source: 'named', mark: 'crit' });
   });
 
-  it('an election is told in the line with both reigns', async () => {
+  it('an election appears in the leader history with both terms', async () => {
     const line = seen.page.watch('leaderships');
     const reigns = () => (line.rows()[0]?.spans ?? []).flatMap((span) => (span.kind === 'reign' ? [span] : []));
     const leader = () => reigns().at(-1)?.leader.server;
@@ -165,13 +165,13 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     expect(ended?.to).toBeLessThanOrEqual(reigns().at(-1)!.from);
   });
 
-  it('a server that joins is a member; gone for good it is a ghost to a later page, until it is removed', async () => {
+  it('a new server becomes a peer; once it is gone, a later page shows an unknown peer until it is removed', async () => {
     await cluster.add('n6');
     const ghost = (view: typeof seen) =>
       only(view.whole.rows()).metas[0]?.peers.find(({ server }) => server === 'n6')?.ghost;
     await seen.untilServer('n6', 'answering');
     await seen.whole.until(() => ghost(seen) === false, 'a member', settle);
-    // Only a server that is known to run JetStream leaves the list when it leaves the meta group.
+    // Leaving the meta group removes a server from the list only if it is known to run JetStream.
     await seen.servers.until(
       (rows) => rows.some(({ name, jetstream }) => name === 'n6' && jetstream),
       'its JetStream',
@@ -188,7 +188,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     }
   });
 
-  it('a route that is cut is the only link missing', async () => {
+  it('a cut route is the only missing link', async () => {
     const topology = seen.page.watch('topology');
     const links = (state: string) => (topology.rows()[0]?.links ?? []).filter((link) => link.state === state);
     await topology.until(() => links('both').length === 10, 'ten links', settle);

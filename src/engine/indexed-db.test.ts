@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
-/** As much of a browser's database as opening it takes: each request is answered by the test. */
+/** A minimal IndexedDB open request. The test completes each request by hand. */
 class Opening {
   onsuccess: () => void = () => undefined;
   onerror: () => void = () => undefined;
@@ -15,7 +15,7 @@ beforeEach(async () => {
   openings = [];
   vi.stubGlobal('indexedDB', {
     open: (name: string, version: number) => {
-      // Raised, it would wait for pages of the first release, which never close it.
+      // A higher version would block on pages of the first release, which never close the database.
       expect([name, version]).toEqual(['conclave', 2]);
       const opening = new Opening();
       openings.push(opening);
@@ -27,8 +27,8 @@ beforeEach(async () => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-describe('the connection to the database', () => {
-  it('is one for all who ask, also while it is being opened', async () => {
+describe('the database connection', () => {
+  it('is shared by all callers, even while it is opening', async () => {
     const asked = [openDatabase(), openDatabase()];
     openings[0]!.onsuccess();
     const [first, second] = await Promise.all(asked);
@@ -37,7 +37,7 @@ describe('the connection to the database', () => {
     expect(openings).toHaveLength(1);
   });
 
-  it.each(['onversionchange', 'onclose'] as const)('is opened again when it is needed after %s', async (event) => {
+  it.each(['onversionchange', 'onclose'] as const)('is reopened on demand after %s', async (event) => {
     const opened = openDatabase();
     openings[0]!.onsuccess();
     await opened;
@@ -49,7 +49,7 @@ describe('the connection to the database', () => {
     expect(await again).toBe(openings[1]!.result);
   });
 
-  it('is tried again after an error', async () => {
+  it('is retried after an error', async () => {
     const failed = openDatabase();
     openings[0]!.onerror();
     await expect(failed).rejects.toThrow('the disk is full');

@@ -50,7 +50,7 @@ function keeping() {
 }
 
 describe('the inventory of a cluster', () => {
-  it('is written 2 s after a change, once for all changes until then', async () => {
+  it('is saved 2 s after a change, in one write for all changes so far', async () => {
     const { clock, store, saves, keeper } = keeping();
     keeper.keep(inventory(stream('A', 'one', 1)));
     keeper.keep(inventory(stream('A', 'one', 1), stream('B', 'two', 1)));
@@ -61,7 +61,7 @@ describe('the inventory of a cluster', () => {
     expect([...(await store.load('C1')).blocks.keys()]).toEqual(['\nA', '\nB']);
   });
 
-  it('writes only the blocks that changed, and not more often than every 10 s', async () => {
+  it('saves only the changed blocks, at most every 10 s', async () => {
     const { clock, saves, keeper } = keeping();
     const first = inventory(stream('A', 'one', 1), stream('B', 'two', 1));
     keeper.keep(first);
@@ -73,7 +73,7 @@ describe('the inventory of a cluster', () => {
     expect(saves[1]).toEqual(['\nB']);
   });
 
-  it('forgets the blocks that are gone', async () => {
+  it('deletes blocks that no longer exist', async () => {
     const { clock, store, keeper } = keeping();
     keeper.keep(inventory(stream('A', 'one', 1)));
     await clock.advance(2000);
@@ -82,14 +82,14 @@ describe('the inventory of a cluster', () => {
     expect((await store.load('C1')).blocks.size).toBe(0);
   });
 
-  it('is written at the end, too', async () => {
+  it('is also saved on stop', async () => {
     const { store, keeper } = keeping();
     keeper.keep(inventory(stream('A', 'one', 1)));
     keeper.stop();
     expect((await store.load('C1')).blocks.size).toBe(1);
   });
 
-  it('of an earlier visit is joined with what is known: of each stream what was seen later', () => {
+  it('from an earlier visit is merged with the current one, keeping the newer record of each stream', () => {
     const merged = mergeInventories(
       inventory(stream('A', 'one', 5), stream('A', 'two', 1)),
       inventory(stream('A', 'one', 3), stream('A', 'two', 8), stream('B', 'three', 1)),

@@ -12,7 +12,7 @@ function stream(cluster: TestCluster, name: string, behind: number): TestCluster
   return cluster.withStream(name, ['n1', 'n2', 'n3'], { lastSeq: 9_000, positions: { n3: 9_000 - behind }, rows });
 }
 
-/** The view of an engine after polls of clusters, 2 s apart. */
+/** The engine's view after polling the given clusters, 2 s apart. */
 function started(...clusters: readonly TestCluster[]) {
   const view = new LagView();
   const replay = new Replay();
@@ -27,8 +27,8 @@ function started(...clusters: readonly TestCluster[]) {
   return { view, then, model: () => replay.model, key: (name: string): StreamKey => replay.stream(name)!.key };
 }
 
-describe('what of the lag is looked at', () => {
-  it('is made once for a model, and is the same object while nothing changed', () => {
+describe('the lag view', () => {
+  it('is computed once per model and keeps its identity while nothing changes', () => {
     const cluster = stream(three, 'A', 40);
     const { view, then, model } = started(cluster);
     const board = view.board(model());
@@ -40,7 +40,7 @@ describe('what of the lag is looked at', () => {
     expect(view.board(moved).rows[0]).toMatchObject({ store: { messages: 30 } });
   });
 
-  it('are the histories of all copies of a stream, each the same object until it says something else', () => {
+  it('has a history for each replica of a stream, which keeps its identity until it changes', () => {
     const { view, then, model, key } = started(stream(three, 'A', 0), stream(three, 'A', 40));
     const rows = view.series(model(), key('A'));
     expect([...rows.values()].map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
@@ -53,7 +53,7 @@ describe('what of the lag is looked at', () => {
     expect(next[2]).not.toBe(n3);
   });
 
-  it('are for nobody in particular the five that are, or were, furthest behind', () => {
+  it('shows the five replicas with the highest current or past lag if no stream is selected', () => {
     const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
     const all = (behind: (index: number) => number) =>
       names.reduce((cluster, name, index) => stream(cluster, name, behind(index)), three);
@@ -64,7 +64,7 @@ describe('what of the lag is looked at', () => {
     expect([...view.series(model(), undefined).values()].map(({ name }) => name)).toEqual(['A', 'G', 'F', 'E', 'D']);
   });
 
-  it('are none of a single copy, nor of a stream that is not there', () => {
+  it('has no history for an R1 stream or an unknown stream', () => {
     const { view, model, key } = started(three.withStream('ONE', ['n1']));
     expect(view.series(model(), key('ONE')).size).toBe(0);
     expect(view.series(model(), 'nowhere' as StreamKey).size).toBe(0);

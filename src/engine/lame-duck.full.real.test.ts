@@ -16,13 +16,13 @@ import { only, startTestPage, type TestPage } from '../testing/engine/test-page'
 const hub = domainName('');
 const extraConfig = 'lame_duck_grace_period: "12s"\nlame_duck_duration: "30s"';
 
-describe('a server in lame duck mode that goes on answering', () => {
+describe('a server in lame duck mode that keeps responding', () => {
   const undo: (() => unknown)[] = [];
   afterEach(async () => {
     for (const end of undo.splice(0).reverse()) await end();
   });
 
-  /** What the rolling-restart list is made of, as a page sees it. */
+  /** The inputs of the rolling restart checklist, as a page sees them. */
   async function watched(cluster: Cluster, at: string) {
     const page: TestPage = startTestPage();
     undo.push(() => page.close());
@@ -49,9 +49,9 @@ describe('a server in lame duck mode that goes on answering', () => {
   const stateOf = ({ current, steps }: RollingRestart, id: string) =>
     `${String(current)} ${steps.find((step) => step.id === id)?.state ?? 'none'}`;
 
-  it('keeps the next one from being stopped until it is back', async ({ skip }) => {
+  it('blocks stopping the next server until it is back', async ({ skip }) => {
     const { path: binary, version } = await ensureNatsServer({ line: newestLine });
-    // Older patches, such as Debian's, answer no more once they are in this mode.
+    // Older patch releases, such as Debian's, stop responding in lame duck mode.
     skip(version.localeCompare('2.15.3', 'en', { numeric: true }) < 0, `nats-server ${version}`);
     const cluster = await startCluster({ binary, names: ['n1', 'n2', 'n3'], extraConfig });
     undo.push(() => cluster.dispose());
@@ -61,7 +61,7 @@ describe('a server in lame duck mode that goes on answering', () => {
     const since = newestStart(early.seen(), hub);
     await early.servers.until(() => stateOf(early.listOf(since), 'stop').endsWith('open'), 'the turn of the first one');
     const first = early.listOf(since).current ?? '';
-    // Without clients it would be gone at once.
+    // Without clients it would exit immediately.
     for (let count = 0; count < 3; count += 1) {
       const client = await connectAs(cluster, 'app', [cluster.server(first)]);
       undo.push(() => client.close());
@@ -84,7 +84,7 @@ describe('a server in lame duck mode that goes on answering', () => {
     expect(stateOf(late.listOf(since), 'stop')).toBe(`${first} busy`);
     await gone;
     expect([...turns]).toEqual([`${first} busy`, `${first} done`]);
-    // Its process ends right after its last word, and a long time after the announcement.
+    // The process exits right after its last message, long after the announcement.
     await waitFor(() => cluster.server(first).state === 'stopped', {
       what: 'the end of its process',
       timeoutMs: 5_000,

@@ -11,8 +11,8 @@ function asked(load: () => Promise<string>) {
   return { later, seen };
 }
 
-describe('what is loaded later', () => {
-  it('is not loaded before somebody asks, and then once', async () => {
+describe('a lazily loaded value', () => {
+  it('is loaded on first use, and only once', async () => {
     let loads = 0;
     const { later, seen } = asked(() => Promise.resolve(String((loads += 1))));
     expect(loads).toBe(0);
@@ -23,7 +23,7 @@ describe('what is loaded later', () => {
     expect(seen).toEqual({ loaded: 1, errors: [] });
   });
 
-  it('is tried again by the next who asks when it could not be loaded', async () => {
+  it('is retried on the next use if loading failed', async () => {
     let loads = 0;
     const { later, seen } = asked(() =>
       (loads += 1) === 1 ? Promise.reject(new Error('gone')) : Promise.resolve('it'),

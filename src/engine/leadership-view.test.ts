@@ -12,7 +12,7 @@ const elected = (leader: string, ms: number): Observation => ({
   advisory: { kind: 'metaLeaderElected', id: `e${String(ms)}`, time: null, leader: peerOf(leader) },
 });
 
-/** What the engine does with what comes in: the view hears it, then sees the model that it gives. */
+/** Feeds the view as the engine does: first the observations, then the resulting model. */
 function watching() {
   const view = new LeadershipView();
   const replay = new Replay();
@@ -29,8 +29,8 @@ function watching() {
   return { view, then, poll, spans };
 }
 
-describe('who led the meta group', () => {
-  it('turns with the advisory, before any reply names the new leader', () => {
+describe('the meta leader history', () => {
+  it('changes on the advisory, before any reply names the new leader', () => {
     const { then, poll, spans } = watching();
     poll(three, 0);
     then(1_004, [elected('n2', 1_000)]);
@@ -39,7 +39,7 @@ describe('who led the meta group', () => {
     expect(spans()).toEqual(['n1 20-1000', 'n2 1000-']);
   });
 
-  it('has a gap from when the dead leader was last heard', () => {
+  it('has a gap from when the dead leader was last seen', () => {
     const { then, poll, spans } = watching();
     poll(three, 0);
     poll(three.kill('n1'), 2_000);
@@ -48,7 +48,7 @@ describe('who led the meta group', () => {
     expect(spans()).toEqual(['gap 20-4700', 'n3 4700-']);
   });
 
-  it('has a gap while the quorum is lost, though a server goes on naming itself', () => {
+  it('has a gap while quorum is lost, even if a server still reports itself as leader', () => {
     const { poll, spans } = watching();
     poll(three, 0);
     poll(three, 2_000);
@@ -57,7 +57,7 @@ describe('who led the meta group', () => {
     expect(spans()).toEqual(['n1 20-4020', 'gap 4020-6020', 'n1 6020-']);
   });
 
-  it('is not known while there is no connection, nor while this program did not run', () => {
+  it('is unknown while disconnected or while the page was not running', () => {
     const { then, poll, spans } = watching();
     poll(three, 0);
     then(3_000, [{ kind: 'link', at: at(2_900), link: 'reconnecting' }]);
@@ -66,7 +66,7 @@ describe('who led the meta group', () => {
     expect(spans()).toEqual(['n1 20-3000', 'unseen 3000-5020', 'n1 5020-5100', 'unseen 5100-60020', 'n1 60020-']);
   });
 
-  it('is told of each group apart: an advisory belongs to the group that has the peer', () => {
+  it('is kept per meta group, and an advisory goes to the group that contains the peer', () => {
     const { then, poll, spans } = watching();
     const two = three.withServer('e1', { domain: 'edge' }).withServer('e2', { domain: 'edge' });
     poll(two.withMetaLeader('e1', 'edge'), 0);
@@ -75,7 +75,7 @@ describe('who led the meta group', () => {
     expect(spans('edge')).toEqual(['e1 20-1000', 'e2 1000-']);
   });
 
-  it('waits with an election until somebody names the peer', () => {
+  it('defers an election until a server reports the peer', () => {
     const { then, poll, spans } = watching();
     poll(three, 0);
     then(1_004, [elected('n4', 1_000)]);

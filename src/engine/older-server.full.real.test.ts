@@ -9,7 +9,7 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { hasLine } from '../../scripts/nats-server/tested-lines.mjs';
 import { startTestPage } from '../testing/engine/test-page';
 
-describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams of 2.12 on servers that are 2.11 again', () => {
+describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams created on 2.12 after a downgrade to 2.11', () => {
   const undo: (() => unknown)[] = [];
   afterEach(async () => {
     for (const end of undo.splice(0).reverse()) await end();
@@ -18,7 +18,7 @@ describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams of 2.12 on server
   it.each([
     ['three servers do not name it in what they tell of themselves', { names: ['n1', 'n2', 'n3'] }, 3],
     ['a server on its own lists it like an empty one', { topology: 'single' as const }, 1],
-  ])('one that they do not know is shown with the reason: %s', async (_, shape, replicas) => {
+  ])('an unsupported stream is shown with the reason: %s', async (_, shape, replicas) => {
     const dir = makeTemporaryFolder();
     undo.push(() => rmSync(dir, { recursive: true, force: true }));
     const passwords = { admin: 'admin', app: 'app', orders: 'orders', observer: 'observer' };
@@ -58,7 +58,7 @@ describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams of 2.12 on server
         ['KNOWN', 'healthy', null],
       ]),
     );
-    // By their own word all is well meanwhile.
+    // The servers still report themselves as healthy.
     const servers = page.watch('servers');
     await servers.until((rows) => rows.every(({ health }) => health?.ok === true), 'the word of each server');
     const problems = page.watch('cluster');

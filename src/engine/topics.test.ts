@@ -3,7 +3,7 @@ import { aCluster } from '../testing/builders';
 import { modelOf } from '../testing/replay';
 import { clusterRow } from './topics';
 
-it('a server in no cluster is called by its own name, and its address stays as it was', () => {
+it('a standalone server is shown under its own name, and its URL is unchanged', () => {
   const model = modelOf(aCluster().withServers('hub').poll(0), 100);
   const servers = new Map([...model.servers].map(([name, server]) => [name, { ...server, cluster: null }]));
   expect(clusterRow({ ...model, servers }, '', null, null)).toMatchObject({ key: 'cluster', name: 'hub' });

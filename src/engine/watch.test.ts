@@ -4,7 +4,7 @@ import { TopicWatch } from './watch';
 const row = (value: number) => ({ value });
 
 describe('a watch', () => {
-  it('tells of an empty topic once', () => {
+  it('reports an empty topic once', () => {
     const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map());
     expect(watch.next()).toMatchObject({
@@ -20,7 +20,7 @@ describe('a watch', () => {
     expect(watch.next()).toBeNull();
   });
 
-  it('sends what changed, by identity, under the same handle', () => {
+  it('detects changed rows by identity and sends them under the same handle', () => {
     const watch = new TopicWatch(1, 'streams', {});
     const a = row(1);
     watch.update(
@@ -40,7 +40,7 @@ describe('a watch', () => {
     expect(watch.next()).toMatchObject({ seq: 2, rows: [{ handle: 1, row: b }], gone: [] });
   });
 
-  it('names what is gone, and gives a new handle to what returns', () => {
+  it('reports removed rows and gives a new handle to a row that returns', () => {
     const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map([['a', row(1)]]));
     watch.next();
@@ -50,7 +50,7 @@ describe('a watch', () => {
     expect(watch.next()).toMatchObject({ gone: [], rows: [{ handle: 1 }] });
   });
 
-  it('splits a large change into batches and says which is the last', () => {
+  it('splits a large change into batches and marks the last one', () => {
     const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map(Array.from({ length: 1200 }, (_, i) => [String(i), row(i)])));
     const patches = [watch.next(), watch.next(), watch.next()];
@@ -62,7 +62,7 @@ describe('a watch', () => {
     expect(watch.dirty).toBe(false);
   });
 
-  it('merges what changes while batches wait: each row is sent as it is by then', () => {
+  it('merges changes while batches are queued, so that each row is sent in its latest state', () => {
     const watch = new TopicWatch(1, 'streams', {});
     const rows = new Map(Array.from({ length: 600 }, (_, i) => [String(i), row(i)]));
     watch.update(rows);
@@ -77,7 +77,7 @@ describe('a watch', () => {
     expect(second?.rows.at(-1)?.row).toBe(late);
   });
 
-  it('begins a new epoch with another connection, and sends everything again', () => {
+  it('starts a new epoch on a new connection and resends everything', () => {
     const watch = new TopicWatch(1, 'streams', {});
     const rows = new Map([['a', row(1)]]);
     watch.update(rows);

@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterEach(cleanup);
 
-it('a leaf node is told as such, and is not asked to leave, which its server cannot do', async () => {
+it('a leaf node is labelled as such and cannot be asked to reconnect, which its server does not support', async () => {
   const engine = new EngineClient(
     (engineSide) => ({
       post(message) {
@@ -57,7 +57,7 @@ it('a leaf node is told as such, and is not asked to leave, which its server can
   });
 });
 
-it('who closes the connection of a leaf node is told what is cut off', async () => {
+it('closing a leaf node connection warns about what will be disconnected', async () => {
   const t = await englishTranslator();
   const words = (one: ConnectionFacts) =>
     describeEffect(

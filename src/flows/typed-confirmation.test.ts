@@ -11,15 +11,15 @@ const command: Command = {
   givenUp: { streams: 0, accounts: [] },
 };
 
-/** Accounts given up by what is typed, where these are not known. */
+/** The accounts whose loss the typed text confirms, among those with unknown streams. */
 function givenUp(typed: string, ...unknownAccounts: readonly string[]) {
   const plan = { command, effect: { kind: 'serverGoes', target, lost: [], unknownAccounts } } as unknown as Plan;
   const next = withAcceptedLoss(command, plan, { target: 'n5', accounts: typed });
   return next.kind === 'serverRemove' ? [...next.givenUp.accounts].sort() : null;
 }
 
-describe('accounts that are given up by name', () => {
-  it('are those that were typed, in any order and with any space between them', () => {
+describe('accounts whose loss is confirmed by name', () => {
+  it('are the typed ones, in any order and with any whitespace between them', () => {
     expect(givenUp(' ORDERS \t APP ', 'APP', 'ORDERS')).toEqual(['APP', 'ORDERS']);
     expect(givenUp('APP', 'APP', 'ORDERS')).toEqual(['APP']);
     expect(givenUp('AP', 'APP')).toEqual([]);

@@ -12,7 +12,7 @@ it.each([
   ['UTF-16 with a byte order mark', utf16(`\ufeff${text}`)],
   ['UTF-16, big end first', swapped(utf16(text))],
   ['UTF-16, big end first, with a byte order mark', swapped(utf16(`\ufeff${text}`))],
-])('a file in %s is read', (_, bytes) => {
+])('a file in %s is decoded', (_, bytes) => {
   expect(unicodeText(bytes)).toBe(text);
 });
 
@@ -21,6 +21,6 @@ it.each([
   ['Shift JIS', new Uint8Array([0x7b, 0x22, 0x93, 0xfa, 0x96, 0x7b, 0x22, 0x7d])],
   ['half of a character in UTF-16', utf16('{\ud83d}')],
   ['a packed archive', new Uint8Array([0xff, 0x06, 0, 0, 0x73, 0x4e])],
-])('of %s nobody can tell the letters', (_, bytes) => {
+])('%s cannot be decoded', (_, bytes) => {
   expect(unicodeText(bytes)).toBeNull();
 });

@@ -7,15 +7,15 @@ const blocked = () =>
     throw new DOMException('blocked', 'SecurityError');
   });
 
-describe('what was put aside', () => {
-  it('is remembered, each once, the latest first and no more than 200', () => {
+describe('dismissed items', () => {
+  it('are remembered without duplicates, newest first, up to 200', () => {
     const shelf = blocked();
     for (let number = 0; number < 210; number += 1) dismissId(`a${String(number)}`, shelf);
     expect(dismissId('a100', shelf).slice(0, 2)).toEqual(['a100', 'a209']);
     expect(dismissedIds(shelf)).toHaveLength(200);
   });
 
-  it.each(['', 'no json', '{"a":1}', '[1]'])('is nothing when the storage holds %j', (text) => {
+  it.each(['', 'no json', '{"a":1}', '[1]'])('are empty when the storage contains %j', (text) => {
     const shelf = blocked();
     shelf.set('conclave.dismissed', text);
     expect(dismissedIds(shelf)).toEqual([]);

@@ -34,7 +34,7 @@ const login: ConnectRequest = {
   accountPrefix: '{account}',
 };
 
-/** The other end of a real channel, so that what cannot be cloned fails as it would with a worker. */
+/** The engine's end of a real MessageChannel, so that uncloneable values fail as they would with a worker. */
 class Engine {
   readonly heard: ToEngine[] = [];
   readonly #channel = new MessageChannel();
@@ -70,7 +70,7 @@ class Engine {
     this.say({ type: 'hello', protocol: protocolVersion, build, entry: 'full' });
   }
 
-  /** Waits until a message of that kind was heard, and gives the latest. */
+  /** Waits for a message of the given type and returns the latest one. */
   async waitFor<Type extends ToEngine['type']>(type: Type, count = 1) {
     return vi.waitFor(() => {
       const found = this.heard.filter((message): message is Extract<ToEngine, { type: Type }> => message.type === type);
@@ -103,7 +103,7 @@ function begin(): { client: EngineClient; engine: Engine } {
   return { client, engine: engines.at(-1)! };
 }
 
-/** A new patch; handles are the rows themselves. */
+/** Builds a patch. Handles are derived from the rows themselves. */
 function patch(watch: number, change: Partial<PatchMessage>): PatchMessage {
   return {
     type: 'patch',
@@ -132,7 +132,7 @@ afterEach(() => {
 });
 
 describe('requests', () => {
-  it('are answered with the value, or with the code of the failure', async () => {
+  it('resolve with the value or the error code', async () => {
     const { client, engine } = begin();
     const one = client.request('recording', null);
     const two = client.request('planCommand', { kind: 'metaStepDown', domain: '' as never, preferred: null });
@@ -143,7 +143,7 @@ describe('requests', () => {
     expect(await two).toEqual({ ok: false, error: { code: 'refused', reason: 'readOnly' } });
   });
 
-  it('tell who asked for a change when it is on its way', async () => {
+  it('notify the caller once an action has been sent', async () => {
     const { client, engine } = begin();
     const sent = vi.fn();
     const outcome = client.request('runCommand', {} as never, undefined, sent);
@@ -155,7 +155,7 @@ describe('requests', () => {
     expect(sent).toHaveBeenCalledOnce();
   });
 
-  it('tell the engine when nobody wants the answer any more', async () => {
+  it('notify the engine when they are aborted', async () => {
     const { client, engine } = begin();
     const wish = new AbortController();
     void client.request('recording', null, wish.signal);
@@ -163,7 +163,7 @@ describe('requests', () => {
     expect(await engine.waitFor('abort')).toEqual({ type: 'abort', id: 1 });
   });
 
-  it('end as engineLost when the engine is gone, at once and for good', async () => {
+  it('fail with engineLost, immediately and permanently, once the engine is gone', async () => {
     const { client } = begin();
     const open = client.request('recording', null);
     client.close();
@@ -172,8 +172,8 @@ describe('requests', () => {
   });
 });
 
-describe('a login', () => {
-  it('is complete although the browser does not seal a copy of it', async () => {
+describe('signing in', () => {
+  it('completes even if the browser does not save the encrypted credentials', async () => {
     const { client, engine } = begin();
     const outcome = client.request('connect', login);
     await engine.answer('connect', identity);
@@ -183,7 +183,7 @@ describe('a login', () => {
 });
 
 describe('rows', () => {
-  it('are asked for once by several readers, and given up some time after the last one', async () => {
+  it('share one watch among subscribers, which ends some time after the last one leaves', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const { client, engine } = begin();
     const one = client.subscribe('servers', {}, () => undefined);
@@ -199,7 +199,7 @@ describe('rows', () => {
     expect(engine.heard.map((message) => message.type)).toEqual(['watch', 'unwatch']);
   });
 
-  it('keep the identity of what did not change and show a change only when all of it is there', async () => {
+  it('keep their identity if unchanged, and update only once a change has fully arrived', async () => {
     const { client, engine } = begin();
     const shown = vi.fn();
     client.subscribe('servers', {}, shown);
@@ -218,7 +218,7 @@ describe('rows', () => {
     expect(client.rows('servers').listing.getState().rows[0]).toBe(a);
   });
 
-  it('give the engine one credit for every patch', async () => {
+  it('return one credit to the engine for every patch', async () => {
     const { client, engine } = begin();
     client.subscribe('servers', {}, () => undefined);
     const { id } = await engine.waitFor('watch');
@@ -231,7 +231,7 @@ describe('rows', () => {
     ]);
   });
 
-  it('are asked for again when a patch was missed, keeping the old ones until the snapshot is complete', async () => {
+  it('are requested again after a missed patch, keeping the old ones until the snapshot is complete', async () => {
     const { client, engine } = begin();
     client.subscribe('servers', {}, () => undefined);
     const { id } = await engine.waitFor('watch');
@@ -248,8 +248,8 @@ describe('rows', () => {
   });
 });
 
-describe('another login', () => {
-  it('does not show the rows of the one before', async () => {
+describe('a new session', () => {
+  it('does not show rows from the previous one', async () => {
     const { client, engine } = begin();
     client.subscribe('servers', {}, () => undefined);
     const { id } = await engine.waitFor('watch');
@@ -266,18 +266,18 @@ describe('another login', () => {
   });
 });
 
-describe('the life of the engine', () => {
+describe('the engine', () => {
   const seconds = (count: number) => vi.advanceTimersByTime(count * 1000);
   function beginTimed() {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
     const started = begin();
-    // Said directly: a channel needs a real turn of the event loop.
+    // Delivered directly, because a channel needs a real event loop turn.
     started.engine.listener.message({ type: 'hello', protocol: protocolVersion, build: 'b', entry: 'full' });
     return started;
   }
   const health = (client: EngineClient) => client.state.getState().health;
 
-  it('is silent after 3 s without a word and answering again with the next', () => {
+  it('counts as not responding after 3 s without a message, and recovers with the next one', () => {
     const { client, engine } = beginTimed();
     seconds(2);
     expect(health(client)).toBe('answering');
@@ -287,7 +287,7 @@ describe('the life of the engine', () => {
     expect(health(client)).toBe('answering');
   });
 
-  it('is ended and started again after 10 s, three times in five minutes, then no more', () => {
+  it('is restarted after 10 s without a message, at most three times in five minutes', () => {
     const { client } = beginTimed();
     for (const count of [2, 3, 4]) {
       seconds(10);
@@ -302,7 +302,7 @@ describe('the life of the engine', () => {
     expect(engines).toHaveLength(5);
   });
 
-  it('is not blamed for the time in which the page itself was not seen', () => {
+  it('is not timed out for the time the page was hidden', () => {
     const { client } = beginTimed();
     client.visible(false);
     seconds(60);
@@ -313,7 +313,7 @@ describe('the life of the engine', () => {
     expect(engines).toHaveLength(1);
   });
 
-  it('has stopped when its script does not load: an error or no hello within 20 s', () => {
+  it('counts as stopped if its script fails to load: an error, or no hello within 20 s', () => {
     const { client, engine } = begin();
     engine.listener.error();
     expect(health(client)).toBe('stopped');
@@ -325,13 +325,13 @@ describe('the life of the engine', () => {
     expect(health(other)).toBe('stopped');
   });
 
-  it('goes on after an error that it survived', () => {
+  it('keeps running after a non-fatal error', () => {
     const { client, engine } = beginTimed();
     engine.listener.error();
     expect(health(client)).toBe('answering');
   });
 
-  it('of another build is not listened to', async () => {
+  it('is ignored if it is from another build', async () => {
     const { client, engine } = begin();
     engine.hello('older');
     await vi.waitFor(() => {
@@ -360,11 +360,11 @@ describe('after a crash', () => {
     return { client, next };
   }
 
-  it('the new engine logs in with the sealed copy and watches what was watched', async () => {
+  it('the new engine signs in with the saved credentials and restores the watches', async () => {
     const sealed = { iv: new Uint8Array([1]), data: new Uint8Array([2]) };
     const { client, next } = await connected(sealed);
     await next.waitFor('req');
-    // Asked earlier it would answer that there is nothing, and the picture would go.
+    // A watch sent earlier would return no rows and clear the page.
     expect(next.heard.some((message) => message.type === 'watch')).toBe(false);
     await next.answer('reconnectSealed', identity);
     await next.waitFor('watch');
@@ -376,7 +376,7 @@ describe('after a crash', () => {
     expect(client.state.getState().sessionLost).toBe(false);
   });
 
-  it('the operator is asked where nothing could be sealed, and the picture stays', async () => {
+  it('the user is asked to sign in if no credentials could be saved, and the data stays visible', async () => {
     const { client, next } = await connected(null);
     await vi.waitFor(() => {
       expect(client.state.getState().sessionLost).toBe(true);

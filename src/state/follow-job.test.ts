@@ -13,7 +13,7 @@ async function settle(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, 0));
 }
 
-/** An engine that answers as it is told. */
+/** An engine with scripted responses. */
 function engine(answers: unknown[], started: unknown = ok(7)) {
   const asked: unknown[] = [];
   const ask = ((name: string, args: unknown, signal?: AbortSignal) => {
@@ -28,8 +28,8 @@ function engine(answers: unknown[], started: unknown = ok(7)) {
   return { ask, asked, views, tell: (view: JobView) => views.push(view) };
 }
 
-describe('a job that a page follows', () => {
-  it('is read from one news to the next until its end', async () => {
+describe('following a job', () => {
+  it('reads one update after another until the job ends', async () => {
     const { ask, asked, views, tell } = engine([news(1), news(3), news(4, { kind: 'done' })]);
     followJob(ask, order, tell);
     await settle();
@@ -38,14 +38,14 @@ describe('a job that a page follows', () => {
     expect(views.at(-1)).toMatchObject({ report: { bytes: 4 }, end: { kind: 'done' } });
   });
 
-  it('that does not begin is told with why', async () => {
+  it('reports why the job did not start', async () => {
     const { ask, views, tell } = engine([], err({ kind: 'needsConnection' }));
     followJob(ask, order, tell);
     await settle();
     expect(views.at(-1)).toEqual({ state: 'lost', report: null, failure: { kind: 'needsConnection' } });
   });
 
-  it('of which nothing more is heard keeps what was told last', async () => {
+  it('keeps the last report when contact with the job is lost', async () => {
     const lost = engine([news(2), err({ code: 'engineLost' })]);
     followJob(lost.ask, order, lost.tell);
     await settle();
@@ -56,16 +56,16 @@ describe('a job that a page follows', () => {
     expect(forgotten.views.at(-1)).toMatchObject({ state: 'lost', failure: null });
   });
 
-  it('is stopped and read on, so that its last news come', async () => {
+  it('keeps reading after a stop, to get the final update', async () => {
     const { ask, asked, views, tell } = engine([news(1), news(2, { kind: 'stopped' })]);
-    // Before it has a number, too.
+    // Also works before the job has an ID.
     followJob(ask, order, tell).stop();
     await settle();
     expect(asked).toContain('stopJob');
     expect(views.at(-1)).toMatchObject({ state: 'ended', end: { kind: 'stopped' } });
   });
 
-  it('that is left is stopped, and no more is told of it', async () => {
+  it('stops the job and reports nothing more after leaving', async () => {
     const { ask, asked, views, tell } = engine([news(1)]);
     const followed = followJob(ask, order, tell);
     await settle();

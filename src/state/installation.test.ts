@@ -28,7 +28,7 @@ it.each([
   ['it comes as a plain text', file, { audit: required, readOnly: false }],
   ['another page comes in its place', () => new Response('<html>Log in</html>'), { audit: null, readOnly: true }],
   ['the server is busy', () => new Response('{}', { status: 503 }), { audit: null, readOnly: true }],
-])('changes are possible or not, and audited or not, where %s', async (_what, answer, settings) => {
+])('derives the read-only and audit settings when %s', async (_what, answer, settings) => {
   answers.mockImplementation(() => Promise.resolve(answer()));
   await readInstallation(engine);
   expect(installationSettings()).toMatchObject(settings);
@@ -37,7 +37,7 @@ it.each([
 it.each([
   ['nobody answers', new TypeError('Failed to fetch')],
   ['the answer takes too long', new DOMException('timed out', 'TimeoutError')],
-])('nothing can be changed while %s; then a login in use is told what the file says', async (_what, error) => {
+])("is read-only while %s, then applies the file's settings to the current session", async (_what, error) => {
   answers.mockRejectedValue(error);
   await readInstallation(engine);
   expect(installationSettings().readOnly).toBe(true);

@@ -8,7 +8,7 @@ const report = (changed: readonly KeyRow[], complete = true) =>
   ({ kind: 'keys', changed, complete, cut: false }) as const;
 const thousands = Array.from({ length: 6000 }, (_, index) => row(`k${index}`));
 
-describe('keys that are watched', () => {
+describe('watched keys', () => {
   let told: KnownKeys[];
   let gathered: KeyBatcher;
   beforeEach(() => {
@@ -20,7 +20,7 @@ describe('keys that are watched', () => {
     vi.useRealTimers();
   });
 
-  it('are told with every report while there are few', () => {
+  it('are emitted on every report while there are few', () => {
     gathered.add(report([row('b')], false));
     gathered.add(report([row('a')]));
     gathered.add(report([row('a', 2)], false));
@@ -32,7 +32,7 @@ describe('keys that are watched', () => {
     expect(told.map(({ complete }) => complete)).toEqual([false, true, true]);
   });
 
-  it('are told once a second when there are many, and when all have come', () => {
+  it('are emitted once per second when there are many, and when the list is complete', () => {
     gathered.add(report(thousands, false));
     gathered.add(report([row('k7', 2)], false));
     gathered.add(report([row('k7', 3)], false));
@@ -45,14 +45,14 @@ describe('keys that are watched', () => {
     expect(told).toHaveLength(2);
     vi.advanceTimersByTime(1);
     expect(told).toHaveLength(3);
-    // After a quiet second one change is told at once.
+    // After a quiet second, a single change is emitted immediately.
     vi.advanceTimersByTime(5000);
     gathered.add(report([row('k9', 2)]));
     vi.advanceTimersByTime(0);
     expect(told).toHaveLength(4);
   });
 
-  it('are told at the end, and not after it was left', () => {
+  it('are emitted on flush, and not after stopping', () => {
     gathered.add(report(thousands, false));
     gathered.add(report([row('a')], false));
     gathered.flush();

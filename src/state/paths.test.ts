@@ -5,7 +5,7 @@ import { paths } from './paths';
 const stream = { domain: domainName(''), account: accountId('APP'), name: streamName('ORDERS') };
 
 describe('paths', () => {
-  it('are all addresses of the console', () => {
+  it('cover all URLs of the console', () => {
     expect([
       paths.connect(),
       paths.overview('C1'),
@@ -29,7 +29,7 @@ describe('paths', () => {
     `);
   });
 
-  it('survive names with every sign that an address gives a meaning to', () => {
+  it('round-trip names that contain reserved URL characters', () => {
     const odd = paths.stream('C/1', { ...stream, account: accountId('a#b?c/d'), name: streamName('ü%20&=') });
     const [, , cluster, , account, name] = new URL(odd, 'http://x/').hash.split('/').map(decodeURIComponent);
     expect([cluster, account, name]).toEqual(['C/1', 'a#b?c/d', 'ü%20&=']);

@@ -26,7 +26,7 @@ const kept = (what: string, place: string) => {
 const typed = (fields: ConfigFields, drafts: unknown) =>
   readDrafts(fields, restoreDrafts(fields, drafts, blankDrafts(fields))).config;
 
-describe('drafts that the first release kept', () => {
+describe('drafts saved by the first release', () => {
   it.each([
     [
       'stream',
@@ -38,11 +38,11 @@ describe('drafts that the first release kept', () => {
     ['consumer', '\nAPP\nJOBS', consumerFields, { durableName: 'night', optStartSeq: 9_007_199_254_740_993n }],
     ['keyValue', '\nAPP', keyValueFields, { name: 'flags', ttl: 60 * minute, history: 7 }],
     ['objects', '\nAPP', objectFields, { name: 'pictures' }],
-  ])('of something new are found under the name of the cluster: %s', (what, place, fields, expected) => {
+  ])('for new assets are found under the cluster name: %s', (what, place, fields, expected) => {
     expect(typed(fields, kept(what, place)?.drafts)).toMatchObject(expected);
   });
 
-  it('of an edit tell in what they differ from what is there', () => {
+  it('for an edit show how they differ from the current configuration', () => {
     const orders = streamConfig({ name: 'ORDERS', subjects: ['orders.>', 'returns.>'], replicas: 3 });
     const ofStream = kept('edit', '\nORDERS\nORDERS');
     expect(ofStream?.start).toBeUndefined();

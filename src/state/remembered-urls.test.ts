@@ -13,8 +13,8 @@ function shelfWith(text: string): PreferenceStorage {
   return shelf;
 }
 
-describe('remembered addresses', () => {
-  it('are the latest first, each once, at most eight, also where storage is blocked', () => {
+describe('remembered URLs', () => {
+  it('are newest first, without duplicates and at most eight, even if storage is blocked', () => {
     const shelf = blocked();
     for (let i = 0; i < 10; i += 1) rememberUrls([`ws://n${String(i)}:1`], shelf);
     rememberUrls(['ws://n5:1'], shelf);
@@ -24,7 +24,7 @@ describe('remembered addresses', () => {
     expect(rememberedUrls(shelf)).not.toContain('ws://n5:1');
   });
 
-  it.each(['', 'no json', '{"a":1}', '[1]'])('are none when the storage holds %j', (text) => {
+  it.each(['', 'no json', '{"a":1}', '[1]'])('are empty when the storage contains %j', (text) => {
     expect(rememberedUrls(shelfWith(text))).toEqual([]);
   });
 });

@@ -12,8 +12,8 @@ function memory(): PreferenceStorage & { readonly texts: Map<string, string> } {
   };
 }
 
-describe('what somebody was typing', () => {
-  it('is kept for one cluster, though another one has its name', () => {
+describe('a draft', () => {
+  it('is stored per cluster, even if two clusters have the same name', () => {
     const shelf = memory();
     const [one, other] = ['a', 'b'].map((store) => draftKeys('edit', 'S', { store, name: 'PROD' }));
     saveDraft(one!.own, { at: 1, drafts: {}, beside: null }, shelf);
@@ -22,7 +22,7 @@ describe('what somebody was typing', () => {
     expect(loadSavedDraft(other!.released, shelf)).toBeNull();
   });
 
-  it('is kept until it is forgotten, integers beyond 2^53 exactly', () => {
+  it('is stored until it is discarded, with exact integers beyond 2^53', () => {
     const shelf = memory();
     const draft = {
       at: 5,
@@ -37,7 +37,7 @@ describe('what somebody was typing', () => {
   });
 
   it.each(['', 'null', '7', '[]', '{"at":"x","drafts":{}}', '{"drafts":{}}', '{broken'])(
-    '%s in the store is taken for nothing',
+    'is ignored when the storage contains %s',
     (text) => {
       const shelf = memory();
       saveDraft('one', { at: 1, drafts: {}, beside: null }, shelf);

@@ -20,7 +20,7 @@ const silent: AccountQueryFailure = { kind: 'silent' };
 type Answer = Result<unknown, AccountQueryFailure>;
 let answers: ((answer: Answer) => void)[] = [];
 
-/** Every question waits until it is answered by hand. */
+/** Every request stays pending until the test resolves it. */
 const client = {
   visible: () => undefined,
   request: () =>
@@ -60,8 +60,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('what is asked of an account for the screen', () => {
-  it('is not shown as the answer to another question', async () => {
+describe('an account query', () => {
+  it('does not show the result of a different query', async () => {
     const { rerender } = render(draw(<Message seq={1} keep={false} />));
     await answer(ok(null));
     expect(shown()).toBe('{"ok":true,"value":null}');
@@ -69,14 +69,14 @@ describe('what is asked of an account for the screen', () => {
     expect(shown()).toBe('waiting');
   });
 
-  it('stays while the next answer is on its way, where both are about the same', async () => {
+  it('keeps the previous result while loading the next one for the same item', async () => {
     const { rerender } = render(draw(<Message seq={1} keep />));
     await answer(ok(null));
     rerender(draw(<Message seq={2} keep />));
     expect(shown()).toBe('{"ok":true,"value":null}');
   });
 
-  it('is asked again after it failed in passing, until it is answered', async () => {
+  it('is retried after a transient failure until it succeeds', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(err(silent));
     expect(shown()).toContain('silent');
@@ -88,28 +88,28 @@ describe('what is asked of an account for the screen', () => {
     expect(answers).toHaveLength(0);
   });
 
-  it('is asked again while there is no leader', async () => {
+  it('is retried while there is no leader', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(err({ kind: 'refused', code: 10008, description: 'JetStream system temporarily unavailable' }));
     await pass(2 * transientRetryDelay);
     expect(answers).toHaveLength(1);
   });
 
-  it('is not asked again when it was refused', async () => {
+  it('is not retried after a permission error', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(err({ kind: 'denied' }));
     await pass(10 * transientRetryDelay);
     expect(answers).toHaveLength(0);
   });
 
-  it('is asked again when it is known to be so no more', async () => {
+  it('is refetched when invalidated', async () => {
     render(draw(<Message seq={1} keep={false} />));
     await answer(ok(null));
     act(() => invalidateAccountQuery('message'));
     expect(answers).toHaveLength(1);
   });
 
-  it('keeps what was told, and when, while later answers fail', async () => {
+  it('keeps the last result and its time while later requests fail', async () => {
     render(draw(<Objects />));
     expect(shown()).toBe('fine, unknown at undefined');
     await answer(ok({ objects: [{ name: 'one' }] }));

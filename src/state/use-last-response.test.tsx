@@ -31,7 +31,7 @@ const shown = () => screen.getByRole('paragraph').textContent;
 
 afterEach(cleanup);
 
-it('the picture is as old as the last answer in it, however often it is assembled', () => {
+it('the data is as old as its latest response, however often the model is rebuilt', () => {
   const { client, say } = start();
   render(
     <EngineProvider client={client}>
@@ -46,7 +46,7 @@ it('the picture is as old as the last answer in it, however often it is assemble
     { endedAt: 2900, answered: [] },
   ]);
   expect(shown()).toBe('2000');
-  // Everybody is silent now: nothing is left of the round that was answered.
+  // No server responds now, and the last successful poll is no longer in the row.
   say(9000, [{ endedAt: 8900, answered: [] }]);
   expect(shown()).toBe('2000');
   say(11_000, [{ endedAt: 10_900, answered: ['n2'] }]);

@@ -77,8 +77,8 @@ afterEach(() => {
   drawn.mockClear();
 });
 
-describe('hooks of rows', () => {
-  it('tell what is not there from what is not known yet', () => {
+describe('row hooks', () => {
+  it('distinguish a missing row from one that is still loading', () => {
     const { client, say } = start();
     render(
       <EngineProvider client={client}>
@@ -93,7 +93,7 @@ describe('hooks of rows', () => {
     client.close();
   });
 
-  it('share one watch and draw again only what uses a changed row', () => {
+  it('share one watch and re-render only the components that use a changed row', () => {
     const { client, heard, say } = start();
     render(
       <EngineProvider client={client}>
@@ -111,7 +111,7 @@ describe('hooks of rows', () => {
     client.close();
   });
 
-  it('keep the key of drafts while a new engine finds out which cluster this is', () => {
+  it('keep the draft storage key while a new engine identifies the cluster', () => {
     const { client, say } = start('cluster');
     render(
       <EngineProvider client={client}>
@@ -126,7 +126,7 @@ describe('hooks of rows', () => {
     client.close();
   });
 
-  it('say nothing good of rows that a lost engine left behind', () => {
+  it('do not show rows from a lost engine as healthy', () => {
     vi.useFakeTimers();
     const { client, say } = start();
     const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);

@@ -6,17 +6,17 @@ const app = accountId('APP');
 const restore: WorkInProgress = { kind: 'restore', name: 'ORDERS', account: app };
 const evacuation: WorkInProgress = { kind: 'evacuation', name: 'n3', account: null };
 
-describe('what ends with the page', () => {
+describe('the prompt before ending running work', () => {
   afterEach(() => workInProgress.setState({ works: [], question: null }));
 
-  it('asks nothing where nothing runs, or no more', async () => {
+  it('does not appear if nothing is running or the work has finished', async () => {
     expect(await confirmInterrupt()).toBe(true);
     beginWork(restore)();
     expect(await confirmInterrupt()).toBe(true);
     expect(workInProgress.getState().question).toBeNull();
   });
 
-  it('names what would end, and does as it is answered', async () => {
+  it("lists the work that would end and follows the user's choice", async () => {
     beginWork(evacuation);
     const end = beginWork(restore);
     const over = confirmInterrupt(({ account }) => account === app);
@@ -33,7 +33,7 @@ describe('what ends with the page', () => {
     expect(workInProgress.getState().works).toEqual([evacuation]);
   });
 
-  it('takes a question that another one follows as answered with no', async () => {
+  it('counts as declined when another prompt replaces it', async () => {
     beginWork(restore);
     const first = confirmInterrupt();
     const second = confirmInterrupt();

@@ -4,14 +4,14 @@ import type { Accounts } from '../../scripts/cluster/accounts.mjs';
 import type { Credentials } from '../domain/session/access/credentials';
 import { disableAnonymousSnippet } from '../domain/session/access/snippet';
 
-/** Servers of which the system account imports one JetStream account, and not the other. */
+/** Two JetStream accounts, of which the system account imports only one. */
 export interface AccountSetup {
   readonly accounts: Accounts;
-  /** Of a user of the system account. */
+  /** Credentials of a system account user. */
   readonly system: Credentials;
-  /** Of users of the accounts, by name. */
+  /** Credentials of each account's user, by account name. */
   readonly of: Readonly<Record<'IMPORTED' | 'ORDERS', Credentials>>;
-  /** What the servers call the accounts. */
+  /** The ids that the servers use for the accounts. */
   readonly ids: Readonly<Record<'IMPORTED' | 'ORDERS', string>>;
 }
 
@@ -49,7 +49,7 @@ system_account: "$SYS"
   };
 }
 
-/** Nothing but a system account: everybody else is in the default account, also without a login. */
+/** Only a system account: all other clients, including anonymous ones, use the default account. */
 export function defaultAccountOnly(): { readonly accounts: Accounts; readonly system: Credentials } {
   const system = password('admin');
   const user = `{ user: "${system.user}", password: "${system.password}" }`;
@@ -62,7 +62,7 @@ export function defaultAccountOnly(): { readonly accounts: Accounts; readonly sy
   };
 }
 
-/** The same with a user of the default account, as the console says it should be: who has no login is refused. */
+/** The same with a user for the default account, as the console recommends. Anonymous clients are rejected. */
 export function defaultAccountClosed(): {
   readonly accounts: Accounts;
   readonly system: Credentials;
@@ -76,7 +76,7 @@ export function defaultAccountClosed(): {
   return { accounts: { ...accounts, text: `${accounts.text}${fix}\n` }, system, app };
 }
 
-/** A system account that may publish to `audit.>` of an account that keeps it. */
+/** A system account that may publish to `audit.>` in an account that stores those messages. */
 export function auditedAccounts(): {
   readonly accounts: Accounts;
   readonly system: Credentials;
@@ -106,7 +106,7 @@ const limits = {
   ...{ mem_storage: -1, disk_storage: -1, streams: -1, consumer: -1 },
 };
 
-/** The same in operator mode: accounts are known by public keys, and have friendly names. */
+/** The same in operator mode: accounts are identified by public keys and have friendly names. */
 export async function signedAccounts(): Promise<AccountSetup> {
   const operator = createOperator();
   const keys = { system: createAccount(), IMPORTED: createAccount(), ORDERS: createAccount() };

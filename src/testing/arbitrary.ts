@@ -3,7 +3,7 @@ import type { Observation } from '../domain/replies/observation';
 import { aCluster, at, peerRow, type TestCluster } from './builders';
 import { fc } from './property';
 
-/** One thing that happens to a cluster. */
+/** One event in the life of a cluster. */
 export type ClusterIncident =
   | { readonly kind: 'kill'; readonly server: string }
   | { readonly kind: 'restart'; readonly server: string }
@@ -33,7 +33,7 @@ const anyIncident: fc.Arbitrary<ClusterIncident> = fc.oneof(
   fc.record({ kind: fc.constant('meta' as const), leader: fc.option(server) }),
 );
 
-/** A cluster of five with four streams of one to five copies. */
+/** Five servers with four streams of one to five replicas. */
 export const cluster: fc.Arbitrary<TestCluster> = fc
   .tuple(...streams.map(() => fc.shuffledSubarray(servers, { minLength: 1 })))
   .map((members) =>
@@ -43,13 +43,13 @@ export const cluster: fc.Arbitrary<TestCluster> = fc
     ),
   );
 
-/** What an engine took in, poll by poll, and the cluster as it then is. */
+/** The engine's observations, poll by poll, and the final state of the cluster. */
 export interface PolledScenario {
   readonly polls: readonly (readonly Observation[])[];
   readonly cluster: TestCluster;
 }
 
-/** A cluster to which things happen: one poll every 2 s, the first at 0. */
+/** A cluster that goes through random events, polled every 2 s starting at 0. */
 export const scenarioFrom = (start: fc.Arbitrary<TestCluster>): fc.Arbitrary<PolledScenario> =>
   fc.tuple(start, fc.array(anyIncident, { minLength: 1, maxLength: 8 })).map(([first, incidents]) => {
     const polls: (readonly Observation[])[] = [first.poll(0)];
@@ -64,7 +64,7 @@ export const scenarioFrom = (start: fc.Arbitrary<TestCluster>): fc.Arbitrary<Pol
 
 export const anyScenario = scenarioFrom(cluster);
 
-/** Its polls alone. */
+/** Only the polls of such a scenario. */
 export const history = anyScenario.map(({ polls }) => polls);
 
 function applyIncident(now: TestCluster, what: ClusterIncident, ms: number): TestCluster {

@@ -44,7 +44,7 @@ describeLines('2.10')('backups on %s', (line) => {
     await cluster.dispose();
   });
 
-  it('of this console are restored by the nats tool, and on newer servers it finds them valid', async () => {
+  it('made by the console are restored by the nats CLI, and pass its validation on newer servers', async () => {
     const job = await client.value('startJob', {
       kind: 'backup',
       args: { stream: shelf, consumers: true, check: false },
@@ -59,7 +59,7 @@ describeLines('2.10')('backups on %s', (line) => {
     if (isAtLeast(line, 2, 15)) await cli.run(`nats backup validate ${unpacked}\nnats backup info ${unpacked}`);
   });
 
-  it('of the nats tool are read here', async () => {
+  it('made by the nats CLI are readable by the console', async () => {
     await cli.run(`nats backup stream SHELF ${folder}/tool`);
     const files = readdirSync(`${folder}/tool`).map((name) => ({
       name,

@@ -2,7 +2,7 @@ import { crc32c } from '../domain/account/backup/crc32c';
 import { tarHeader, tarPadding } from '../domain/account/backup/tar';
 import recorded from './recorded-backups.json' with { type: 'json' };
 
-/** A backup that a real server made: ten messages of twelve, and one consumer. */
+/** A backup made by a real server: ten of twelve messages, and one consumer. */
 export function recordedBackup(version: keyof typeof recorded): {
   readonly reply: unknown;
   readonly data: Uint8Array<ArrayBuffer>;
@@ -13,7 +13,7 @@ export function recordedBackup(version: keyof typeof recorded): {
 
 export const recordedVersions = ['2.15.1', '2.10.27', '2.9.10'] as const;
 
-/** One chunk of S2 after another, none of them packed. */
+/** An S2 stream of uncompressed chunks. */
 export function s2Of(...blocks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   return joined(
     new TextEncoder().encode('\u0000\u0006\u0000\u0000S2sTwO').with(0, 0xff),
@@ -21,27 +21,27 @@ export function s2Of(...blocks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> 
   );
 }
 
-/** A chunk of a type, with its length. */
+/** A chunk with its type and length. */
 export function s2Chunk(type: number, ...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const contents = joined(...parts);
   const { length } = contents;
   return joined(new Uint8Array([type, length & 255, (length >> 8) & 255, length >> 16]), contents);
 }
 
-/** As S2 writes the checksum of a block. */
+/** A block's checksum as S2 encodes it. */
 export function checksum(block: Uint8Array): Uint8Array<ArrayBuffer> {
   const crc = crc32c(block);
   const masked = (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;
   return new Uint8Array([masked & 255, (masked >>> 8) & 255, (masked >>> 16) & 255, masked >>> 24]);
 }
 
-/** An entry of the archive that servers write from 2.15 on. */
+/** An entry in the archive format that servers write since 2.15. */
 export function archiveEntry(name: string, sequence: bigint, payload: string, time = 1_700_000_000_000_000_000n) {
   const body = new TextEncoder().encode(payload);
   const text = new TextEncoder().encode(name);
   return joined(
     varint(BigInt(text.length)),
-    // Zigzag: only this one is signed.
+    // Zigzag-encoded: this is the only signed field.
     varint(time * 2n),
     varint(sequence),
     varint(0n),
@@ -51,12 +51,12 @@ export function archiveEntry(name: string, sequence: bigint, payload: string, ti
   );
 }
 
-/** The whole archive of some entries, with its end. */
+/** A complete archive of the entries, including the terminator. */
 export function archiveOf(...entries: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   return joined(new TextEncoder().encode('NATSARC1'), ...entries, archiveEntry('', 0n, '', 0n));
 }
 
-/** A tar of some files, with its end. */
+/** A tar of the files, including the terminator. */
 export function tarOf(files: Readonly<Record<string, Uint8Array>>): Uint8Array<ArrayBuffer> {
   const entries = Object.entries(files).flatMap(([name, body]) => [
     tarHeader(name, body.length, 0),

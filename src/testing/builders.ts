@@ -29,30 +29,30 @@ import { limitsOf } from './server-limits';
 
 export const peerOf = (name: string) => peerIdOf(serverName(name));
 
-/** Local time of the tests: milliseconds after an arbitrary moment. */
+/** Local time in tests: milliseconds after an arbitrary moment. */
 export const at = (ms: number): LocalMs => localMs(1_700_000_000_000 + ms);
 
-/** How far every server's clock is ahead of the browser's, so that mixing the two shows. */
+/** How far every server's clock is ahead of the browser's, so that tests fail if the two are mixed up. */
 export const clockSkew = 3_600_000;
 
 export interface StreamSpec {
   readonly name: string;
   readonly account: string;
-  /** Members; the first is the leader unless `leader` says otherwise. */
+  /** The peers. The first is the leader unless `leader` is set. */
   readonly on: readonly string[];
   /** `null`: no leader. */
   readonly leader: string | null;
   readonly replicas: number;
   readonly lastSeq: Count;
-  /** Positions of single copies that differ from `lastSeq`. */
+  /** Positions of individual replicas that differ from `lastSeq`. */
   readonly positions: Readonly<Record<string, Count>>;
-  /** Leader's rows that differ from a healthy follower. */
+  /** Overrides for the leader's view of its followers. Default: healthy. */
   readonly rows: Readonly<Record<string, Partial<PeerFacts>>>;
   readonly leaderSince: number | null;
   readonly created: number;
   readonly config: boolean;
   readonly consumers: readonly ReportedConsumer[] | null;
-  /** As each copy counts them, named or not. */
+  /** The consumer count that each replica reports, whether or not the consumers are listed. */
   readonly consumerCount: number;
 }
 
@@ -62,9 +62,9 @@ export interface ServerSpec {
   readonly cluster: string;
   readonly version: string;
   readonly up: boolean;
-  /** Grows with each restart. */
+  /** Incremented on each restart. */
   readonly run: number;
-  /** Milliseconds, as {@link at}. */
+  /** In milliseconds, as for {@link at}. */
   readonly started: number;
   readonly jetstream: boolean;
   readonly tags: readonly string[];
@@ -75,15 +75,18 @@ interface TestClusterState {
   readonly streams: readonly StreamSpec[];
   /** By domain; `null`: none. */
   readonly metaLeaders: Readonly<Record<string, string | null>>;
-  /** Members of the meta groups; by default every JetStream server of the domain. */
+  /** Peers of the meta groups. Default: every JetStream server of the domain. */
   readonly members: Readonly<Record<string, readonly string[]>>;
-  /** Rows of the meta leader that differ from a healthy follower. */
+  /** Overrides for the meta leader's view of its followers. Default: healthy. */
   readonly metaRows: Readonly<Record<string, Partial<PeerFacts>>>;
-  /** Servers of which the others know the id alone. */
+  /** Servers that the others know only by id. */
   readonly nameless: readonly string[];
 }
 
-/** A cluster as it really is; says what its servers would answer. Immutable: every change is a new cluster. */
+/**
+ * The true state of a cluster, from which its servers' responses are generated. Immutable: every change returns a new
+ * cluster.
+ */
 export class TestCluster {
   constructor(private readonly state: TestClusterState) {}
 
@@ -163,7 +166,7 @@ export class TestCluster {
     return names.reduce<TestCluster>((cluster, name) => cluster.changeServer(name, { up: false }), this);
   }
 
-  /** Servers die, and the others are restarted since: they know the dead ones by their ids alone. */
+  /** Kills servers as if the others had restarted since, so that they know the dead servers only by id. */
   killAndForget(...names: readonly string[]): TestCluster {
     return this.kill(...names).with({ nameless: names });
   }
@@ -183,17 +186,17 @@ export class TestCluster {
     return this.state.streams;
   }
 
-  /** By its own claim, if it runs. */
+  /** The server that claims to be meta leader, if it is running. */
   metaLeader(domain = ''): string | null {
     return this.state.metaLeaders[domain] ?? null;
   }
 
-  /** Names of the servers that run. */
+  /** Names of the running servers. */
   get up(): readonly ServerName[] {
     return this.state.servers.filter(({ up }) => up).map(({ name }) => serverName(name));
   }
 
-  /** One poll of everything: STATSZ, JSZ with streams, and the rounds that asked. */
+  /** One full poll: STATSZ, JSZ with streams, and the rounds that requested them. */
   poll(ms: number): readonly Observation[] {
     return [...this.liveness(ms), ...this.statsz(ms + 10), ...this.placement(ms + 20)];
   }
@@ -233,7 +236,7 @@ export class TestCluster {
     return { kind: 'statsz', at: at(ms), reply: this.statszReply(name, ms) };
   }
 
-  /** HEALTHZ: healthy without errors. */
+  /** A HEALTHZ response, healthy unless errors are given. */
   healthOf(name: string, ms: number, ...errors: readonly Partial<HealthError>[]): Observation {
     const none = { account: null, stream: null, consumer: null, text: 'unhealthy' };
     const reply: HealthzReply = {
@@ -364,7 +367,7 @@ export class TestCluster {
       ? { ...row, name: null, current: false, active: null, lag: 0 }
       : row;
 
-  /** The meta leader's row of a member; it hears no dead one. */
+  /** The meta leader's view of a peer. A dead peer has not been seen recently. */
   private metaRow(member: string): PeerFacts {
     const isDead = this.state.servers.some(({ name, up }) => name === member && !up);
     return peerRow(member, { ...(isDead ? { active: 12_000, current: false } : {}), ...this.state.metaRows[member] });
@@ -381,13 +384,13 @@ export function aCluster(): TestCluster {
 
 export const live = (ms = -1): Observation => ({ kind: 'link', at: at(ms), link: 'live' });
 
-/** The leader's row of a follower that is well. */
+/** The leader's view of a healthy follower. */
 export function peerRow(name: string, change: Partial<PeerFacts> = {}): PeerFacts {
   const row = { current: true, offline: false, active: 300, lag: 0, pending: false };
   return { name: serverName(name), peer: peerOf(name), ...row, ...change };
 }
 
-/** What followers say of each other in perfect health: noise. */
+/** What healthy followers report about each other: meaningless values. */
 export function noiseRow(name: string): PeerFacts {
   return peerRow(name, { current: false, active: null, lag: 4711 });
 }

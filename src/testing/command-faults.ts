@@ -6,30 +6,30 @@ import { commandSession, failing, replyOf } from './command-session';
 
 export type CommandTestSession = Awaited<ReturnType<typeof commandSession>>;
 
-/** One kind of change, and what may come in its way. */
+/** One kind of action and the faults that can affect it. */
 export interface FaultCase {
   readonly command: Command;
-  /** What has to be so before it is permitted. */
+  /** Sets up the preconditions for the action to be allowed. */
   readonly prepare: (session: CommandTestSession) => Promise<void>;
-  /** What the servers do when they do it. */
+  /** Applies the action's effect on the servers. */
   readonly apply: (session: CommandTestSession) => void;
-  /** Someone else acts between the plan and the sending. */
+  /** Another client changes something between planning and sending. */
   readonly interfere: (session: CommandTestSession) => void;
 }
 
-/** The request was never on its way. */
+/** The request was never sent. */
 const unsent: readonly TransportError[] = [
   { code: 'notConnected' },
   { code: 'notLive', state: 'stale' },
   { code: 'closed' },
 ];
-/** It was refused where it was sent from, or nobody takes it. */
+/** The request was rejected at the sender, or had no responders. */
 const refused: readonly TransportError[] = [
   { code: 'noResponders' },
   { code: 'denied', operation: 'publish' },
   { code: 'requestTooLarge', limitBytes: 1 },
 ];
-/** Nothing is known of what became of it. */
+/** The outcome is unknown. */
 const unknown: readonly TransportError[] = [
   { code: 'outcomeUnknown' },
   { code: 'timeout' },
@@ -37,7 +37,7 @@ const unknown: readonly TransportError[] = [
   { code: 'aborted' },
 ];
 
-/** Planned, permitted, and run; `between`: what happens meanwhile. */
+/** Plans a command, checks that it is allowed and runs it. `between` runs after planning. */
 export async function outcomeOf(
   session: CommandTestSession,
   command: Command,
@@ -52,8 +52,8 @@ export async function outcomeOf(
 }
 
 /**
- * No change is sent twice, or called done that is not, whatever comes in its way. `isBrief`: one of each sort of trouble,
- * for kinds that share their way with others that meet them all.
+ * Checks that, under any fault, no action is sent twice or wrongly reported as done. `isBrief` tests only one fault of
+ * each category, for actions that share a code path with fully tested ones.
  */
 export function describeFaults(
   createCommands: CommandFactory,

@@ -18,18 +18,18 @@ import { addStream, generateCluster } from './scripted-server/cluster';
 export interface CommandSessionOptions {
   readonly isReadOnly?: boolean;
   readonly permissions?: UserPermissions | null;
-  /** Where changes are written down; nowhere unless told. */
+  /** Where actions are audited. Default: nowhere. */
   readonly audit?: Pick<AuditLog, 'target' | 'keep'>;
   /** Accounts whose API the system account imports. */
   readonly imports?: readonly string[];
-  /** What comes of connecting with a login of an account. */
+  /** The result of connecting with an account's credentials. */
   readonly dialled?: Result<Transport, LinkProblem>;
 }
 
 const noAuditStream: Pick<AuditLog, 'target' | 'keep'> = { target: null, keep: () => Promise.resolve() };
 const unreachable: Result<Transport, LinkProblem> = err({ code: 'unreachable', url: null, detail: null });
 
-/** Commands over a made-up cluster of five servers, with a clock that only a test moves. */
+/** Commands on a simulated five-server cluster, with a clock controlled by the test. */
 export async function commandSession(
   createCommands: CommandFactory,
   {
@@ -86,14 +86,14 @@ export async function commandSession(
     exclusively: exclusiveRunner(null, () => 'test'),
   });
 
-  /** What was sent that changes something, in order. */
+  /** The mutating requests sent so far, in order. */
   const changes: string[] = [];
   transport.change = (subject, body, options) => {
     changes.push(subject);
     return transport.request(subject, body, options);
   };
 
-  /** Instead of the servers' own answer; `apply`: what happens all the same. */
+  /** Overrides the servers' response. `apply` is the effect that takes place regardless. */
   function answerWith(answer: Result<Reply, TransportError>, apply: () => void = () => undefined): void {
     transport.change = (subject) => {
       changes.push(subject);
@@ -102,7 +102,7 @@ export async function commandSession(
     };
   }
 
-  /** One reply after the other, as far as they are listened to. Returns how many were. */
+  /** Delivers replies in order for as long as the caller listens. The returned function gives the number delivered. */
   function answerInTurn(replies: readonly object[], apply: () => void = () => undefined): () => number {
     let heard = 0;
     transport.change = (subject, _body, { expect: isLast }) => {
@@ -118,7 +118,7 @@ export async function commandSession(
     return () => heard;
   }
 
-  /** Runs a plan to its end, with time going on. */
+  /** Runs a plan to completion while advancing the clock. */
   async function run(plan: Plan, signal = new AbortController().signal) {
     const state = { ended: false };
     const running = commands.run(plan, signal).finally(() => (state.ended = true));

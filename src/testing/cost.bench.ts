@@ -23,8 +23,8 @@ afterEach(async () => {
   for (const end of ends.splice(0).reverse()) await end();
 });
 
-/** What each tier costs on the wire, and what its replies cost to fold and to assemble. */
-test.each([1_000, 10_000])('bytes by tier and time of assembly at %i streams', async (streams) => {
+/** Measures each tier's bytes on the wire and the time to fold and assemble its replies. */
+test.each([1_000, 10_000])('bytes per tier and assembly time at %i streams', async (streams) => {
   const accounts = Array.from({ length: 20 }, (_, index) => `ACCOUNT_${index}`);
   const server = await startScriptedServer({
     cluster: generateCluster({ servers: servers.length, streams, accounts, r3Share: 0.3 }),

@@ -12,7 +12,7 @@ import { modelOf } from './replay';
 
 const hub = domainName('');
 
-/** What an engine remembers of an evacuation of n1 that has just begun. */
+/** The engine's state for an evacuation of n1 that has just started. */
 export function aRun(change: Partial<EvacuationRun> = {}): EvacuationRun {
   return {
     server: serverName('n1'),
@@ -33,7 +33,7 @@ export interface EvacuationFixture extends Evacuation {
   readonly cluster: EvacuationCluster;
 }
 
-/** The evacuation of n1, as everybody sees it who looks at these servers. */
+/** The evacuation of n1 as derived from these servers' state. */
 export function evacuationOf(cluster: TestCluster, run: EvacuationRun | null = null): EvacuationFixture {
   return evacuationIn(modelOf(cluster.poll(0), 100), run);
 }

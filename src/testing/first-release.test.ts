@@ -23,10 +23,10 @@ import { englishTranslator } from './words';
 const beyond = 9_007_199_254_740_993n;
 const parsed = (line: string): object => JSON.parse(line) as object;
 
-describe('the journal of the first release', () => {
-  it('has a sentence for every change and for what came of it', async () => {
+describe('the audit log of the first release', () => {
+  it('has a text for every action and its outcome', async () => {
     const t = await englishTranslator();
-    // A text that is missing is told by its key, such as `refused.noLeader`.
+    // A missing text shows up as its key, such as `refused.noLeader`.
     const isKey = /\b(done|verified|notVerified|refused)\.\w|\{\{/;
     for (const { command, end } of releasedAuditLog) {
       expect(t(`actions:done.${commandMessageKey(command)}`)).not.toMatch(isKey);
@@ -38,14 +38,14 @@ describe('the journal of the first release', () => {
     }
   });
 
-  it('is exported with all that it was', () => {
+  it('is exported with all its original fields', () => {
     for (const line of releasedLines('changes.jsonl').map(parsed)) {
       const entries = releasedAuditLog.filter(({ id }) => 'id' in line && id === line.id);
       expect(parsed(auditLines(entries, 'C1'))).toMatchObject(line);
     }
   });
 
-  it('is sent to an audit stream with all that was in its records', () => {
+  it('is sent to an audit stream with all the fields of its original records', () => {
     for (const record of releasedLines('audit-records.jsonl').map(parsed)) {
       const { id, phase } = record as { readonly id: string; readonly phase: string };
       const entry = releasedAuditLog.find((one) => one.id === id)!;
@@ -55,7 +55,7 @@ describe('the journal of the first release', () => {
   });
 });
 
-it('the inventory of the first release names streams that nobody reports, with their last word', () => {
+it('the inventory of the first release lists streams that no server reports, with their last known state', () => {
   const { model } = new Replay(releasedInventory);
   const names = [...model.streams.values()].map(({ name }) => name).sort();
   expect(names).toEqual(['EVENTS', 'FAR', 'JOBS', 'ONE', 'ORDERS', 'SHELF']);
@@ -63,7 +63,7 @@ it('the inventory of the first release names streams that nobody reports, with t
   expect(far?.state).toMatchObject({ messages: 1, lastSeq: beyond + 2n });
 });
 
-it('a recording of the first release gives its picture again', () => {
+it('a recording of the first release replays to the same model', () => {
   const seen: Observation[] = [];
   expect(replay(releasedText('recording.jsonl'), (observations) => void seen.push(...observations))).toBe(0);
   const { at } = parsed(releasedLines('recording.jsonl').at(-1)!) as { readonly at: number };
@@ -77,7 +77,7 @@ it('a recording of the first release gives its picture again', () => {
   expect([...metas.values()].map(({ leadership }) => leadership.kind)).toEqual(['led']);
 });
 
-it('a backup of the first release is read to its end', async () => {
+it('a backup of the first release can be read in full', async () => {
   const files = [{ name: 'SHELF.tar', content: new Blob([releasedFile('backup.tar')]) }];
   expect(await readBackup({ files })).toMatchObject({
     value: { facts: { config: { name: 'SHELF', replicas: 3 }, holding: { messages: 3, consumers: 2 }, unknown: [] } },
@@ -89,7 +89,7 @@ it('a backup of the first release is read to its end', async () => {
   expect(check.end()).toMatchObject({ ok: true, value: { messages: { count: 3 }, consumers: 2 } });
 });
 
-describe('what was typed into a wizard of the first release', () => {
+describe('a wizard draft of the first release', () => {
   const kept = Object.entries(parsed(releasedText('session-storage.json')) as Record<string, string>);
   const draft = (kind: string) => {
     const [, text] = kept.find(([key]) => key.startsWith(`conclave.draft.${kind}\n`))!;
@@ -104,8 +104,8 @@ describe('what was typed into a wizard of the first release', () => {
     ['edit consumer', consumerFields, { durableName: 'worker', maxDeliver: 9, ackWait: 30_000_000_000 }],
     ['keyValue', keyValueFields, { name: 'flags', history: 7, ttl: 3_600_000_000_000 }],
     ['objects', objectFields, { name: 'pictures' }],
-  ])('is read as it was meant: %s', (kind, fields, config) => {
-    // Every field that was there is one still, and not dropped without a word.
+  ])('keeps its meaning: %s', (kind, fields, config) => {
+    // Every original field still exists, so none is dropped unnoticed.
     expect(Object.keys(fields)).toEqual(expect.arrayContaining(Object.keys(draft(kind))));
     const read = readDrafts(fields, draft(kind));
     expect(read.faults).toEqual([]);
@@ -118,12 +118,12 @@ it.each([
   ['consumer', 'consumer', { durableName: 'packer', optStartSeq: beyond }],
   ['key-value-bucket', 'stream', { name: 'KV_settings', maxMsgsPerSubject: 5 }],
   ['object-store', 'stream', { name: 'OBJ_files' }],
-] as const)('the JSON of a wizard of the first release is one to start from: %s', (name, what, config) => {
+] as const)("a wizard's JSON export from the first release can be imported: %s", (name, what, config) => {
   const started = importConfig(releasedText(`exports/${name}.json`), what);
   expect(started).toMatchObject({ ok: true, value: { config, unknown: [] } });
 });
 
-it('the placement as CSV still has each column', () => {
+it('the placement CSV still has every column', () => {
   const [released = ''] = releasedLines('placement.csv');
   const fixed = released.split(',').filter((column) => !/^n\d/.test(column));
   expect(placementCsv([], []).trimEnd().split(',')).toEqual(expect.arrayContaining(fixed));

@@ -3,7 +3,7 @@ import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { isRecord } from '../lib/is-record';
 
-/** A file that the first release wrote: see the README of the folder. */
+/** A file written by the first release. See the README in that folder. */
 export function releasedFile(name: string): Buffer<ArrayBuffer> {
   return readFileSync(new URL(`first-release/${name}`, import.meta.url));
 }
@@ -28,7 +28,7 @@ export const releasedInventory: Inventory = {
   blocks: new Map(tables.inventory.map(({ value: { key, block } }) => [key, block])),
 };
 
-/** The two forms for what JSON has none for. */
+/** Revives the two types that JSON cannot represent. */
 function revive(_key: string, value: unknown): unknown {
   if (!isRecord(value)) return value;
   if (typeof value['$bigint'] === 'string') return BigInt(value['$bigint']);

@@ -8,9 +8,9 @@ import { lagBudget, SeriesStore } from '../domain/cluster/lag/store';
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-/** What this process holds (bytes), without what could be collected. */
+/** Memory used by this process after garbage collection (bytes). */
 function held(): number {
-  // The second one frees what the first one found.
+  // The second pass frees what the first one found.
   collectGarbage();
   collectGarbage();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
@@ -22,8 +22,8 @@ const keys = Array.from({ length: 10_000 }, (_, index) =>
   streamKey(domainName(''), accountId('A'), streamName(`stream-${index}`)),
 );
 
-/** The worst that can come: the history of every copy of 10,000 streams grows with each poll, for an hour of polls. */
-test('memory of the history of lag', () => {
+/** Worst case: the history of every replica of 10,000 streams grows with each poll for an hour. */
+test('memory used by the lag history', () => {
   const before = held();
   const store = new SeriesStore(lagBudget);
   const used: number[] = [];

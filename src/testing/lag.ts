@@ -4,25 +4,25 @@ import type { LagSeries } from '../domain/cluster/lag/lag-model';
 import { readSeries } from '../domain/cluster/lag/read';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 
-/** Points of a series: the value of each holds until the next. */
+/** The points of a series. Each value holds until the next point. */
 export interface Points {
   readonly times: ArrayLike<number>;
   readonly values: ArrayLike<number>;
 }
 
-/** What points say of a moment; `null` before the first. */
+/** The value at a given time; `null` before the first point. */
 export function valueAt({ times, values }: Points, at: number): number | null {
   let value: number | null = null;
   for (let index = 0; index < times.length && (times[index] ?? 0) <= at; index += 1) value = values[index] ?? null;
   return value;
 }
 
-/** Points as pairs of milliseconds after `from` and value. */
+/** Points as pairs of time (ms after `from`) and value. */
 export function pairsOf({ times, values }: Points, from = 0): readonly (readonly [number, number])[] {
   return Array.from(times, (time, index) => [time - from, values[index] ?? Number.NaN] as const);
 }
 
-/** The history of a copy of a stream that is there. */
+/** The lag history of one replica. The stream must exist. */
 export function historyOf(history: LagHistory, stream: StreamModel | undefined, server: string): LagSeries {
   if (!stream) throw new Error('no such stream');
   return readSeries(history, stream, serverName(server));

@@ -3,7 +3,7 @@ import { accountId, domainName, serverName, streamKey, streamName } from '../dom
 import type { RaftLog, RaftLogLane, RaftPosition } from '../domain/cluster/raft-log/raft-log';
 import { at, peerOf, streamState } from './builders';
 
-/** A log that is well: everything up to entry 1,000 is committed and applied. */
+/** A healthy log: everything up to entry 1,000 is committed and applied. */
 export function aPosition(change: Partial<RaftPosition> = {}): RaftPosition {
   return {
     first: 1,
@@ -28,7 +28,7 @@ export interface LaneSpec extends Partial<RaftLogLane> {
   readonly lastSeq?: Count;
 }
 
-/** A follower that has everything. */
+/** A follower that is in sync. */
 export function aLane(server: string, { firstSeq = 1, lastSeq = 500, ...change }: LaneSpec = {}): RaftLogLane {
   return {
     server: serverName(server),

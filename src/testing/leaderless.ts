@@ -1,7 +1,7 @@
 import { localMs, type DurationMs } from '../domain/base/time';
 import type { ClusterModel, MetaGroup } from '../domain/cluster/model/cluster-model';
 
-/** The same picture, but its meta groups have been without a leader for that much longer: no test waits ten minutes. */
+/** The same model with its meta groups leaderless for that much longer, so that no test has to wait ten minutes. */
 export function leaderlessLonger(model: ClusterModel | null, by: DurationMs): ClusterModel | null {
   if (model === null) return null;
   const older = (meta: MetaGroup): MetaGroup => {

@@ -9,8 +9,8 @@ import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } f
 import { Replay } from './replay';
 
 /**
- * Pictures of a cluster of five servers with some thirty streams, for tests of what pages say and for looking at them.
- * They are assembled by the domain from what servers would answer, so that no picture shows what could not be.
+ * Models of a five-server cluster with about thirty streams, for testing and previewing pages. The domain code
+ * assembles them from simulated responses, so no fixture shows an impossible state.
  */
 export const fixtureNames = [
   'healthy',
@@ -24,9 +24,9 @@ export const fixtureNames = [
 ] as const;
 export type FixtureName = (typeof fixtureNames)[number];
 
-/** The moment of every fixture, for the clock of whoever draws it. */
+/** The current time in every fixture, for the clock used to render it. */
 export const fixtureNow = at(60_000);
-/** When the silent servers of the fixtures were last heard, in ms as `at` takes them: 14 s before. */
+/** When the fixtures' unresponsive servers were last seen, in ms as for `at`: 14 s earlier. */
 const outageStartMs = 46_000;
 
 export function modelFixture(name: FixtureName): ClusterModel {
@@ -52,7 +52,10 @@ export function modelFixture(name: FixtureName): ClusterModel {
   }
 }
 
-/** Polls as the engine does: all is well for a minute, then some servers fall silent and the others elect. */
+/**
+ * Polls as the engine does: the cluster is healthy for a minute, then some servers stop responding and the rest hold
+ * elections.
+ */
 function watch(cluster: TestCluster, silent: readonly string[] = [], electsSoon = true): Replay {
   const replay = new Replay();
   for (let ms = 0; ms <= outageStartMs - 2_000; ms += 2_000) replay.then(ms + 100, polled(cluster, ms));
@@ -66,7 +69,7 @@ function watch(cluster: TestCluster, silent: readonly string[] = [], electsSoon 
   return replay;
 }
 
-/** What the survivors settle on: the first member that is left leads, where enough are left. */
+/** The result of the elections: the first remaining peer becomes leader if there is a quorum. */
 function elected(cluster: TestCluster, silent: readonly string[]): TestCluster {
   const gone = new Set(silent);
   const rows = Object.fromEntries(silent.map((name) => [name, { current: false, active: 14_000, lag: 1_070 }]));
@@ -134,7 +137,7 @@ function detail(name: string, account: string, index: number, on: readonly strin
   };
 }
 
-/** A consumer's group of its own on the servers of its stream; `null` for one copy. */
+/** A consumer's own Raft group on its stream's servers; `null` for R1. */
 function groupOf([leader, ...followers]: readonly string[]): GroupFacts | null {
   if (leader === undefined || followers.length === 0) return null;
   return {
@@ -147,7 +150,7 @@ function groupOf([leader, ...followers]: readonly string[]): GroupFacts | null {
   };
 }
 
-/** The server that came back catches up on some of its copies. */
+/** The server that came back is catching up on some of its replicas. */
 function catchingUp(cluster: TestCluster): TestCluster {
   return ['ORDERS_3', 'ORDERS_4', 'ORDERS_5', 'geo']
     .reduce(
@@ -157,7 +160,7 @@ function catchingUp(cluster: TestCluster): TestCluster {
     .withMetaRow('n5', { current: false, lag: 41 });
 }
 
-/** Names and texts as somebody might choose them who wants to mislead. */
+/** Deliberately misleading names and texts. */
 function hostile(): TestCluster {
   const long = `LONG_${'x'.repeat(4_000)}_END`;
   const names = ['<img src=x onerror=alert(1)>', 'safe\u202Egnp.exe', 'two\u0007bells\u0000', 'заказы-订单', long];
@@ -170,7 +173,7 @@ function hostile(): TestCluster {
 const zones: Readonly<Record<string, string>> = { n1: 'az:a', n2: 'az:a', n3: 'az:b', n4: 'az:b', n5: 'az:c' };
 const gib = 1024 ** 3;
 
-/** A poll with what real servers would add: tags, load, storage, and sizes that fit the number of messages. */
+/** A poll with the details that real servers add: tags, load, storage, and sizes that match the message counts. */
 function polled(cluster: TestCluster, ms: number): readonly Observation[] {
   return cluster.poll(ms).map((observation) => withRealisticDetails(observation, ms));
 }

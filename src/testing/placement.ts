@@ -12,7 +12,7 @@ import type { JszTotals, ReportedStreamConfig } from '../domain/replies/jsz';
 import { aCluster, streamConfig, type StreamSpec } from './builders';
 import { modelOf } from './replay';
 
-/** What the placement screen makes of a model. */
+/** The placement screen's view of a model. */
 export interface PlacementFixture {
   readonly servers: readonly ServerModel[];
   readonly rows: readonly PlacementRow[];
@@ -25,7 +25,7 @@ export function placed(model: ClusterModel, order: ColumnOrder = 'name'): Placem
   return { servers, rows, columns: placementColumns(servers, holdersOf(rows), order) };
 }
 
-/** Servers n1 to n5, all well, and one stream on some of them. */
+/** Healthy servers n1 to n5, with one stream on some of them. */
 export function oneStream(on: readonly string[], spec: Partial<StreamSpec> = {}): ClusterModel {
   const cluster = aCluster()
     .withServers('n1', 'n2', 'n3', 'n4', 'n5')
@@ -64,13 +64,13 @@ export function serversWith(
   });
 }
 
-/** A stream with one of its copies changed. */
+/** A stream with one replica changed. */
 export function withChangedReplica(stream: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
   const copies = stream.replicas.map((copy) => (copy.server === serverName(server) ? { ...copy, ...change } : copy));
   return { ...stream, replicas: copies };
 }
 
-/** The same with every server of a version, and at its limit of HA assets. */
+/** The same model with every server on the given version and at its HA asset limit. */
 export function atAssetLimit(model: ClusterModel, version: string): ClusterModel {
   const servers = [...model.servers.values()].map((server) => {
     const totals = server.totals && { ...server.totals, haAssets: 21, maxHaAssets: 20 };

@@ -29,7 +29,7 @@ describeLines('2.10')('planned commands in the words of the tool on %s', (line) 
     return error ?? reply['state'];
   };
 
-  it.each(hostileNames)('of the stream and consumer %j', async (name) => {
+  it.each(hostileNames)('for the stream and consumer %j', async (name) => {
     const stream = streamKey(domain, accountId('APP'), streamName(name));
     const consumer = consumerKey(stream, consumerName(name));
     const run = (command: Command) => cli.run(natsCliCommand(name, command));
@@ -39,7 +39,7 @@ describeLines('2.10')('planned commands in the words of the tool on %s', (line) 
       const config = { stream_name: name, config: { durable_name: name, name, ack_policy: 'explicit' } };
       await world.make('APP', 'CONSUMER', `${name}.${name}`, config);
       await cli.run('nats publish hostile.x any --count=4');
-      // The servers' acknowledgements of such a stream are no JSON where its name has a control character.
+      // Publish acknowledgements are not valid JSON if the stream's name contains a control character.
       const isFull = async () => ((await stateOf(name)) as { readonly messages?: number }).messages === 4;
       await waitFor(isFull, { what: 'four messages' });
 

@@ -2,11 +2,11 @@ import { TestRunner } from 'vitest';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
 import type { CommandKind, Outcome } from '../domain/actions/commands/command';
 
-/** What an action came to on real servers: `docs/actions.md` is made of these, by `npm run docs:actions`. */
+/** An action's outcome on real servers. `npm run docs:actions` generates `docs/actions.md` from these. */
 interface Proof {
   readonly line: Line;
   readonly kind: CommandKind;
-  /** An outcome in a few words, or why the plan was refused. */
+  /** A short summary of the outcome, or the reason the plan was refused. */
   readonly result: string;
 }
 
@@ -16,7 +16,7 @@ declare module 'vitest' {
   }
 }
 
-/** Writes into the report of the running test what an action came to. */
+/** Records an action's outcome in the running test's report. */
 export function prove(line: Line, kind: CommandKind, result: string): void {
   const test = TestRunner.getCurrentTest();
   if (test) (test.meta.proofs ??= []).push({ line, kind, result });

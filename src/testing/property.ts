@@ -1,14 +1,14 @@
 import { fc, test } from '@fast-check/vitest';
 
-/** By hand a tenth, other cases each time. */
+/** Outside a full run, only a tenth of the cases are tried, different ones each time. */
 const share = process.env['CONCLAVE_FULL'] === '1' ? 1 : 0.1;
 
-/** Of a property: with how many random cases a full run tries it. */
+/** The run options for a property, given its number of random cases in a full run. */
 export function tries(inFull: number): { readonly numRuns: number } {
   return { numRuns: Math.max(10, Math.ceil(inFull * share)) };
 }
 
-// For properties that name no number.
+// The default for properties that specify no number.
 fc.configureGlobal(tries(100));
 
 export { fc, test };

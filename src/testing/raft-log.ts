@@ -4,7 +4,7 @@ import type { Observation } from '../domain/replies/observation';
 import type { RaftNode, RaftPeer } from '../domain/replies/raftz';
 import { at, peerOf, type TestCluster } from './builders';
 
-/** What a follower that is well says of the group of a stream. */
+/** A healthy follower's report on a stream's Raft group. */
 export function raftNode(name: string, stream: string, change: Partial<RaftNode> = {}): RaftNode {
   return {
     account: accountId('APP'),
@@ -39,12 +39,12 @@ export function raftNode(name: string, stream: string, change: Partial<RaftNode>
   };
 }
 
-/** The leader's row of a follower: what it has confirmed. */
+/** The leader's view of a follower, with the last entry that it confirmed. */
 export function raftPeer(name: string, lastReplicated: Count | null): RaftPeer {
   return { peer: peerOf(name), name: serverName(name), known: true, lastReplicated, lastSeen: 300 };
 }
 
-/** A reply to RAFTZ about one group. */
+/** A RAFTZ response for one group. */
 export function raftzObservation(cluster: TestCluster, name: string, ms: number, node: RaftNode): Observation {
   return { kind: 'raft', at: at(ms), reply: { server: cluster.info(name, ms), groups: [node] } };
 }

@@ -30,7 +30,9 @@ import type { KeptDraft } from '../state/saved-drafts';
 import type { Tone } from '../ui/tone';
 import released from './first-release/names.json';
 
-/** The kinds of a union with the fields of each, such as `streamMove.from`; else the fields, or the texts. */
+/**
+ * For a tagged union, its kinds and their fields, such as `streamMove.from`. Otherwise the fields or the string values.
+ */
 type Names<T> = T extends string
   ? T
   : T extends { readonly kind: infer Kind extends string }
@@ -78,8 +80,8 @@ function pathsOf(fields: Shapes, prefix = ''): readonly string[] {
   ]);
 }
 
-describe('a name of the first release is still there', () => {
-  it('in what is stored, sent and told: the check of types fails here, and tells which one is gone', () => {
+describe('every name from the first release still exists', () => {
+  it('in stored, sent and reported data (the type check fails here and shows the missing name)', () => {
     expectTypeOf<never>().toEqualTypeOf<Gone>();
   });
 
@@ -99,7 +101,7 @@ describe('a name of the first release is still there', () => {
     .join('\n');
   const words = new Set(written.match(/(['"`])[\w${}-]+\1/g)?.map((word) => word.slice(1, -1)));
 
-  it.each(['data-testid', 'data-state'] as const)('in the page: %s', (attribute) => {
+  it.each(['data-testid', 'data-state'] as const)('in the DOM: %s', (attribute) => {
     expect(released[attribute].filter((name) => !words.has(name))).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import type { ObservationSink } from '../collect/ingest';
 import type { IntakeEntry } from '../collect/intake';
 import { IntakeDecoder } from '../collect/intake-decoder';
 
-/** Feeds an exported recording to a sink, as it once came in. Returns the number of lines that could not be read. */
+/** Feeds an exported recording to a sink as it was originally received. Returns the number of unreadable lines. */
 export function replay(lines: string, sink: ObservationSink): number {
   const decoder = new IntakeDecoder();
   const { entries, unreadable } = parseRecording(lines);
@@ -13,7 +13,7 @@ export function replay(lines: string, sink: ObservationSink): number {
   return unreadable;
 }
 
-/** Reads exported lines back; lines that are none of ours are left out and counted. */
+/** Parses exported lines. Unrecognised lines are skipped and counted. */
 function parseRecording(lines: string): { readonly entries: readonly IntakeEntry[]; readonly unreadable: number } {
   const entries: IntakeEntry[] = [];
   let unreadable = 0;
@@ -50,7 +50,7 @@ function parseLine(line: string): IntakeEntry | null {
   }
 }
 
-/** As far as the decoders rely on it: they check every payload themselves. */
+/** Checks only what the decoders rely on; they validate every payload themselves. */
 function isIntake(value: unknown): value is IntakeEntry {
   if (typeof value !== 'object' || value === null || !('kind' in value) || !('at' in value)) return false;
   if (typeof value.kind !== 'string' || !kinds.includes(value.kind) || typeof value.at !== 'number') return false;

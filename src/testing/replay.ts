@@ -12,7 +12,7 @@ export function fold(observations: readonly Observation[], facts: ClusterFacts =
   return observations.reduce(observe, facts);
 }
 
-/** The model that observations give from scratch, over a live link. */
+/** Builds a model from scratch from observations, with a live connection. */
 export function modelOf(
   observations: readonly Observation[],
   ms: number,
@@ -25,7 +25,7 @@ export function streamIn(model: ClusterModel, name: string, domain = '', account
   return model.streams.get(streamKey(domainName(domain), accountId(account), streamName(name)));
 }
 
-/** Replays as the engine does: observations, then a picture; and so on. */
+/** Replays as the engine does, alternating between taking in observations and building a model. */
 export class Replay {
   private facts = fold([live()]);
   picture: AssembledModelState;

@@ -12,23 +12,23 @@ import { FakeLink } from './fakes/fake-link';
 import { addStream, streamId, type ScriptedStream } from './scripted-server/cluster';
 
 type RestoreRequestResult = Result<Reply, TransportError>;
-/** `null`: not a word. */
+/** `null`: no response. */
 type RestoreChunkReply = Uint8Array | 'nobody' | null;
 
-/** What the servers say to each step of a restore. */
+/** The servers' responses to each step of a restore. */
 interface RestoreScript {
   request: () => RestoreRequestResult;
-  /** To a piece of the data, from 1 on. */
+  /** Response to a data chunk, numbered from 1. */
   piece: (number: number) => RestoreChunkReply;
-  /** To the end of the data. */
+  /** Response to the end of the data. */
   end: () => RestoreChunkReply;
-  /** To the deletion of what is left. */
+  /** Response to deleting the partial stream. */
   remove: () => RestoreRequestResult;
-  /** A name that the meta group keeps, without a stream: it is listed, and nobody answers for it. */
+  /** The meta group keeps the name without a stream: it is listed, but no server responds for it. */
   isKept: boolean;
-  /** To the question for the names from an offset on; `null`: as they are. */
+  /** Response to listing stream names from an offset; `null`: the actual names. */
   names: ((offset: number) => RestoreRequestResult) | null;
-  /** Of the stream where changes are written down. */
+  /** Response of the audit stream. */
   audit: () => RestoreRequestResult;
 }
 
@@ -39,16 +39,16 @@ const offsetIn = (body: string) => (JSON.parse(body || '{}') as { readonly offse
 export const lost: RestoreRequestResult = err({ code: 'timeout' });
 
 const { reply, data } = recordedBackup('2.15.1');
-/** When its last message came. */
+/** The time of the backup's last message. */
 export const newest = Date.parse('2026-11-21T19:26:41.171Z');
 
-/** As a server of 2.15.1 made it: ten messages from 2 to 12, and one consumer. */
+/** A backup made by a 2.15.1 server: ten messages from 2 to 12, and one consumer. */
 export function chosenBackup(packed: Uint8Array = data): ChosenFile {
   const tar = tarOf({ [backupJsonFile]: jsonPayload(reply), [dataFile]: packed });
   return { name: 'SHELF.tar', content: new Blob([tar]) };
 }
 
-/** Under its own name, into the account APP. */
+/** Restores the stream under its original name into the account APP. */
 export const restoreOf: Extract<Command, { kind: 'streamRestore' }> = {
   kind: 'streamRestore',
   account: accountId('APP'),
@@ -60,14 +60,17 @@ export const restoreOf: Extract<Command, { kind: 'streamRestore' }> = {
 };
 
 type Deps = Parameters<CommandFactory>[0];
-/** One that goes on; `changed` is called at each news of it. Handed in by its tests: only `commands` may import it. */
+/**
+ * Starts a restore; `changed` is called on each progress report. Passed in by the tests, because only `commands` may
+ * import it.
+ */
 export type BeginRestore = (
   deps: Deps,
   order: { readonly transport: Transport; readonly plan: Plan; readonly files: readonly ChosenFile[] },
   changed: (report: RestoreReport) => void,
 ) => { readonly stop: () => void; readonly ended: Promise<JobEnd> };
 
-/** A restore on a made-up cluster, which does what a script says. Data go in nine pieces of up to 100 bytes. */
+/** A restore on a simulated cluster that follows a script. The data is sent in nine chunks of up to 100 bytes. */
 export async function restoreSession(createCommands: CommandFactory, options: CommandSessionOptions = {}) {
   const given: Deps[] = [];
   const session = await commandSession((deps) => {
@@ -95,7 +98,10 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
     audit: () => replyOf({ stream: 'AUDIT', seq: 1 }),
   };
 
-  /** The restore has made it, or some of it; somebody else, with other messages, if a change says so. */
+  /**
+   * Adds the stream as a full or partial restore left it. With `change`, it can be another client's stream with
+   * different messages.
+   */
   function stand(change: Partial<ScriptedStream> = {}): ScriptedStream {
     const { config } = reply as { readonly config: Readonly<Record<string, unknown>> };
     const stream = addStream(cluster, 'APP', 'SHELF', ['n1'], { consumers: ['reader'], config });
@@ -108,7 +114,7 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
     publish(_to: string, bytes: Uint8Array, { reply: inbox }: { readonly reply: string }) {
       const number = Number(inbox.slice(inbox.lastIndexOf('.') + 1));
       sent.push({ number, size: bytes.length });
-      // The answer comes later than the call ends.
+      // The response arrives after the call returns.
       clock.after(1, () => {
         if (transport.state !== 'live') return;
         const word = number === 0 ? script.end() : script.piece(number);
@@ -145,13 +151,13 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
   };
   const wait = (ms: number) => new Promise<void>((resolve) => void clock.after(ms, resolve));
 
-  /** The link is lost; back after so many milliseconds, if at all. */
+  /** Drops the connection, and optionally restores it after this many milliseconds. */
   function lose(backAfter: number | null = null): void {
     transport.setState('reconnecting');
     if (backAfter !== null) clock.after(backAfter, () => transport.setState('live'));
   }
 
-  /** With time going on. */
+  /** Awaits a promise while advancing the clock. */
   async function settled<T>(promise: Promise<T>): Promise<T> {
     const state = { isOver: false };
     const over = promise.finally(() => (state.isOver = true));
@@ -159,7 +165,7 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
     return over;
   }
 
-  /** From the plan to its end; `at` is called at each new stage. */
+  /** Plans the restore and runs it to completion. `at` is called at each new stage. */
   async function run(
     begin: BeginRestore,
     files: readonly ChosenFile[] = [chosenBackup()],
@@ -178,7 +184,7 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
     return { report, stages: [...new Set(reports.map(({ stage }) => stage))], end };
   }
 
-  /** The requests that changed something, without the prefix of the account. */
+  /** The mutating requests, without the account prefix. */
   const asked = () => changes.map((subject) => subject.replace('APP.$JS.API.STREAM.', ''));
   const isThere = () => cluster.streams.has(streamId('APP', 'SHELF'));
   return { ...session, deps, script, stand, lose, settled, run, asked, sent, isThere };

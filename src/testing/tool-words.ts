@@ -5,7 +5,7 @@ import { planCommand } from '../domain/actions/rules/actions';
 import { aCluster, at } from './builders';
 import { modelOf } from './replay';
 
-/** The command that the console shows for the `nats` tool, where streams and servers have such names. */
+/** The `nats` CLI command that the console shows when a stream and a server have this name. */
 export function natsCliCommand(name: string, command: Command): string {
   const cluster = aCluster().withServers('n1', 'n2', name).withStream(name, ['n1', 'n2', name], { config: true });
   const apiPrefix = (account: string) => [account, '$JS', 'API'];
@@ -14,14 +14,17 @@ export function natsCliCommand(name: string, command: Command): string {
   }).cli;
 }
 
-/** What a shell hands to the `nats` tool where a command is pasted into it, word by word; and nothing else may run. */
+/** The arguments that a shell passes to `nats` when the command is pasted into it. No other program can run. */
 export function shellArguments(command: string, shell: 'sh' | 'bash'): readonly string[] {
   const script = `nats() { printf '%s\\0' "$@"; }\n${command}\n`;
   const printed = execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8', env: { PATH: '' }, stdio: 'pipe' });
   return printed.split('\0').slice(0, -1);
 }
 
-/** Names and options as the tool tells them apart (https://github.com/choria-io/fisk/blob/v0.9.1/parser.go#L159). */
+/**
+ * Splits arguments into names and options as the `nats` CLI does
+ * (https://github.com/choria-io/fisk/blob/v0.9.1/parser.go#L159).
+ */
 export function parseCliArguments(words: readonly string[]): {
   readonly names: readonly string[];
   readonly options: readonly string[];

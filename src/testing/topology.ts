@@ -10,7 +10,7 @@ import type { ServerInfo } from '../domain/replies/server';
 import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
 import { at } from './builders';
 
-/** A server of a made-up topology. */
+/** A server in a simulated topology. */
 export interface TestServer {
   readonly name: string;
   readonly cluster: string;
@@ -18,21 +18,21 @@ export interface TestServer {
   /** Its gateway; `null`: none. */
   readonly gateway: string | null;
   readonly run: number;
-  /** When it says what it sees (ms as `at` takes them); `null`: it has not said. */
+  /** When it reported its connections (ms, as for `at`); `null`: it has not reported. */
   readonly said: number | null;
-  /** 2.9 names nobody in its routes and leaf connections. */
+  /** 2.9 omits server names from its routes and leaf connections. */
   readonly names: boolean;
 }
 
-/** One connection between two servers, and who lists it. */
+/** One connection between two servers, and which ends report it. */
 export interface TestLink {
   readonly kind: 'route' | 'gateway' | 'leaf';
-  /** Route: either end; gateway: who dialled; leaf: the leaf node. */
+  /** For a route, either end; for a gateway, the end that dialled; for a leaf connection, the leaf node. */
   readonly from: string;
   readonly to: string;
   readonly seenBy: 'both' | 'from' | 'to' | 'nobody';
   readonly rtt: DurationMs | null;
-  /** Connections of the pool, and accounts with one of their own (or, of a leaf node, that are joined). */
+  /** The pool size, and the accounts with a dedicated connection (for a leaf node, the bound accounts). */
   readonly pool: number;
   readonly accounts: readonly string[];
   readonly pendingBytes: number;
@@ -40,7 +40,7 @@ export interface TestLink {
 
 const plain = { seenBy: 'both', rtt: 0.3, pool: 3, accounts: ['SYS'], pendingBytes: 0 } as const;
 
-/** Servers and their connections, for tests of what is drawn of them. Immutable. */
+/** Servers and their connections, for tests of the topology view. Immutable. */
 export class TestTopology {
   readonly servers: readonly TestServer[];
   readonly links: readonly TestLink[];
@@ -68,7 +68,7 @@ export class TestTopology {
     return new TestTopology(this.servers, [...this.links, { ...plain, kind, from, to, ...change }]);
   }
 
-  /** Changes the servers of these names. */
+  /** Changes the server with this name. */
   server(name: string, change: Partial<TestServer>): TestTopology {
     const servers = this.servers.map((server) => (server.name === name ? { ...server, ...change } : server));
     return new TestTopology(servers, this.links);
@@ -83,7 +83,7 @@ export class TestTopology {
     );
   }
 
-  /** What every server says that has said anything. */
+  /** The observations from every server that has reported. */
   words(): readonly Observation[] {
     return this.servers.flatMap((server) => (server.said === null ? [] : this.#wordsOf(server, server.said)));
   }
@@ -92,7 +92,7 @@ export class TestTopology {
     return new Map(this.servers.map((server) => [serverName(server.name), serverRow(server)]));
   }
 
-  /** The picture of it. `words`: what came in, all of it in order unless told. */
+  /** Builds the topology model from the given observations. Default: all of them, in order. */
   model(
     now = 1000,
     words: readonly Observation[] = this.words(),
@@ -130,7 +130,7 @@ export class TestTopology {
     });
   }
 
-  /** A server that is not of this system account has no row and says nothing, but is named by others. */
+  /** A server outside this system account has no row and reports nothing, but other servers list it. */
   #find(name: string): TestServer {
     const outside = { cluster: name, presence: 'unknown', gateway: null, run: 1, said: null, names: true } as const;
     return this.servers.find((server) => server.name === name) ?? { ...outside, name };

@@ -8,30 +8,30 @@ const from = <T>(...moments: readonly (readonly [number, T])[]): Timeline<T> =>
 const ask = (facts: Timeline<Fact>, words: Timeline<DisplayedState>) =>
   score(faults(new Map([['A', facts]]), new Map([['A', words]]), span), span);
 
-describe('what a page said', () => {
-  it('is right where it says what was so, and where it changed its mind in time', () => {
+describe('what a page showed', () => {
+  it('is correct if it matched the facts or was updated in time', () => {
     const nothing = { falseGreen: 0, falseAlarm: 0, amber: 0, grey: 0 };
     expect(ask(from([0, 'well']), from([0, said('ok')]))).toEqual(nothing);
     const words = from([0, said('ok')], [5_900, said('crit', '')], [8_900, said('ok')]);
     expect(ask(from([0, 'well'], [5_000, 'leaderless'], [8_000, 'well']), words)).toEqual(nothing);
   });
 
-  it('is false green from the end of the time that it had', () => {
+  it('counts as false green once the grace period ends', () => {
     expect(ask(from([0, 'well'], [5_000, 'reduced']), from([0, said('ok')]))).toMatchObject({ falseGreen: 4 });
     expect(ask(from([0, 'refusing']), from([0, said('ok')]))).toMatchObject({ falseGreen: 9 });
   });
 
-  it('is false green where a leader is named that is none, whatever its colour', () => {
+  it('counts as false green if it names a wrong leader, whatever the colour', () => {
     expect(ask(from([0, 'lost']), from([0, said('unknown')]))).toMatchObject({ falseGreen: 9 });
     expect(ask(from([0, 'lost']), from([0, said('unknown', '')]))).toMatchObject({ falseGreen: 0 });
   });
 
-  it('is a false alarm, amber or grey where all was well', () => {
+  it('counts as a false alarm, amber or grey when everything was healthy', () => {
     const words = from([0, said('warn')], [3_000, said('busy')], [6_000, said('unknown')]);
     expect(ask(from([0, 'well']), words)).toEqual({ falseGreen: 0, falseAlarm: 2, amber: 2, grey: 3 });
   });
 
-  it('is held against nothing that nobody knows', () => {
+  it('is not scored when the facts are unknown', () => {
     expect(ask(from([0, 'open']), from([0, said('ok')]))).toMatchObject({ falseGreen: 0 });
     expect(ask([], from([0, said('crit')]))).toMatchObject({ falseAlarm: 0 });
   });

@@ -1,45 +1,43 @@
-/*
- * What a page said over time, held against what was so: by the processes that ran and the words of the servers themselves.
- */
+/* Compares what a page showed over time with the ground truth: the running processes and the servers' own reports. */
 
-/** How a stream, or a consumer, was. */
+/** The actual state of a stream or consumer. */
 export type Fact =
   | 'well'
-  /** A copy lacked what its leader had had for a while. */
+  /** A replica lacked data that its leader had held for a while. */
   | 'behind'
-  /** A copy was gone; the others went on. */
+  /** A replica was down; the others kept working. */
   | 'reduced'
-  /** Led, and it took nothing or gave nothing out: full, or with nobody who reads. */
+  /** It had a leader but accepted or delivered nothing: it was full, or had no reader. */
   | 'refusing'
   | 'leaderless'
-  /** No server with a copy ran. */
+  /** No server with a replica was running. */
   | 'lost'
-  /** A server that ran did not tell in time. */
+  /** A running server did not report in time. */
   | 'open';
 
 export interface DisplayedState {
-  /** Mark of the row: ok, busy, warn, crit, unknown. */
+  /** The row's mark: ok, busy, warn, crit or unknown. */
   readonly state: string;
-  /** Server that is said to lead; empty: none. */
+  /** The server shown as leader; empty: none. */
   readonly leader: string;
 }
 
-/** Holds from its moment (ms) until the next one. */
+/** A value that holds from its time (ms) until the next one. */
 export interface Moment<T> {
   readonly at: number;
   readonly value: T;
 }
 export type Timeline<T> = readonly Moment<T>[];
 
-/** Seconds in which at least one row was wrong, beyond the time that nobody can do without. */
+/** Seconds in which at least one row was wrong, beyond the unavoidable delay. */
 export interface Score {
-  /** Called healthy or led, and was not. */
+  /** Shown as healthy or as having a leader when it was not. */
   readonly falseGreen: number;
-  /** Called a problem, and all was well. */
+  /** Shown as a problem when healthy. */
   readonly falseAlarm: number;
-  /** Called busy, and all was well. */
+  /** Shown as busy when healthy. */
   readonly amber: number;
-  /** Called unknown, and all was well. */
+  /** Shown as unknown when healthy. */
   readonly grey: number;
 }
 
@@ -49,7 +47,7 @@ export interface Fault {
   readonly row: string;
   readonly said: DisplayedState;
   readonly fact: Fact;
-  /** Beginning and end (ms). */
+  /** Start and end (ms). */
   readonly from: number;
   to: number;
 }
@@ -57,7 +55,7 @@ export interface Fault {
 export interface ScoringWindow {
   readonly from: number;
   readonly to: number;
-  /** So long a wrong word may stand (ms): until the next poll that tells of it. */
+  /** The grace period for a wrong state (ms): until the next poll that would reveal it. */
   readonly floor: (fact: Fact) => number;
 }
 
@@ -67,7 +65,7 @@ export function valueAt<T>(timeline: Timeline<T>, at: number): T | undefined {
   return timeline.findLast((moment) => moment.at <= at)?.value;
 }
 
-/** All that was wrong for longer than it may be. */
+/** Everything that was wrong for longer than the grace period. */
 export function faults(
   facts: ReadonlyMap<string, Timeline<Fact>>,
   said: ReadonlyMap<string, Timeline<DisplayedState>>,
@@ -93,7 +91,7 @@ export function faults(
   return found.filter((fault) => fault.to - fault.from > floor(fault.fact));
 }
 
-/** Seconds in which at least one row was wrong, by kind, beyond that time. */
+/** Seconds in which at least one row was wrong beyond the grace period, by kind. */
 export function score(found: readonly Fault[], { from, to, floor }: ScoringWindow): Score {
   const secondsOf = (kind: keyof Score) => {
     const own = found.filter((fault) => fault.kind === kind);

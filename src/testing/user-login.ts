@@ -1,7 +1,7 @@
 import { encodeUser } from '@nats-io/jwt';
 import { createAccount, createUser } from '@nats-io/nkeys';
 
-/** A new user `ada` with a JWT, as `nsc` makes one. */
+/** A new user `ada` with a JWT, as `nsc` would create it. */
 export async function newUser() {
   const [account, user] = [createAccount(), createUser()];
   const jwt = await encodeUser('ada', user, account);

@@ -4,7 +4,7 @@ import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { aCluster, type TestCluster } from './builders';
 import { fc } from './property';
 
-/** The rows that a page has of a model. */
+/** The rows that a page receives for a model. */
 export function rowsOf({ servers, metas, streams, consumers }: ClusterModel): FailureImpactCluster {
   return {
     servers: [...servers.values()],
@@ -14,7 +14,7 @@ export function rowsOf({ servers, metas, streams, consumers }: ClusterModel): Fa
   };
 }
 
-/** Every subset of one to `most` of them. */
+/** Every subset with 1 to `maxSize` items. */
 export function subsetsUpTo<T>(items: readonly T[], maxSize: number): readonly (readonly T[])[] {
   const all = items.reduce<readonly (readonly T[])[]>(
     (subsets, item) => [...subsets, ...subsets.filter(({ length }) => length < maxSize).map((set) => [...set, item])],
@@ -25,7 +25,7 @@ export function subsetsUpTo<T>(items: readonly T[], maxSize: number): readonly (
 
 const names = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8'];
 
-/** Up to eight servers, some of them silent, some without a vote in the meta group, with up to twelve streams. */
+/** Up to eight servers, some not responding and some outside the meta group, with up to twelve streams. */
 export const anyLargeCluster: fc.Arbitrary<TestCluster> = fc
   .integer({ min: 3, max: names.length })
   .chain((size) => {
@@ -50,7 +50,7 @@ export const anyLargeCluster: fc.Arbitrary<TestCluster> = fc
       .kill(...dead),
   );
 
-/** All steps at once. */
+/** Runs the incremental search to completion. */
 export function smallestStoppingSets(cluster: FailureImpactCluster, maxSize: number): CriticalSets {
   const steps = criticalSetSteps(cluster, maxSize);
   for (;;) {

@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 
-/** jsdom lays nothing out: tables are told a window of 1200 x 800. */
+/** jsdom has no layout, so tables are given a window of 1200 x 800. */
 export function stubWindowSize(): void {
   vi.stubGlobal(
     'ResizeObserver',

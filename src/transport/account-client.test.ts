@@ -11,7 +11,7 @@ const to = subject('foo');
 const body = new Uint8Array([1]);
 type Callback = (error: Error | null, message: Msg) => void;
 
-/** A live transport whose server a test plays. */
+/** A live transport whose server is simulated by the test. */
 function world(state: ConnectionState = 'live') {
   const clock = new FakeLinkClock();
   const published: { readonly subject: string; readonly size: number; readonly headers: readonly string[] }[] = [];
@@ -53,11 +53,11 @@ const status = (code: number, text: string) => ({ headers: newHeaders(code, text
 const reply = '$JS.ACK.S.C.1.1.1.1.0';
 const delivery = () => ({ reply, data: body });
 
-describe('something that is sent once', () => {
+describe('a message that is sent once', () => {
   const send = (at: ReturnType<typeof world>, data = body, headers: readonly (readonly [string, string])[] = []) =>
     sendOnce(at.transport, at.clock, { subject: to, body: data, headers }, 1000);
 
-  it('ends with its answer, and leaves nothing behind', async () => {
+  it('resolves with the response and cleans up', async () => {
     const at = world();
     const sending = send(at, body, [['X', 'y']]);
     at.link.deliver('_INBOX.one', 'stored');
@@ -67,7 +67,7 @@ describe('something that is sent once', () => {
     expect([at.left(), at.link.subscriptions.size, at.clock.timers]).toEqual([0, 0, 0]);
   });
 
-  it('has reached nobody where the server says so, or the login may not', async () => {
+  it('fails as undelivered on no responders or a permission error', async () => {
     const nobody = world();
     const sending = send(nobody);
     nobody.link.deliver('_INBOX.one', '', { noResponders: true });
@@ -78,7 +78,7 @@ describe('something that is sent once', () => {
     expect(await refused).toEqual({ ok: false, error: { code: 'denied', operation: 'publish' } });
   });
 
-  it('is unknown without an answer, and when the link is lost, and is not sent again', async () => {
+  it('has an unknown outcome after a timeout or a lost connection, and is not resent', async () => {
     const late = world();
     const waiting = send(late);
     await late.clock.pass(1000);
@@ -91,7 +91,7 @@ describe('something that is sent once', () => {
     expect(late.published.length + lost.published.length).toBe(2);
   });
 
-  it('was not sent where the library has closed meanwhile, and leaves nothing behind', async () => {
+  it('is not sent if the client library has already closed, and cleans up', async () => {
     const at = world();
     at.close();
     const expected = { ok: false, error: { code: 'notLive', state: 'live' } };
@@ -101,11 +101,11 @@ describe('something that is sent once', () => {
     expect([at.left(), at.link.subscriptions.size, at.link.listeners, at.clock.timers]).toEqual([0, 0, 0, 0]);
   });
 
-  it('is not sent over a link that is not live, or when headers and body are more than the server takes', async () => {
+  it("is not sent if the connection is not live or headers and body exceed the server's limit", async () => {
     const stale = world('stale');
     expect(await send(stale)).toEqual({ ok: false, error: { code: 'notLive', state: 'stale' } });
     const at = world();
-    // The fake server takes 1,000 bytes.
+    // The fake server's payload limit is 1,000 bytes.
     expect(await send(at, new Uint8Array(1001))).toMatchObject({ error: { code: 'requestTooLarge' } });
     expect(await send(at, new Uint8Array(990), [['X', 'y']])).toMatchObject({ error: { limitBytes: 1000 } });
     expect([...stale.published, ...at.published]).toEqual([]);
@@ -116,7 +116,7 @@ describe('a pull', () => {
   const ask = (at: ReturnType<typeof world>, batch: number, signal = never) =>
     pull(at.transport, at.clock, { subject: to, batch, expiresMs: 1000 }, signal);
 
-  it('ends with as many messages as were asked for', async () => {
+  it('ends once the requested number of messages has arrived', async () => {
     const at = world();
     const pulling = ask(at, 2);
     at.deliver(delivery());
@@ -128,7 +128,7 @@ describe('a pull', () => {
     expect(at.left()).toBe(0);
   });
 
-  it('ends with the word of the server, and signs of life are none', async () => {
+  it('ends on a server status, but not on a heartbeat', async () => {
     const at = world();
     const pulling = ask(at, 2);
     at.deliver(status(100, 'Idle Heartbeat'));
@@ -143,7 +143,7 @@ describe('a pull', () => {
     expect(await asking).toMatchObject({ value: { end: { kind: 'noResponders' }, messages: [] } });
   });
 
-  it('takes a stored message for what it is, whatever its headers say', async () => {
+  it('treats a stored message as a message, whatever its headers contain', async () => {
     const at = world();
     const pulling = ask(at, 2);
     at.deliver({ reply, ...status(503, 'as it was stored') });
@@ -158,7 +158,7 @@ describe('a pull', () => {
     });
   });
 
-  it('keeps what came when the link is lost, or the server says nothing more', async () => {
+  it('keeps the received messages if the connection is lost or the server stops responding', async () => {
     const lost = world();
     const pulling = ask(lost, 2);
     lost.deliver(delivery());
@@ -172,7 +172,7 @@ describe('a pull', () => {
     expect(await waiting).toMatchObject({ value: { end: { kind: 'silent' }, messages: [{}] } });
   });
 
-  it('is given up with its signal', async () => {
+  it('is aborted by its signal', async () => {
     const at = world();
     const giveUp = new AbortController();
     const pulling = ask(at, 1, giveUp.signal);
@@ -183,8 +183,8 @@ describe('a pull', () => {
   });
 });
 
-describe('a subject of a text', () => {
-  it('is one that can be sent to', () => {
+describe('a subject parsed from text', () => {
+  it('must be valid for publishing', () => {
     expect(subjectOf('a.b-c.$d')).toBe('a.b-c.$d');
     for (const text of ['', 'a.', 'a b', 'a.*', '>', 'x\r\nPUB y 0']) expect(subjectOf(text)).toBeNull();
   });

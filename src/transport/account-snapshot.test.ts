@@ -11,7 +11,7 @@ import type { Reply, Transport, TransportError } from './transport';
 
 type Callback = (error: Error | null, message: Msg) => void;
 
-/** A live transport whose server a test plays. */
+/** A live transport whose server is simulated by the test. */
 function world(answer: Result<Reply, TransportError> = ok(reply())) {
   const clock = new FakeLinkClock();
   const published: { readonly subject: string; readonly size: number; readonly reply: string }[] = [];
@@ -68,7 +68,7 @@ const piece = (size: number, number: number): Partial<Msg> => ({
   reply: `$JS.SNAPSHOT.ACK.S.x.${String(size)}.${String(number)}`,
 });
 
-describe('a snapshot that is received', () => {
+describe('receiving a snapshot', () => {
   function receive(at: ReturnType<typeof world>, signal = new AbortController().signal, most = 9, begun = true) {
     const sizes: number[] = [];
     const result = receiveSnapshot(
@@ -89,10 +89,10 @@ describe('a snapshot that is received', () => {
     return { result, sizes };
   }
 
-  it('is acknowledged piece by piece, and ends with the word of the server', async () => {
+  it("acknowledges each chunk and ends on the server's status", async () => {
     const at = world();
     const { result, sizes } = receive(at);
-    // Before the answer, too.
+    // Chunks can arrive before the response.
     at.come(piece(10, 1));
     await settle();
     at.come(piece(20, 2));
@@ -105,7 +105,7 @@ describe('a snapshot that is received', () => {
     expect([at.left(), at.clock.timers]).toEqual([0, 0]);
   });
 
-  it('of 2.9 ends without a status', async () => {
+  it('ends without a status on 2.9', async () => {
     const at = world();
     const { result } = receive(at);
     await settle();
@@ -126,7 +126,7 @@ describe('a snapshot that is received', () => {
       { code: 'denied', operation: 'publish' },
     ],
     [(at: ReturnType<typeof world>) => void at.clock.pass(30_000), { code: 'stalled' }],
-  ])('has failed where something of it is missing: %#', async (happens, fault) => {
+  ])('fails if any part is missing: %#', async (happens, fault) => {
     const at = world();
     const { result } = receive(at);
     await settle();
@@ -136,7 +136,7 @@ describe('a snapshot that is received', () => {
     expect([at.left(), at.clock.timers]).toEqual([0, 0]);
   });
 
-  it('ends when the receiver wants no more, or is stopped', async () => {
+  it('ends when the receiver declines more data or is stopped', async () => {
     const full = world();
     const receiving = receive(full, new AbortController().signal, 1);
     await settle();
@@ -152,7 +152,7 @@ describe('a snapshot that is received', () => {
     expect(stopped.left()).toBe(0);
   });
 
-  it('does not begin where the answer is none', async () => {
+  it('does not start without a successful response', async () => {
     expect(await receive(world(), undefined, 9, false).result).toEqual(ok(null));
     const silent = world({ ok: false, error: { code: 'timeout' } });
     expect(await receive(silent).result).toEqual({ ok: false, error: { code: 'timeout' } });
@@ -160,7 +160,7 @@ describe('a snapshot that is received', () => {
   });
 });
 
-describe('the data of a restore', () => {
+describe('the restore upload', () => {
   function send(at: ReturnType<typeof world>, size: number, deliverTo = '$JS.SNAPSHOT.RESTORE.S.x') {
     const told: (number | 'complete')[] = [];
     const controller = new AbortController();
@@ -180,7 +180,7 @@ describe('the data of a restore', () => {
   const ack = (number: number, data = new Uint8Array()) => ({ subject: `_INBOX.one.${String(number)}`, data });
   const end = new TextEncoder().encode('{}');
 
-  it('go in pieces that the server takes, the first alone, then eight on their way at most, and end with an empty one', async () => {
+  it("sends chunks within the server's limit: the first alone, then up to eight in flight, then an empty one", async () => {
     const at = world();
     const { result, told } = send(at, 9500);
     await expect.poll(() => at.published.length).toBe(1);
@@ -198,7 +198,7 @@ describe('the data of a restore', () => {
     expect([at.left(), at.clock.timers]).toEqual([0, 0]);
   });
 
-  it('end with the word of the server in place of an acknowledgement', async () => {
+  it('ends if the server sends a response instead of an acknowledgement', async () => {
     const at = world();
     const { result } = send(at, 3000);
     await expect.poll(() => at.published.length).toBe(1);
@@ -207,7 +207,7 @@ describe('the data of a restore', () => {
     expect([at.left(), at.clock.timers]).toEqual([0, 0]);
   });
 
-  it('stop where they are told to, and not after all of them are there', async () => {
+  it('can be stopped, but not once all data has arrived', async () => {
     const at = world();
     const early = send(at, 9000);
     await expect.poll(() => at.published.length).toBe(1);
@@ -223,7 +223,7 @@ describe('the data of a restore', () => {
     expect(await sending.result).toEqual(ok(end));
   });
 
-  it('are unknown when nothing comes back, and when the link is lost', async () => {
+  it('has an unknown outcome after a timeout or a lost connection', async () => {
     const late = world();
     const waiting = send(late, 10);
     await expect.poll(() => late.published.length).toBe(1);
@@ -236,7 +236,7 @@ describe('the data of a restore', () => {
     expect(await sending.result).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
   });
 
-  it('reach nobody where the server says so or the login may not, and go nowhere but to a restore', async () => {
+  it('fails as undelivered on no responders or a permission error, and publishes only to a restore subject', async () => {
     const nobody = world();
     const sending = send(nobody, 10);
     await expect.poll(() => nobody.published.length).toBe(1);
@@ -255,7 +255,7 @@ describe('the data of a restore', () => {
       expect(await send(world(), 10, elsewhere).result).toEqual({ ok: false, error: { code: 'damaged' } });
   });
 
-  it('that the disk does not give are not sent', async () => {
+  it('sends nothing if the file cannot be read', async () => {
     const at = world();
     const data = new Blob(['x']);
     data.slice = () => {

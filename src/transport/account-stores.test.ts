@@ -8,7 +8,7 @@ import type { Transport } from './transport';
 const place = { api: '$JS.API', bucket: 'b' };
 const never = new AbortController().signal;
 
-/** A live transport whose client library is the test's own. */
+/** A live transport with a fake client library. */
 function world(views: object) {
   const link = new FakeLink();
   const purged: string[] = [];
@@ -35,15 +35,15 @@ function objectsWorld(info: object | null) {
   return { calls, ...world({ os: () => Promise.resolve(objects) }) };
 }
 
-describe('what is done over a connection', () => {
-  it('leaves nothing behind with it, however it ends', async () => {
+describe('a bucket operation', () => {
+  it('leaves no listener on the connection, however it ends', async () => {
     const { link, transport } = keysWorld();
     expect(await withKeys(transport, place, 'read', () => Promise.resolve(7))).toEqual({ ok: true, value: 7 });
     await withKeys(transport, place, 'read', () => Promise.reject(new Error('no')));
     expect(link.listeners).toBe(0);
   });
 
-  it('ends with it: a change may have been made, a question was not answered', async () => {
+  it('ends with the connection: a write has an unknown outcome, a read is interrupted', async () => {
     const { link, transport } = keysWorld();
     const run = vi.fn(() => new Promise<never>(() => undefined));
     const [change, read] = [withKeys(transport, place, 'change', run), withKeys(transport, place, 'read', run)];
@@ -53,7 +53,7 @@ describe('what is done over a connection', () => {
     expect(await read).toEqual({ ok: false, error: { code: 'interrupted' } });
   });
 
-  it('changes nothing where it ends before it is known where the keys are', async () => {
+  it('changes nothing if the connection ends before the keys are located', async () => {
     const { client, link, transport } = keysWorld();
     client.jetstreamManager = () => new Promise<never>(() => undefined);
     const change = withKeys(transport, place, 'change', () => Promise.reject(new Error('begun')));
@@ -69,13 +69,13 @@ describe('what is done over a connection', () => {
     ['PERMISSIONS_VIOLATION', 'read', { code: 'denied', operation: 'publish' }],
     ['MAX_PAYLOAD_EXCEEDED', 'change', { code: 'requestTooLarge', limitBytes: 1000 }],
     ['BAD_JSON', 'read', { code: 'refused', errorCode: null, description: 'its words' }],
-  ] as const)('tells the error %s of a %s by its kind', async (code, intent, fault) => {
+  ] as const)('classifies the error %s of a %s', async (code, intent, fault) => {
     const { transport } = keysWorld();
     const failing = () => Promise.reject(new NatsError('its words', code));
     expect(await withKeys(transport, place, intent, failing)).toEqual({ ok: false, error: fault });
   });
 
-  it('is not begun over one that is not live', async () => {
+  it('does not start on a connection that is not live', async () => {
     const { transport } = keysWorld();
     const stale = { ...transport, state: 'stale' } as Transport;
     const run = () => Promise.reject(new Error('begun'));
@@ -86,14 +86,14 @@ describe('what is done over a connection', () => {
   });
 });
 
-describe('a state of a key', () => {
+describe('a key revision', () => {
   const entry = (operation: string, reason?: string) => {
     const headers = new MsgHdrsImpl();
     if (reason !== undefined) headers.set('Nats-Marker-Reason', reason);
     return { operation, sm: { headers } } as unknown as StoredKey;
   };
 
-  it('is a value, or what took it away, also where the server did that at a limit', () => {
+  it('is a put, delete or purge, including removals by the server at a limit', () => {
     expect(['PUT', 'DEL', 'PURGE'].map((word) => operationOf(entry(word)))).toEqual(['PUT', 'DEL', 'PURGE']);
     expect(['MaxAge', 'Purge', 'Remove'].map((reason) => operationOf(entry('PUT', reason)))).toEqual([
       'PURGE',
@@ -102,13 +102,13 @@ describe('a state of a key', () => {
     ]);
   });
 
-  it('is a value, too, under a word that only its client knows', () => {
+  it('counts as a put if its operation is unknown', () => {
     expect(operationOf(entry('__proto__'))).toBe('PUT');
     expect(operationOf({ operation: 'PUT', sm: { headers: undefined } } as unknown as StoredKey)).toBe('PUT');
     expect(operationOf({ operation: 'DEL' } as StoredKey)).toBe('DEL');
   });
 
-  it('stands in the history in the order in which it came', async () => {
+  it('appears in the history in order of arrival', async () => {
     const states = [{ revision: 1 }, { revision: 2 }];
     const keys = {
       history: async function* () {
@@ -125,7 +125,7 @@ describe('a state of a key', () => {
 const untold = { begun: () => undefined, acknowledged: () => undefined };
 const upload = { entry: 'YQ==', name: 'a', description: '', content: new Blob(['x']) };
 
-it('an upload that fails leaves its pieces to who asked for it: an entry may name them', async () => {
+it('a failed upload leaves its chunks for the caller to clean up, because an entry may refer to them', async () => {
   const objects = {
     info: () => Promise.resolve(null),
     put: async () => {
@@ -146,7 +146,7 @@ it('an upload that fails leaves its pieces to who asked for it: an entry may nam
   expect(purged).toEqual(['$O.b.C.old']);
 });
 
-describe('an object whose entry names pieces that may be those of others', () => {
+describe('an object whose entry could match the chunks of other objects', () => {
   it.each(['>', '*', 'a.>', '', ['>'], 7, null])('is not replaced: %j', async (nuid) => {
     const { calls, transport } = objectsWorld({ nuid });
     const put = await putObject(transport, place, upload, untold, never);
@@ -154,7 +154,7 @@ describe('an object whose entry names pieces that may be those of others', () =>
     expect(calls).toEqual([]);
   });
 
-  it('is told apart from one with pieces of its own, and from a link, which has none', async () => {
+  it('is distinguished from one with its own chunks and from a link, which has none', async () => {
     for (const info of [{ nuid: 'O2kqx8Lz' }, {}, null]) {
       const { calls, transport } = objectsWorld(info);
       await putObject(transport, place, upload, untold, never);

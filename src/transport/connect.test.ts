@@ -28,7 +28,7 @@ function connect(options: Partial<ConnectOptions>, signal = new AbortController(
   return connectTransport({ ...all, ...options }, clock, signal);
 }
 
-/** Takes connections and bytes, and never says a word: as a frozen host does. */
+/** Accepts connections and data but never responds, like a frozen host. */
 async function frozenHost(): Promise<string> {
   const sockets = new Set<Socket>();
   const server: Server = createServer((socket) => sockets.add(socket));
@@ -41,8 +41,8 @@ async function frozenHost(): Promise<string> {
 }
 
 /**
- * A WebSocket server that says `greeting` and keeps the CONNECT of each client; lets everybody in when told to, or hangs
- * up with a word and no proper end.
+ * A WebSocket server that sends `greeting` and records each client's CONNECT. Depending on `lets`, it accepts every
+ * client, waits, or sends an error and drops the socket without a proper close.
  */
 async function webSocketHost(greeting: string, lets: 'in' | 'wait' | { readonly refused: string }) {
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
@@ -78,7 +78,7 @@ const info =
   'INFO {"server_id":"NX","server_name":"n1","version":"2.15.1","headers":true,"max_payload":1024,"proto":1}\r\n';
 
 describe('a connection', () => {
-  it('is not tried without a proper URL, list or prefix', async () => {
+  it('is not attempted with an invalid URL, URL list or prefix', async () => {
     expect(await connect({})).toMatchObject({ ok: false, error: { code: 'invalidUrl', detail: 'no URL' } });
     const one = await connect({ urls: ['ws://127.0.0.1:1', 'http://n1'] });
     expect(one).toMatchObject({ ok: false, error: { code: 'invalidUrl', url: 'http://n1' } });
@@ -87,7 +87,7 @@ describe('a connection', () => {
     }
   });
 
-  it('gives up a host that is frozen before it becomes a WebSocket, after the time for one dial', async () => {
+  it('times out after one dial timeout if the host freezes before the WebSocket upgrade', async () => {
     const url = await frozenHost();
     expect(await connect({ urls: [url], dialTimeoutMs: 200 })).toEqual({
       ok: false,
@@ -95,7 +95,7 @@ describe('a connection', () => {
     });
   });
 
-  it('gives up a server that opens the socket and says nothing, or never answers the login', async () => {
+  it('times out if the server opens the socket and then sends nothing or never responds to CONNECT', async () => {
     const hosts = [await webSocketHost('', 'wait'), await webSocketHost(info, 'wait')];
     // Long enough for the sockets to open on a busy machine.
     const results = await Promise.all(hosts.map(({ url }) => connect({ urls: [url], dialTimeoutMs: 5000 })));
@@ -107,7 +107,7 @@ describe('a connection', () => {
     ['wrongPassword', 'Authorization Violation'],
     ['unknown', 'something new'],
   ])(
-    'that is cut off is %s when the server said %s before, although the socket itself gives no reason',
+    'that is dropped fails as %s if the server first sent %s, although the socket gives no reason',
     async (code, text) => {
       const host = await webSocketHost(info, { refused: text });
       const refused = await connect({ urls: [host.url] });
@@ -115,7 +115,7 @@ describe('a connection', () => {
     },
   );
 
-  it('ends at once when it is aborted', async () => {
+  it('ends immediately when aborted', async () => {
     const controller = new AbortController();
     const connecting = connect({ urls: [await frozenHost()], dialTimeoutMs: 600_000 }, controller.signal);
     await import('nats.ws');
@@ -130,7 +130,7 @@ describe('a connection', () => {
       { user: 'u', pass: 'p' },
     ],
     [{ kind: 'token', token: 't' }, { auth_token: 't' }],
-  ])('logs in with %j', async (credentials, sent) => {
+  ])('authenticates with %j', async (credentials, sent) => {
     const host = await webSocketHost(info, 'in');
     const connected = await connect({ urls: [host.url], credentials });
     expect(connected).toMatchObject({ ok: true });
@@ -138,7 +138,7 @@ describe('a connection', () => {
     expect(host.logins).toMatchObject([{ ...sent, headers: true, no_responders: true, name: 'conclave' }]);
   });
 
-  it('logs in with a credentials file that was copied without its last line end', async () => {
+  it('authenticates with a credentials file that lacks its final newline', async () => {
     const { file, jwt } = await newUser();
     const text = file.slice(0, file.lastIndexOf('------') + 6);
     const host = await webSocketHost(info, 'in');
@@ -147,7 +147,7 @@ describe('a connection', () => {
     expect(host.logins.map((login) => login['jwt'] === jwt)).toEqual([true]);
   });
 
-  it('without a login sends none', async () => {
+  it('sends no credentials when anonymous', async () => {
     const host = await webSocketHost(info, 'in');
     const connected = await connect({ urls: [host.url] });
     if (connected.ok) connected.value.close();
@@ -156,7 +156,7 @@ describe('a connection', () => {
     );
   });
 
-  it('with a server that sets no limit sends what a WebSocket takes there, also after the server has said so again', async () => {
+  it('to a server without a payload limit uses its WebSocket limit, even after a repeated INFO', async () => {
     const unlimited = info.replace('1024', '-1');
     const host = await webSocketHost(unlimited, 'in');
     const connected = await connect({ urls: [host.url] });
@@ -176,7 +176,7 @@ describe('a connection', () => {
     });
   });
 
-  it('refuses malformed credentials of every kind without dialling, and repeats nothing of them', async () => {
+  it('rejects malformed credentials of every kind without dialling or echoing them', async () => {
     const malformed: Credentials[] = [
       { kind: 'nkey', seed: 'geheim' },
       { kind: 'creds', text: 'geheim' },

@@ -16,7 +16,7 @@ const silent: LinkEnding = {
 };
 const name = (ending: Partial<LinkEnding>, of = login) => classifyProblem({ ...silent, ...ending }, of, now);
 
-describe('the name of a problem', () => {
+describe('the code of a connection problem', () => {
   it.each([
     ['wrongPassword', { error: { code: 'AUTHORIZATION_VIOLATION', text: "'Authorization Violation'" } }],
     ['wrongPassword', { reason: 'Authentication Failure', opened: true }],
@@ -35,18 +35,18 @@ describe('the name of a problem', () => {
     expect(name(ending)).toMatchObject({ code, url: 'ws://n1:8080/' });
   });
 
-  it('is the expiry when a server refuses a login that is past its end', () => {
+  it('indicates expiry when the server refuses credentials that have expired', () => {
     const refused = { reason: 'Authentication Failure' };
     expect(name(refused, { ...login, expires: localMs(now - 1) }).code).toBe('expiredCredentials');
     expect(name(refused, { ...login, expires: localMs(now + 1) }).code).toBe('wrongPassword');
   });
 
-  it('comes with the words of the server, without quotes around them; nothing said is null', () => {
+  it("comes with the server's message, unquoted, or null if there is none", () => {
     expect(name({ error: { code: '', text: "'Authorization Violation'" } }).detail).toBe('Authorization Violation');
     expect(name({}).detail).toBeNull();
   });
 
-  it('tells the logins that are not cured by trying again', () => {
+  it('identifies credential errors, which a retry cannot fix', () => {
     const about = (code: 'wrongPassword' | 'expiredCredentials' | 'badCredentials' | 'unreachable' | 'noReply') =>
       isAuthProblem({ code, url: null, detail: null });
     expect([about('wrongPassword'), about('expiredCredentials'), about('badCredentials')]).toEqual([true, true, true]);
@@ -54,12 +54,12 @@ describe('the name of a problem', () => {
   });
 });
 
-describe('a cleaned text', () => {
-  it('holds no secret, the longer one first, so that no rest of it stays', () => {
+describe('sanitised text', () => {
+  it('has secrets masked longest first, so that no fragment remains', () => {
     expect(sanitize('no hunter2 for hunter', login.secrets)).toBe('no *** for ***');
   });
 
-  it('holds no login of a URL', () => {
+  it('has credentials in URLs masked', () => {
     expect(sanitize('cannot open ws://admin:geheim@n1/', [])).toBe('cannot open ws://***@n1/');
   });
 
@@ -68,15 +68,15 @@ describe('a cleaned text', () => {
     expect(sanitize('x'.repeat(1000), [])).toHaveLength(200);
   });
 
-  it('is not torn apart by an empty secret', () => {
+  it('is unaffected by an empty secret', () => {
     expect(sanitize('abc', [''])).toBe('abc');
   });
 });
 
-describe('the watch on the policy', () => {
+describe('the content security policy watcher', () => {
   const violation = (blockedURI: string) => Object.assign(new Event('securitypolicyviolation'), { blockedURI });
 
-  it('hears that its URL is blocked, and nothing of others', () => {
+  it('detects when its own URL is blocked and ignores others', () => {
     const target = new EventTarget();
     const watch = watchPolicy('ws://n1:8080/', target);
     target.dispatchEvent(violation('ws://n2:8080/'));
@@ -86,7 +86,7 @@ describe('the watch on the policy', () => {
     expect(watch.blocked).toBe(true);
   });
 
-  it('hears nothing once stopped', () => {
+  it('ignores violations after it is stopped', () => {
     const target = new EventTarget();
     const watch = watchPolicy('ws://n1:8080/', target);
     watch.stop();

@@ -26,7 +26,7 @@ const text = (reply: Reply) => new TextDecoder().decode(reply.payload);
 const failed = (code: string) => ({ ok: false, error: { code } });
 
 describe('a gather', () => {
-  it('asks once, with an inbox of its own under the prefix, and the header only for compressed replies', () => {
+  it('publishes once, with its own inbox under the prefix, and sets the header only for compressed replies', () => {
     void session.gather(question, '{"a":1}', { deadlineMs: 1000 });
     void session.gather(question, '', { deadlineMs: 1000, gzip: true });
     const [first, second] = link.published;
@@ -36,7 +36,7 @@ describe('a gather', () => {
     expect([first?.gzip, second?.gzip]).toEqual([false, true]);
   });
 
-  it('lasts until the deadline, and fewer replies than expected are a value', async () => {
+  it('waits until the deadline, and succeeds with fewer replies than expected', async () => {
     const gathering = session.gather(question, '', { deadlineMs: 1000, expect: 3 });
     link.reply('one');
     await clock.pass(400);
@@ -50,7 +50,7 @@ describe('a gather', () => {
     expect(gathered.ok && [gathered.value.startedAt, gathered.value.endedAt]).toEqual([1_000_000, 1_001_000]);
   });
 
-  it('ends with the expected number, and takes nothing in after that', async () => {
+  it('ends at the expected count and ignores later replies', async () => {
     const gathering = session.gather(question, '', { deadlineMs: 1000, expect: 2 });
     link.reply('one');
     link.reply('two');
@@ -61,7 +61,7 @@ describe('a gather', () => {
     expect(link.subscriptions.size).toBe(0);
   });
 
-  it('ends when a function says so, which is given every reply in the order of arrival', async () => {
+  it('ends when a predicate matches, which gets every reply in order of arrival', async () => {
     const seen: string[] = [];
     const gathering = session.gather(question, '', {
       deadlineMs: 1000,
@@ -77,7 +77,7 @@ describe('a gather', () => {
     expect(seen).toEqual(['first', 'last']);
   });
 
-  it('ends after a silence, when asked to, but never before the first reply', async () => {
+  it('ends after an optional quiet period, but never before the first reply', async () => {
     const gathering = session.gather(question, '', { deadlineMs: 1000, quietMs: 150 });
     await clock.pass(500);
     link.reply('one');
@@ -89,7 +89,7 @@ describe('a gather', () => {
     expect(gathered.ok && gathered.value.endedAt).toBe(1_000_799);
   });
 
-  it('ends with what there is when nothing more is worth waiting for', async () => {
+  it('ends with the replies so far when the caller signals that they are enough', async () => {
     const enough = new AbortController();
     const gathering = session.gather(question, '', { deadlineMs: 10_000, expect: 3, enough: enough.signal });
     link.reply('one');
@@ -102,7 +102,7 @@ describe('a gather', () => {
     expect(link.subscriptions.size).toBe(0);
   });
 
-  it('without any reply is a timeout, after which the server is asked for a sign of life', async () => {
+  it('times out without any reply, and the server is then pinged', async () => {
     link.answersPing = false;
     const gathering = session.gather(question, '', { deadlineMs: 1000 });
     await clock.pass(1000);
@@ -111,20 +111,20 @@ describe('a gather', () => {
     expect(session.state).toBe('stale');
   });
 
-  it('is interrupted by the loss of the link, at once', async () => {
+  it('is interrupted immediately when the connection is lost', async () => {
     const silent = session.gather(question, '', { deadlineMs: 1000 });
     link.end();
     expect(await silent).toEqual(failed('interrupted'));
   });
 
-  it('keeps what came before the loss of the link, marked as interrupted', async () => {
+  it('keeps the replies received before the connection was lost, marked as interrupted', async () => {
     const gathering = session.gather(question, '', { deadlineMs: 1000, expect: 2 });
     link.reply('one');
     link.end();
     expect(await gathering).toMatchObject({ ok: true, value: { interrupted: true, complete: false } });
   });
 
-  it('is marked when the link was stale for a while, although replies came', async () => {
+  it('is marked as interrupted if the connection was briefly stale, even if replies arrived', async () => {
     link.answersPing = false;
     void keeper.probe();
     const gathering = session.gather(question, '', { deadlineMs: 4000 });
@@ -136,20 +136,20 @@ describe('a gather', () => {
     expect(await gathering).toMatchObject({ ok: true, value: { interrupted: true } });
   });
 
-  it('is an error without a connection, never silence', async () => {
+  it('fails without a connection instead of looking like no response', async () => {
     link.end();
     expect(await session.gather(question, '', { deadlineMs: 1000 })).toEqual(failed('notConnected'));
     session.close();
     expect(await session.gather(question, '', { deadlineMs: 1000 })).toEqual(failed('closed'));
   });
 
-  it('ends with the connection', async () => {
+  it('ends when the connection is closed', async () => {
     const gathering = session.gather(question, '', { deadlineMs: 1000 });
     session.close();
     expect(await gathering).toEqual(failed('closed'));
   });
 
-  it('tells no responders, refusals and abortion apart', async () => {
+  it('distinguishes no responders, permission errors and aborts', async () => {
     const nobody = session.gather(question, '', { deadlineMs: 1000 });
     link.reply('', { noResponders: true });
     expect(await nobody).toEqual(failed('noResponders'));
@@ -172,7 +172,7 @@ describe('a gather', () => {
     expect(link.subscriptions.size).toBe(0);
   });
 
-  it('sends nothing that the server would refuse for its size', async () => {
+  it("does not send a request that exceeds the server's size limit", async () => {
     expect(await session.gather(question, 'x'.repeat(1001), { deadlineMs: 1000 })).toEqual({
       ok: false,
       error: { code: 'requestTooLarge', limitBytes: 1000 },
@@ -180,7 +180,7 @@ describe('a gather', () => {
     expect(link.published).toEqual([]);
   });
 
-  it('takes in what had come by the deadline while this program was busy: timers run before sockets are read', async () => {
+  it('accepts replies that arrived by the deadline while the program was busy: timers run before sockets are read', async () => {
     const asking = session.request(question, '', { deadlineMs: 1000 });
     clock.after(1000, () => link.reply('in time'));
     await clock.pass(1000);
@@ -195,7 +195,7 @@ describe('a gather', () => {
     expect(gathered.ok && gathered.value.replies.map(text)).toEqual(['one', 'two']);
   });
 
-  it('counts a reply that cannot be unpacked as one that came', async () => {
+  it('counts a reply that cannot be decompressed as received', async () => {
     const gzip = { headers: new Map([['content-encoding', 'gzip']]) };
     const gathering = session.gather(question, '', { deadlineMs: 1000, expect: 3, gzip: true });
     link.reply('not gzip', gzip);
@@ -209,7 +209,7 @@ describe('a gather', () => {
     expect(gathered.ok && gathered.value.replies.map(text)).toEqual(['good']);
   });
 
-  it('leaves what it did not ask to be compressed as it is, and tells what the server added to it', async () => {
+  it('decompresses only if it requested compression, and returns the headers that the server added', async () => {
     const asking = session.request(question, '', { deadlineMs: 1000 });
     const stored = {
       headers: new Map([['content-encoding', 'gzip']]),
@@ -222,7 +222,7 @@ describe('a gather', () => {
     expect(reply).toMatchObject({ value: { added: stored.added, status: 204 } });
   });
 
-  it('rejects with the bug of whoever looks at the replies', async () => {
+  it('rejects with an error thrown by the predicate', async () => {
     const gathering = session.gather(question, '', {
       deadlineMs: 1000,
       expect: () => {
@@ -233,7 +233,7 @@ describe('a gather', () => {
     await expect(gathering).rejects.toThrow('a bug');
   });
 
-  it('leaves no timer and no subscription behind', async () => {
+  it('leaves no timer or subscription behind', async () => {
     const before = clock.timers;
     const gathering = session.gather(question, '', { deadlineMs: 1000, quietMs: 100, expect: 1 });
     link.reply('one');
@@ -243,8 +243,8 @@ describe('a gather', () => {
   });
 });
 
-describe('a change', () => {
-  it('is answered like a request while the link is live', async () => {
+describe('a change request', () => {
+  it('resolves like any request while the connection is live', async () => {
     const changing = session.change(question, '', { deadlineMs: 1000 });
     await settle();
     link.reply('done');
@@ -252,7 +252,7 @@ describe('a change', () => {
     expect(changed.ok && text(changed.value)).toBe('done');
   });
 
-  it('is not sent unless the link is live', async () => {
+  it('is not sent unless the connection is live', async () => {
     link.answersPing = false;
     void keeper.probe();
     await clock.pass(2000);
@@ -265,7 +265,7 @@ describe('a change', () => {
     expect(link.published).toEqual([]);
   });
 
-  it('has an unknown outcome when no reply comes, whatever the cause, and is never sent again', async () => {
+  it('has an unknown outcome if no reply arrives for any reason, and is never resent', async () => {
     const slow = session.change(question, '', { deadlineMs: 1000 });
     await clock.pass(1000);
     expect(await slow).toEqual(failed('outcomeUnknown'));
@@ -285,7 +285,7 @@ describe('a change', () => {
     expect(link.published).toHaveLength(3);
   });
 
-  it('is known to have reached nobody when the server says so', async () => {
+  it('is known to be undelivered if the server reports that', async () => {
     const nobody = session.change(question, '', { deadlineMs: 1000 });
     link.reply('', { noResponders: true });
     expect(await nobody).toEqual(failed('noResponders'));
@@ -296,7 +296,7 @@ describe('a change', () => {
 });
 
 describe('a subscription', () => {
-  it('outlives the link and ends when it is told to', async () => {
+  it('survives a reconnect and ends when stopped', async () => {
     const heard: string[] = [];
     const stop = session.subscribe(question, { message: (message) => heard.push(text(message)) });
     link.deliver('question', 'one');
@@ -311,7 +311,7 @@ describe('a subscription', () => {
     expect(next.subscriptions.size).toBe(0);
   });
 
-  it('tells that it is refused', () => {
+  it('reports a permission error', () => {
     let refused = 0;
     session.subscribe(question, { message: () => undefined, refused: () => (refused += 1) });
     link.subscriptions.get('question')?.denied();
@@ -320,7 +320,7 @@ describe('a subscription', () => {
 });
 
 describe('the session', () => {
-  it('names the server, the traffic and the round trip', async () => {
+  it('reports the server, traffic and round-trip time', async () => {
     expect(session.server).toMatchObject({ url: 'a', version: '2.15.1' });
     session.subscribe(question, { message: () => undefined });
     link.deliver('question', 'four');

@@ -13,7 +13,7 @@ function keeper(urls: readonly string[]) {
   return new Reconnector({ urls, dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 10_000 });
 }
 
-/** A keeper that is live on the first of its URLs. */
+/** Returns a keeper that is connected to its first URL. */
 async function live(urls: readonly string[] = ['a']) {
   const link = new FakeLink('a');
   dial.outcomes.push(link);
@@ -26,7 +26,7 @@ async function live(urls: readonly string[] = ['a']) {
 }
 
 describe('opening', () => {
-  it('takes the first URL that answers', async () => {
+  it('uses the first URL that responds', async () => {
     const link = new FakeLink('b');
     dial.outcomes.push('unreachable', link);
     const kept = keeper(['a', 'b', 'c']);
@@ -38,7 +38,7 @@ describe('opening', () => {
     expect(kept.problem).toBeNull();
   });
 
-  it('tries each URL once, and a refused login says more than an unreachable server', async () => {
+  it('tries each URL once, and reports an authentication failure over an unreachable server', async () => {
     dial.outcomes.push('unreachable', 'wrongPassword', 'unreachable');
     const kept = keeper(['a', 'b', 'c']);
     expect(await kept.open()).toMatchObject({ ok: false, error: { code: 'wrongPassword', url: 'b' } });
@@ -46,13 +46,13 @@ describe('opening', () => {
     expect(kept.states.state).toBe('closed');
   });
 
-  it('stops after two refused logins, lest an account is locked', async () => {
+  it('stops after two authentication failures, to avoid an account lockout', async () => {
     dial.outcomes.push('wrongPassword', 'wrongPassword');
     expect((await keeper(['a', 'b', 'c']).open()).ok).toBe(false);
     expect(dial.dialled).toEqual(['a', 'b']);
   });
 
-  it('ends when it is closed meanwhile, and drops what answers after that', async () => {
+  it('ends if closed in the meantime, and drops a connection that succeeds afterwards', async () => {
     const link = new FakeLink('a');
     dial.outcomes.push(link);
     const kept = keeper(['a']);
@@ -64,8 +64,8 @@ describe('opening', () => {
   });
 });
 
-describe('a lost link', () => {
-  it('is followed by the next URL within a fifth of a second', async () => {
+describe('a lost connection', () => {
+  it('fails over to the next URL within 200 ms', async () => {
     const { kept, link, states } = await live(['a', 'b']);
     dial.outcomes.push(new FakeLink('b'));
     link.end();
@@ -77,7 +77,7 @@ describe('a lost link', () => {
     expect(kept.nextAttemptIn).toBeNull();
   });
 
-  it('is tried again for ever, with longer and longer pauses up to ten seconds', async () => {
+  it('is retried indefinitely, with backoff up to ten seconds', async () => {
     const { kept, link } = await live();
     dial.outcomes.push(...Array<'unreachable'>(8).fill('unreachable'));
     link.end();
@@ -95,7 +95,7 @@ describe('a lost link', () => {
     expect(kept.problem).toBeNull();
   });
 
-  it('is tried again at different times by different consoles', async () => {
+  it('is retried with jitter, so that consoles do not reconnect together', async () => {
     const { kept, link } = await live();
     clock.chance = 0.9;
     link.end();
@@ -103,7 +103,7 @@ describe('a lost link', () => {
     kept.close();
   });
 
-  it('takes one refused login for a server that is being reloaded, and the second for the end', async () => {
+  it('treats one authentication failure as a server reload and gives up after the second', async () => {
     const { kept, link, states } = await live();
     dial.outcomes.push('wrongPassword', 'wrongPassword');
     link.end();
@@ -114,7 +114,7 @@ describe('a lost link', () => {
     expect(clock.timers).toBe(0);
   });
 
-  it('forgets a refused login once another server let it in', async () => {
+  it('resets the authentication failure count once another server accepts the credentials', async () => {
     const { kept, link } = await live(['a', 'b']);
     const second = new FakeLink('a');
     dial.outcomes.push('wrongPassword', second);
@@ -126,7 +126,7 @@ describe('a lost link', () => {
     expect(kept.states.state).toBe('live');
   });
 
-  it('that ended by the expiry of the login is refused for that reason', async () => {
+  it('caused by expired credentials is refused with that reason', async () => {
     const { kept, link } = await live();
     dial.outcomes.push('wrongPassword');
     link.end({ code: 'expiredCredentials', url: 'a', detail: null });
@@ -135,7 +135,7 @@ describe('a lost link', () => {
     expect(kept.problem).toMatchObject({ code: 'expiredCredentials' });
   });
 
-  it('is not followed by another one after the end', async () => {
+  it('is not retried after closing', async () => {
     const { kept, link } = await live();
     link.end();
     kept.close();
@@ -146,8 +146,8 @@ describe('a lost link', () => {
   });
 });
 
-describe('a server that does not answer PING', () => {
-  it('makes the link stale after two seconds, and another one is dialled three seconds later', async () => {
+describe('a server that does not respond to PING', () => {
+  it('makes the connection stale after two seconds, and another server is dialled three seconds later', async () => {
     const { kept, link, states } = await live(['a', 'b']);
     dial.outcomes.push(new FakeLink('b'));
     link.answersPing = false;
@@ -162,7 +162,7 @@ describe('a server that does not answer PING', () => {
     expect(kept.states.state).toBe('live');
   });
 
-  it('is live again when it answers late', async () => {
+  it('is live again after a late response', async () => {
     const { link, states } = await live();
     link.answersPing = false;
     await clock.pass(13_000);
@@ -172,7 +172,7 @@ describe('a server that does not answer PING', () => {
     expect(link.dropped).toBe(false);
   });
 
-  it('is excused while it sends a large reply, but not for ever', async () => {
+  it('is tolerated while it sends a large reply, but only for a limited time', async () => {
     const { link, states } = await live();
     link.answersPing = false;
     await clock.pass(10_000);
@@ -189,7 +189,7 @@ describe('a server that does not answer PING', () => {
     expect(states).toEqual(['stale', 'reconnecting', 'live']);
   });
 
-  it('is asked at once by a probe, and those who ask meanwhile share the answer', async () => {
+  it('is pinged immediately by a probe, and concurrent probes share the result', async () => {
     const { kept, link } = await live();
     link.answersPing = false;
     const probes = [kept.probe(), kept.probe()];
@@ -198,7 +198,7 @@ describe('a server that does not answer PING', () => {
     expect(await Promise.all(probes)).toEqual([700, 700]);
   });
 
-  it('gives a probe that is given up no time', async () => {
+  it('yields no round-trip time for an abandoned probe', async () => {
     const { kept, link } = await live();
     dial.outcomes.push(new FakeLink('a'));
     link.answersPing = false;
@@ -209,7 +209,7 @@ describe('a server that does not answer PING', () => {
 });
 
 describe('listeners', () => {
-  it('of links are called before the state is live', async () => {
+  it('for new connections are called before the state becomes live', async () => {
     const kept = keeper(['a']);
     const seen: string[] = [];
     dial.outcomes.push(new FakeLink('a'));
@@ -218,7 +218,7 @@ describe('listeners', () => {
     expect(seen).toEqual(['a connecting']);
   });
 
-  it('of states may stop while they are called', async () => {
+  it('for state changes can unsubscribe while being called', async () => {
     const { kept, link } = await live();
     const heard: string[] = [];
     const stop = kept.states.onChange((state) => {

@@ -12,13 +12,13 @@ function asked(...answers: readonly Result<string, TransportError>[]) {
   return { deadlines, answer };
 }
 
-it('asks once more, and longer, where no reply came in time', async () => {
+it('retries once with a longer deadline after a timeout', async () => {
   const { deadlines, answer } = asked(err({ code: 'timeout' }), ok('here'));
   expect(await answer).toEqual(ok('here'));
   expect(deadlines).toEqual([1000, 3000]);
 });
 
-it('takes the first answer, and whatever else is no silence', async () => {
+it('does not retry after a reply or any error other than a timeout', async () => {
   for (const first of [ok('here'), err({ code: 'noResponders' } as const)]) {
     const { deadlines, answer } = asked(first);
     expect(await answer).toEqual(first);

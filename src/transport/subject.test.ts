@@ -19,12 +19,12 @@ describe('a subject', () => {
     ['half a character', 'a\ud800'],
     ['a wildcard', '*'],
     ['the tail wildcard', '>'],
-  ])('takes no token with %s', (_what, token) => {
+  ])('rejects a token with %s', (_what, token) => {
     expect(() => subject('a', token)).toThrow(SubjectError);
     expect(isToken(token)).toBe(false);
   });
 
-  it('has wildcards only where they are asked for by name', () => {
+  it('allows wildcards only through explicit markers', () => {
     expect(subject('$SYS', 'SERVER', anyToken, 'STATSZ')).toBe('$SYS.SERVER.*.STATSZ');
     expect(subject('$JS', 'EVENT', 'ADVISORY', anyTail)).toBe('$JS.EVENT.ADVISORY.>');
     expect(() => subject(anyTail, 'a')).toThrow(SubjectError);
@@ -37,18 +37,18 @@ describe('a subject', () => {
     expect(() => subject('ü'.repeat(1025))).toThrow(SubjectError);
   });
 
-  it('shows no part of a refused token in the error', () => {
+  it('does not include a rejected token in the error', () => {
     expect(() => subject('se cret')).toThrow(/^not a token of a subject$/);
   });
 
-  it('splits a dotted prefix into checked tokens', () => {
+  it('splits a dotted prefix into validated tokens', () => {
     expect(tokens('APP.$JS.API')).toEqual(['APP', '$JS', 'API']);
     expect(() => tokens('APP..API')).toThrow(SubjectError);
     expect(() => tokens('APP.*')).toThrow(SubjectError);
   });
 
   test.prop([fc.array(fc.string({ unit: 'binary', maxLength: 12 }), { minLength: 1, maxLength: 5 })])(
-    'is either refused or one line with as many tokens as were given',
+    'is either rejected or a single line with exactly the given tokens',
     (parts) => {
       let built: string;
       try {

@@ -13,10 +13,10 @@ import { connectTransport } from './connect';
 import { subject } from './subject';
 import type { ConnectOptions, LinkProblem, Transport } from './transport';
 
-// Node 20 has no WebSocket of its own.
+// Node 20 has no built-in WebSocket.
 vi.stubGlobal('WebSocket', NodeWebSocket);
 
-/** Of a page that the server does not list. */
+/** Connects from an origin that the server does not allow. */
 class StrangerWebSocket extends NodeWebSocket {
   constructor(url: string) {
     super(url, { origin: 'http://stranger.example' });
@@ -34,7 +34,7 @@ const clock: Clock = {
 const ping = (what: string) => subject('$SYS', 'REQ', 'SERVER', 'PING', what);
 const open: Transport[] = [];
 
-/** One dial may take long on a busy machine. */
+/** Dialling can be slow on a busy machine. */
 const patient = { inboxPrefix: null, dialTimeoutMs: 15_000 };
 
 async function connect(options: Partial<ConnectOptions> & Pick<ConnectOptions, 'urls' | 'credentials'>) {
@@ -54,7 +54,7 @@ async function problem(options: Parameters<typeof connect>[0]): Promise<LinkProb
   return result.ok ? null : result.error;
 }
 
-/** Resolves when the transport is in that state, now or later. */
+/** Resolves as soon as the transport is in the given state. */
 function reaches(transport: Transport, wanted: ConnectionState): Promise<void> {
   return new Promise((resolve) => {
     if (transport.state === wanted) {
@@ -88,14 +88,14 @@ describe('a cluster of three real servers', () => {
     await cluster.dispose();
   });
 
-  it('is reached, named by its INFO, and answers PING', async () => {
+  it('is reachable, is identified by its INFO and responds to PING', async () => {
     const transport = await connected({ urls: [url('n1')], credentials });
     expect(transport.state).toBe('live');
     expect(transport.server).toMatchObject({ name: 'n1', version: cluster.version, url: `${url('n1')}/` });
     expect(await transport.rtt()).toMatchObject({ ok: true });
   });
 
-  it('answers a gather once per server, and the gather ends when the expected number came', async () => {
+  it('responds to a gather once per server, which ends at the expected count', async () => {
     const transport = await connected({ urls: [url('n1')], credentials });
     const started = Date.now();
     const gathered = await transport.gather(ping('STATSZ'), '', { deadlineMs: 30_000, expect: 3 });
@@ -105,7 +105,7 @@ describe('a cluster of three real servers', () => {
     expect(transport.traffic().requests).toBe(1);
   });
 
-  it('compresses replies when asked to, which arrive unpacked', async () => {
+  it('compresses replies on request, and they arrive decompressed', async () => {
     const transport = await connected({ urls: [url('n1')], credentials });
     const before = transport.traffic().bytesIn;
     const gathered = await transport.gather(ping('VARZ'), '', { deadlineMs: 10_000, expect: 3, gzip: true });
@@ -117,14 +117,14 @@ describe('a cluster of three real servers', () => {
     expect(transport.traffic().bytesIn - before).toBeLessThan(unpacked);
   });
 
-  it('refuses a reply that unfolds beyond the cap, and says so for each', async () => {
+  it('has each reply that decompresses beyond the limit reported as too large', async () => {
     const transport = await connected({ urls: [url('n1')], credentials, maxReplyBytes: 1000 });
     const gathered = await transport.gather(ping('VARZ'), '', { deadlineMs: 10_000, expect: 3, gzip: true });
     expect(gathered).toMatchObject({ ok: true, value: { replies: [], complete: true } });
     expect(gathered.ok && gathered.value.damaged).toEqual(Array(3).fill({ code: 'tooLarge', limitBytes: 1000 }));
   });
 
-  it('says at once that nobody listens', async () => {
+  it('reports no responders immediately', async () => {
     const transport = await connected({ urls: [url('n1')], credentials });
     const nobody = subject('nobody', 'here');
     expect(await transport.request(nobody, '', { deadlineMs: 10_000 })).toEqual({
@@ -137,7 +137,7 @@ describe('a cluster of three real servers', () => {
     });
   });
 
-  it('tells refused requests and subscriptions from silence', async () => {
+  it('distinguishes denied requests and subscriptions from no response', async () => {
     const observer = cluster.logins.observer;
     const login = { kind: 'password', ...observer } as const;
     const transport = await connected({
@@ -161,14 +161,14 @@ describe('a cluster of three real servers', () => {
     });
   });
 
-  it('refuses a wrong password as such, without the password in the answer', async () => {
+  it('reports a wrong password without echoing it', async () => {
     const wrong = { kind: 'password', user: 'admin', password: 'certainly-wrong' } as const;
     const refused = await problem({ urls: [url('n1'), url('n2'), url('n3')], credentials: wrong });
     expect(refused).toMatchObject({ code: 'wrongPassword', detail: 'Authorization Violation' });
     expect(JSON.stringify(refused)).not.toContain('certainly-wrong');
   });
 
-  it('skips a URL where nothing listens, and names it when there is no other', async () => {
+  it('skips an unreachable URL, and reports it if it is the only one', async () => {
     const nothing = 'ws://127.0.0.1:1';
     const transport = await connected({ urls: [nothing, url('n2')], credentials });
     expect(transport.server?.name).toBe('n2');
@@ -178,7 +178,7 @@ describe('a cluster of three real servers', () => {
     });
   });
 
-  it('cannot be reached with TLS where there is none, nor from a refused origin: nothing tells these apart', async () => {
+  it('is unreachable over TLS that it lacks and from a disallowed origin, which look the same', async () => {
     const tls = url('n1').replace('ws:', 'wss:');
     expect(await problem({ urls: [tls], credentials })).toMatchObject({ code: 'unreachable', url: `${tls}/` });
     vi.stubGlobal('WebSocket', StrangerWebSocket);
@@ -187,7 +187,7 @@ describe('a cluster of three real servers', () => {
     expect(strange).toMatchObject({ code: 'unreachable', url: `${url('n1')}/` });
   });
 
-  it('is followed through the freeze of a server: stale first, then live on another one, with the subscriptions', async () => {
+  it('survives a frozen server: stale first, then live on another server with the same subscriptions', async () => {
     const transport = await connected({ urls: [url('n3'), url('n1')], credentials, pingIntervalMs: 500 });
     const heard: string[] = [];
     const states: ConnectionState[] = [];
@@ -209,7 +209,7 @@ describe('a cluster of three real servers', () => {
       });
       await reaches(transport, 'live');
       expect(transport.server?.name).toBe('n1');
-      // On a busy machine a PING may be late before that, too.
+      // On a busy machine, an earlier PING may also have been late.
       expect(states.slice(-3)).toEqual(['stale', 'reconnecting', 'live']);
       void transport.request(subject('told', 'by', 'us'), '', { deadlineMs: 200 });
       await heardOne;
@@ -219,7 +219,7 @@ describe('a cluster of three real servers', () => {
     }
   });
 
-  it('interrupts what is under way when the server is killed, and comes back after its restart', async () => {
+  it('interrupts pending requests when the server is killed, and reconnects after its restart', async () => {
     const transport = await connected({ urls: [url('n2')], credentials });
     const silent = subject('silent');
     transport.subscribe(silent, { message: () => undefined });
@@ -238,7 +238,7 @@ describe('a cluster of three real servers', () => {
     expect(transport.server?.name).toBe('n2');
   });
 
-  it('goes to the next URL when told to', async () => {
+  it('switches to the next URL on request', async () => {
     const transport = await connected({ urls: [url('n1'), url('n2')], credentials });
     const away = reaches(transport, 'reconnecting');
     transport.redial();
@@ -248,7 +248,7 @@ describe('a cluster of three real servers', () => {
   });
 });
 
-describe('a server with nkeys, and one that lets anybody in', () => {
+describe('a server with nkeys and a default user', () => {
   const user = createUser();
   let cluster: Cluster;
   beforeAll(async () => {
@@ -264,13 +264,13 @@ describe('a server with nkeys, and one that lets anybody in', () => {
     await cluster.dispose();
   });
 
-  it('lets the holder of the seed into the system account', async () => {
+  it('accepts the matching seed for the system account', async () => {
     const seed = new TextDecoder().decode(user.getSeed());
     const transport = await connected({ urls: [cluster.server('k1').wsUrl], credentials: { kind: 'nkey', seed } });
     expect(await transport.request(ping('STATSZ'), '', { deadlineMs: 5000 })).toMatchObject({ ok: true });
   });
 
-  it('refuses the seed of somebody else, and a malformed one without asking the server', async () => {
+  it('rejects a different seed, and a malformed one fails without a request to the server', async () => {
     const urls = [cluster.server('k1').wsUrl];
     const seed = new TextDecoder().decode(createUser().getSeed());
     expect(await problem({ urls, credentials: { kind: 'nkey', seed } })).toMatchObject({ code: 'wrongPassword' });
@@ -278,7 +278,7 @@ describe('a server with nkeys, and one that lets anybody in', () => {
     expect(broken).toEqual({ code: 'badCredentials', url: null, detail: null });
   });
 
-  it('lets somebody without a login into the account of the default user, where the system does not answer', async () => {
+  it("puts an anonymous client in the default user's account, where system requests have no responders", async () => {
     const transport = await connected({ urls: [cluster.server('k1').wsUrl], credentials: { kind: 'anonymous' } });
     expect(await transport.request(ping('STATSZ'), '', { deadlineMs: 5000 })).toEqual({
       ok: false,
@@ -287,13 +287,13 @@ describe('a server with nkeys, and one that lets anybody in', () => {
   });
 });
 
-describe('a server with an operator', () => {
+describe('a server in operator mode', () => {
   const operator = createOperator();
   const account = createAccount();
   const full = createAccount();
   const unlimited = { conn: -1, subs: -1, data: -1, payload: -1, imports: -1, exports: -1, leaf: -1, wildcards: true };
   let cluster: Cluster;
-  /** Text of a credentials file of the system account. */
+  /** Builds a credentials file for the system account. */
   async function creds(claims: { exp?: number; bearer_token?: boolean } = {}, issuer = account) {
     const user = createUser();
     const { exp, ...rest } = claims;
@@ -321,13 +321,13 @@ describe('a server with an operator', () => {
   });
   const urls = () => [cluster.server('o1').wsUrl];
 
-  it('takes a credentials file, also one with the line ends of Windows', async () => {
+  it('accepts a credentials file, even with Windows line endings', async () => {
     const { text } = await creds();
     const transport = await connected({ urls: urls(), credentials: { kind: 'creds', text } });
     expect(await transport.request(ping('STATSZ'), '', { deadlineMs: 5000 })).toMatchObject({ ok: true });
   });
 
-  it('takes a bearer token, and no other JWT without its seed', async () => {
+  it('accepts a bearer token, but no other JWT without its seed', async () => {
     const bearer = await creds({ bearer_token: true });
     const transport = await connected({ urls: urls(), credentials: { kind: 'jwt', jwt: bearer.jwt } });
     expect(await transport.request(ping('STATSZ'), '', { deadlineMs: 5000 })).toMatchObject({ ok: true });
@@ -335,14 +335,14 @@ describe('a server with an operator', () => {
     expect(await problem({ urls: urls(), credentials: { kind: 'jwt', jwt } })).toMatchObject({ code: 'wrongPassword' });
   });
 
-  it('names expired credentials as such, although the server only says that they are wrong', async () => {
+  it('reports expired credentials as expired, although the server only reports them as invalid', async () => {
     const { text } = await creds({ exp: Math.floor(Date.now() / 1000) - 60 });
     const refused = await problem({ urls: urls(), credentials: { kind: 'creds', text } });
     expect(refused).toMatchObject({ code: 'expiredCredentials' });
   });
 
-  it('ends refused, with the reason, when the login expires while it is in use', async () => {
-    // Time enough to connect on a busy machine.
+  it('ends as refused, with the reason, when the credentials expire while in use', async () => {
+    // Enough time to connect on a busy machine.
     const { text } = await creds({ exp: Math.floor(Date.now() / 1000) + 5 });
     const transport = await connected({ urls: urls(), credentials: { kind: 'creds', text } });
     expect(transport.state).toBe('live');
@@ -351,13 +351,13 @@ describe('a server with an operator', () => {
     expect(transport.server).toBeNull();
   });
 
-  it('says that an account takes no more connections', async () => {
+  it("reports an account's connection limit", async () => {
     const { text } = await creds({}, full);
     const refused = await problem({ urls: urls(), credentials: { kind: 'creds', text } });
     expect(refused).toMatchObject({ code: 'connectionLimit' });
   });
 
-  it('refuses what is no credentials file without showing any of it', async () => {
+  it('rejects an invalid credentials file without echoing any of it', async () => {
     const { text } = await creds();
     const cut = text.slice(0, text.indexOf('SEED'));
     const refused = await problem({ urls: urls(), credentials: { kind: 'creds', text: cut } });

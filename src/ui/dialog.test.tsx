@@ -14,7 +14,7 @@ const show = (holdsText: boolean) => {
 };
 
 beforeAll(() => {
-  // jsdom has none of them.
+  // jsdom does not implement these methods.
   HTMLDialogElement.prototype.showModal = () => undefined;
   HTMLDialogElement.prototype.close = () => undefined;
 });
@@ -24,21 +24,21 @@ afterEach(() => {
 });
 
 describe('a dialog', () => {
-  it('closes by a click beside it', () => {
+  it('closes on a backdrop click', () => {
     const dialog = show(false);
     fireEvent.pointerDown(dialog);
     fireEvent.click(dialog);
     expect(onClose).toHaveBeenCalledOnce();
   });
 
-  it('stays open when a text is selected from the inside outwards', () => {
+  it('stays open when a text selection is dragged outside it', () => {
     const dialog = show(false);
     fireEvent.pointerDown(screen.getByLabelText('Value'));
     fireEvent.click(dialog);
     expect(onClose).not.toHaveBeenCalled();
   });
 
-  it('stays open after a click beside it while it holds what was typed', () => {
+  it('stays open on a backdrop click while it contains typed text', () => {
     const dialog = show(true);
     fireEvent.pointerDown(dialog);
     fireEvent.click(dialog);

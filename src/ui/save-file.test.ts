@@ -25,7 +25,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('hands a file to the browser and gives its memory back', () => {
+it('passes a file to the browser and then revokes its object URL', () => {
   const content = new Blob(['account,stream'], { type: 'text/csv' });
   saveFile(content, 'placement-C1.csv');
   expect(kept).toEqual([content]);
@@ -34,7 +34,7 @@ it('hands a file to the browser and gives its memory back', () => {
   expect(saved[1]).toBe('blob:1 given back');
 });
 
-it('lets no name of a cluster reach another folder or pass for another kind of file', () => {
+it('sanitises the file name, so that a cluster name cannot change the folder or disguise the file type', () => {
   saveFile(new Blob([]), 'placement-../../etc/\u202egnp.exe"<.csv');
   expect(saved[0]).toBe('blob:1 placement-..-..-etc-gnp.exe-.csv');
 });

@@ -21,8 +21,8 @@ function start(pause: number) {
   return { say: (value: string, now = pause) => rerender({ value, pause: now }), after, now: () => shown.at(-1) };
 }
 
-describe('a value that is taken calmly', () => {
-  it('is there at once, and so is its first change', () => {
+describe('a throttled value', () => {
+  it('shows the initial value and the first change immediately', () => {
     const { say, after, now } = start(1_000);
     expect(now()).toBe('a');
     say('b');
@@ -30,7 +30,7 @@ describe('a value that is taken calmly', () => {
     expect(now()).toBe('b');
   });
 
-  it('takes changes that come on the heels of another together, the last of them in time', () => {
+  it('batches rapid changes and shows the last one after the interval', () => {
     const { say, after, now } = start(1_000);
     say('b');
     after(1);
@@ -43,7 +43,7 @@ describe('a value that is taken calmly', () => {
     expect(now()).toBe('e');
   });
 
-  it('is the value itself where nothing is to be saved', () => {
+  it('passes the value through if the interval is zero', () => {
     const { say, now } = start(0);
     say('b');
     expect(now()).toBe('b');
@@ -51,7 +51,7 @@ describe('a value that is taken calmly', () => {
     expect(now()).toBe('c');
   });
 
-  it('never falls back to an older one when there is suddenly something to be saved', () => {
+  it('never reverts to an older value when throttling starts', () => {
     const { say, after, now } = start(0);
     say('b');
     say('c', 1_000);

@@ -4,7 +4,7 @@ import { accountId, consumerKey, consumerName, domainName, streamKey, streamName
 import { englishTranslator } from '../testing/words';
 import { commandTargetPath, describeOutcome } from './command-text';
 
-it('what a change is about begins with what its account is called', () => {
+it('the target of an action starts with the account name', () => {
   const [account, domain] = [accountId('AKEY'), domainName('')];
   const stream = streamKey(domain, account, streamName('S'));
   const nameOf = (id: string) => (id === 'AKEY' ? 'my shop' : id);
@@ -21,7 +21,7 @@ it('an action that was not sent gives the reason as a sentence', async () => {
   expect(text).toBe('Not sent. The leader is not responding.');
 });
 
-it('connection ids and sequences have no digit separators', async () => {
+it('connection IDs and sequences have no digit separators', async () => {
   const t = await englishTranslator();
   const textOf = (result: VerifiedResult) => describeOutcome(t, { kind: 'verified', result, tookMs: 5 }).text;
   expect(textOf({ kind: 'clientGone', cid: 12_345 })).toContain('#12345');

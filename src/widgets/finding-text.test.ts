@@ -26,29 +26,29 @@ const said = (code: Finding['code'], values: Finding['values']) => {
   return evidence === '' ? title : `${title} | ${evidence}`;
 };
 
-test('many streams that share a cause are counted, and never called by the name of a server', () => {
+test('multiple streams with the same cause are counted, and never titled with a server name', () => {
   const values = { streams: 3, servers: 'n3', stream: 'AUDIT', account: 'APP', have: 0, need: 1, of: 1 };
   expect(said('streamUnreachable', values)).toBe('3 streams are unavailable | missing: n3 · including APP / AUDIT');
 });
 
-test('one stream is named with its account', () => {
+test('a single stream is named with its account', () => {
   const values = { streams: 1, servers: 'n3, n4', stream: 'ORDERS', account: 'APP', have: 1, need: 2, of: 3 };
   expect(said('streamNoQuorum', values)).toBe('APP / ORDERS has lost quorum | missing: n3, n4');
 });
 
-test('a stream that lacks no server blames none', () => {
+test('a stream with no missing server names no server', () => {
   const values = { streams: 1, servers: '', stream: 'ORDERS', account: 'APP' };
   expect(said('streamReduced', values)).toBe('APP / ORDERS is under-replicated');
 });
 
-test('an announced end is told from a crash', () => {
+test('an announced shutdown is distinguished from a crash', () => {
   expect(said('serverSilent', { server: 'n3', announced: 'no' })).toBe('n3 is not responding | no shutdown announced');
   expect(said('serverSilent', { server: 'n3', announced: 'shutdown' })).toBe(
     'n3 is not responding | shutdown announced',
   );
 });
 
-test('alarms of servers say what it means', () => {
+test('server alarms explain their consequences', () => {
   expect(said('outOfStorage', { server: 'n3' })).toBe('n3 is out of disk space | the server has disabled JetStream');
   expect(said('apiLimitReached', { server: 'n3', dropped: 10_000 })).toBe(
     'n3 is dropping JetStream API requests | queue limit reached, 10,000 requests dropped',
@@ -78,7 +78,7 @@ test('names are shown literally', () => {
   expect(said('serverSilent', { server: 'a\u202Eb', announced: 'no' })).toContain('a\\u202eb');
 });
 
-test.each(fixtureNames)('every finding of the picture %s has words without gaps', (name) => {
+test.each(fixtureNames)('every finding in the fixture %s has complete text', (name) => {
   for (const found of modelFixture(name).findings) {
     const words = Object.values(describeFinding(t, found)).join(' ');
     expect(words).not.toMatch(/\{\{|undefined|NaN|overview:/);

@@ -11,19 +11,19 @@ test.each([
   ['letters without a shape', 'a\u3164b', 'a\\u3164b'],
   ['tags beyond 16 bits', 'a\u{e0041}b', 'a\\u{e0041}b'],
   ['half a character', 'a\ud800b', 'a\\ud800b'],
-])('%s is written as an escape', (_, text, shown) => {
+])('%s is escaped', (_, text, shown) => {
   expect(literal(text)).toBe(shown);
 });
 
-test('a name that spells an escape is told from the character itself', () => {
+test('a name containing a literal escape sequence is distinguishable from the escaped character', () => {
   expect(literal('a\\u202eb')).not.toBe(literal('a\u202eb'));
 });
 
-test('spaces that a browser would swallow are kept', () => {
+test('spaces that a browser would collapse are preserved', () => {
   expect(literal(' a  b ')).toBe('\u00a0a \u00a0b\u00a0');
 });
 
-test('markup and other scripts stay what they are', () => {
+test('markup and non-Latin scripts are unchanged', () => {
   expect(literal('<img src=x onerror=alert(1)>')).toBe('<img src=x onerror=alert(1)>');
   expect(literal('订单 заказы \\d+ 🚀')).toBe('订单 заказы \\d+ 🚀');
 });

@@ -84,13 +84,13 @@ const stillGood = 'All 26 replicated streams tolerate one more server failure.';
 const ten = '10 of 26 replicated streams tolerate one more server failure.';
 const noSingles = { single: [] } as const;
 
-it('misses no meta group where a server is in no cluster, and only there', () => {
+it('reports a missing meta group except for a standalone server', () => {
   const missing = 'No responding server is in a meta group.';
   expect(said({}, { metas: [] })).toContain(missing);
   expect(said({ alone: n('hub') }, { metas: [] })).not.toContain(missing);
 });
 
-describe('the first line of the overview', () => {
+describe('the overview headline', () => {
   const table: readonly (readonly [string, Partial<Summary>, string])[] = [
     [
       'says what a cluster in good order can lose',
@@ -210,14 +210,14 @@ describe('the first line of the overview', () => {
     expect(said(summary)).toBe(words);
   });
 
-  it('says nothing of the cluster while nothing is known of it', () => {
+  it('makes no claims while the cluster state is unknown', () => {
     const worst = { ...quiet, silent: silent(['n3', 1]), noQuorum: 7 };
     expect(said(worst, { stale: 'link' })).toMatch(/^Disconnected from the cluster\. Its current state is unknown/);
     expect(said(worst, { stale: 'engine' })).toMatch(/^The background worker is not responding\. .* state is unknown/);
     expect(said({ ...quiet, servers: 0, streams: 0 })).toBe('No server has responded yet.');
   });
 
-  it('does not take streams that were not read yet for none', () => {
+  it('does not mistake streams that are still loading for no streams', () => {
     const before = { ...noSingles, streams: 0, replicated: 0, surviveOne: 0 };
     expect(said({ ...before, reading: { read: 0, of: 0 } })).toBe('Still checking. Streams are loading (0%).');
   });
@@ -241,7 +241,7 @@ describe('the verdict', () => {
   });
 });
 
-describe('the meta group in the first line', () => {
+describe('the meta group in the headline', () => {
   const since = localMs(now - 5_000);
   test.each([
     [
@@ -270,7 +270,7 @@ describe('the meta group in the first line', () => {
       `Needs attention. The leader of the meta group without a domain is unknown. | ${good}`,
     ],
     ['that there is none', [], `Needs attention. No responding server is in a meta group. | ${good}`],
-  ])('says %s', (_, metas, words) => {
+  ])('reports %s', (_, metas, words) => {
     expect(said(noSingles, { metas })).toBe(words);
   });
 });
@@ -322,7 +322,7 @@ property.prop([anySummary])(
   },
 );
 
-test.each(fixtureNames)('of the picture %s every number can be counted in its rows', (name) => {
+test.each(fixtureNames)('every number for the fixture %s matches a count of its rows', (name) => {
   const model = modelFixture(name);
   const streams = [...model.streams.values()];
   const stale = model.link === 'live' ? null : ('link' as const);

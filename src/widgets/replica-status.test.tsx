@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterEach(cleanup);
 
-/** The mark and the words, as `busy: 158 entries behind`. */
+/** Returns the mark and the text, such as `busy: 158 entries behind`. */
 function seen(lamp: ReactNode): string {
   const { container } = render(<I18nextProvider i18n={words}>{lamp}</I18nextProvider>);
   const mark = container.querySelector('[data-mark]')?.getAttribute('data-mark');
@@ -52,8 +52,8 @@ const store = (lamp: StoreStatus, presence: Presence = answering, own: ReplicaMo
   seen(<StreamDataIndicator copy={{ store: lamp, presence, state: own }} />);
 const asOf = localMs(now - 14_000);
 
-describe('the lamp of contact', () => {
-  it('says when the leader heard the copy', () => {
+describe('the last-seen indicator', () => {
+  it('shows when the leader last saw the replica', () => {
     expect(contact({ kind: 'self' })).toBe('ok: responding');
     expect(contact({ kind: 'fresh', age: 300 })).toBe('ok: seen 0.3 s ago');
     expect(contact({ kind: 'late', age: 4_000 })).toBe('busy: seen 4.0 s ago');
@@ -61,7 +61,7 @@ describe('the lamp of contact', () => {
     expect(contact({ kind: 'unknown' })).toBe('unknown: unknown');
   });
 
-  it('is silent for a silent server, whatever its leader last heard', () => {
+  it('shows a server as not responding regardless of when its leader last saw it', () => {
     expect(contact({ kind: 'fresh', age: 300 }, silent)).toBe('unknown: not responding (14 s)');
     expect(contact({ kind: 'self' }, { ...silent, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
     expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never seen');
@@ -75,7 +75,7 @@ describe('the lamp of contact', () => {
     expect(contact(self, { ...silent, announced: 'lameduck' })).toBe('unknown: lame duck, no response (14 s)');
   });
 
-  it('warns of silence, but not of a server that our own connection cannot ask', () => {
+  it("warns about a server that is not responding, but not when the console's own connection is down", () => {
     const ink = (presence: Presence) => {
       const { container } = render(
         <I18nextProvider i18n={words}>
@@ -90,7 +90,7 @@ describe('the lamp of contact', () => {
   });
 });
 
-describe('the lamp of the log', () => {
+describe('the Raft log indicator', () => {
   it('counts entries, never messages', () => {
     expect(log({ kind: 'leader' })).toBe('ok: leader');
     expect(log({ kind: 'even' })).toBe('ok: in sync');
@@ -101,14 +101,14 @@ describe('the lamp of the log', () => {
     );
   });
 
-  it('of a silent copy is unknown, with the last number as the last', () => {
+  it('is unknown for a replica that is not responding, and labels the last known lag as such', () => {
     expect(log({ kind: 'unknown', lastEntries: 1_070 })).toBe('unknown: 1,070 entries behind when last seen');
     expect(log({ kind: 'unknown', lastEntries: 1 })).toBe('unknown: 1 entry behind when last seen');
     expect(log({ kind: 'unknown', lastEntries: null })).toBe('unknown: unknown');
   });
 });
 
-describe('the lamp of the store', () => {
+describe('the stream data indicator', () => {
   it('counts messages, never entries', () => {
     expect(store({ kind: 'leader' })).toBe('ok: 328,917 messages');
     expect(store({ kind: 'complete' })).toBe('ok: in sync');
@@ -116,7 +116,7 @@ describe('the lamp of the store', () => {
     expect(store({ kind: 'behind', messages: 1_204, catchUp: null })).toBe('busy: 1,204 messages behind');
   });
 
-  it('says how far a catch-up is, and how long it takes where that is known', () => {
+  it('shows catch-up progress, and the remaining time if known', () => {
     const catchUp = { share: 0.97, rate: 410, left: 3_000 };
     expect(store({ kind: 'behind', messages: 1_204, catchUp })).toBe('busy: 1,204 messages behind · 97%, 3.0 s left');
     expect(store({ kind: 'behind', messages: 1_204, catchUp: { ...catchUp, left: null } })).toBe(
@@ -124,14 +124,14 @@ describe('the lamp of the store', () => {
     );
   });
 
-  it('of a silent copy is a bound with the time it is from, never a fact', () => {
+  it('shows a timestamped upper bound, never an exact lag, for a replica that is not responding', () => {
     expect(store({ kind: 'atMost', messages: 16_317, asOf })).toBe(
       'unknown: up to 16,317 messages behind (last seen 01:03:46)',
     );
     expect(store({ kind: 'atMost', messages: 1, asOf })).toBe('unknown: up to 1 message behind (last seen 01:03:46)');
   });
 
-  it('of a copy that nobody can be held against says what it has, and is not called complete', () => {
+  it('shows the message count of a replica that cannot be compared, and does not call it in sync', () => {
     expect(store({ kind: 'unknown' })).toBe('unknown: 328,917 messages, lag unknown');
     expect(store({ kind: 'unknown' }, silent)).toBe('unknown: 328,917 messages when last seen');
     expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last seen');
@@ -139,7 +139,7 @@ describe('the lamp of the store', () => {
   });
 });
 
-it('nothing that is not known is written as zero, as even or as complete', () => {
+it('unknown values are never shown as zero or in sync', () => {
   const unknown = [
     contact({ kind: 'unknown' }),
     contact({ kind: 'self' }, silent),

@@ -11,14 +11,14 @@ const read = (event: object) => {
 const refused = (event: object) => advisoryEvent.decode(event).ok;
 
 describe('an advisory', () => {
-  it('of a changed stream tells its domain, and by leaving it out the nameless one', () => {
+  it('for a stream change includes its domain, omitted for the default domain', () => {
     const action = { type: type('stream_action'), stream: 'S', action: 'delete' };
     expect(read({ ...action, domain: 'hub' })).toMatchObject({ kind: 'assetChanged', domain: 'hub' });
     expect(read(action)).not.toHaveProperty('domain');
     expect(read({ ...action, domain: '' })).not.toHaveProperty('domain');
   });
 
-  it('of a changed stream does not tell its account: the prefix of an import does', () => {
+  it('for a stream change has no account, which comes from the import prefix instead', () => {
     expect(read({ type: type('stream_action'), stream: 'S', action: 'create', domain: 'hub' })).toEqual({
       kind: 'assetChanged',
       id: 'abc',
@@ -35,31 +35,31 @@ describe('an advisory', () => {
     ['create', 'created'],
     ['modify', 'updated'],
     ['delete', 'deleted'],
-  ])('of the action %s is %s', (action, expected) => {
+  ])('with the action %s is decoded as %s', (action, expected) => {
     expect(read({ type: type('consumer_action'), stream: 'S', consumer: 'C', action })).toMatchObject({
       consumer: 'C',
       action: expected,
     });
   });
 
-  it('of an action that is not known cannot be read', () => {
+  it('with an unknown action is undecodable', () => {
     expect(refused({ ...head, type: type('stream_action'), stream: 'S', action: 'archive' })).toBe(false);
   });
 
-  it('of an elected leader names the account, and where 2.9 does not, none', () => {
+  it('for a leader election names the account, or null if 2.9 omits it', () => {
     const elected = { type: type('stream_leader_elected'), stream: 'S', leader: 'n2' };
     expect(read({ ...elected, account: 'APP' })).toMatchObject({ kind: 'leaderElected', account: 'APP', leader: 'n2' });
     expect(read(elected)).toMatchObject({ account: null });
   });
 
-  it('of an elected meta leader names the peer and not the server', () => {
+  it('for a meta leader election names the peer, not the server', () => {
     expect(read({ type: type('domain_leader_elected'), leader: 'cli6fjj9', replicas: [] })).toMatchObject({
       kind: 'metaLeaderElected',
       leader: 'cli6fjj9',
     });
   });
 
-  it('of a lost quorum may be of a consumer', () => {
+  it('for a lost quorum can refer to a consumer', () => {
     expect(read({ type: type('consumer_quorum_lost'), account: 'A', stream: 'S', consumer: 'C' })).toMatchObject({
       kind: 'quorumLost',
       consumer: 'C',
@@ -90,20 +90,17 @@ describe('an advisory', () => {
     ['snapshot_complete', { error: 'flow control timeout' }, 'backupFailed', 'flow control timeout'],
     ['restore_create', { client: { acc: 'APP' } }, 'restoreBegun', null],
     ['restore_complete', { bytes: 105, client: { acc: 'APP' } }, 'restoreEnded', null],
-  ])(
-    'of the type %s, as 2.15.3 sends it, tells what happened to a stream or consumer: %o',
-    (name, rest, event, why) => {
-      expect(read({ type: type(name), stream: 'S', ...rest })).toMatchObject({
-        kind: 'assetEvent',
-        stream: 'S',
-        consumer: 'consumer' in rest ? 'C' : null,
-        event,
-        why,
-      });
-    },
-  );
+  ])('of type %s, as sent by 2.15.3, describes a stream or consumer event: %o', (name, rest, event, why) => {
+    expect(read({ type: type(name), stream: 'S', ...rest })).toMatchObject({
+      kind: 'assetEvent',
+      stream: 'S',
+      consumer: 'consumer' in rest ? 'C' : null,
+      event,
+      why,
+    });
+  });
 
-  it('that is an alarm names its server, as 2.15.3 sends it', () => {
+  it('for an alarm, as sent by 2.15.3, names its server', () => {
     const place = { server: 'n3', server_id: 'NCUHOFMW', cluster: 'C1' };
     expect(read({ type: type('server_out_of_space'), ...place, stream: 'BIG' })).toMatchObject({
       kind: 'outOfStorage',
@@ -122,7 +119,7 @@ describe('an advisory', () => {
     });
   });
 
-  it('of a kind that is newer than this console is kept by its type', () => {
+  it('of a type newer than this console is kept with its type', () => {
     expect(read({ type: type('stream_archived'), account: 'A' })).toEqual({
       kind: 'other',
       id: 'abc',
@@ -131,7 +128,7 @@ describe('an advisory', () => {
     });
   });
 
-  it('without an id, a type, or what its type needs cannot be read', () => {
+  it('without an ID, a type or the fields of its type is undecodable', () => {
     expect(refused({ type: type('server_removed') })).toBe(false);
     expect(refused({ id: 'abc' })).toBe(false);
     expect(refused({ ...head, type: type('stream_leader_elected'), stream: 'S' })).toBe(false);

@@ -19,7 +19,7 @@ import { apiInfoReply, streamNamesPage } from './stream-names';
 import { userInfoReply } from './user-info';
 import { varzReply } from './varz';
 
-/** Every family with the name of its recorded replies. */
+/** Every reply type, with the name of its recorded replies. */
 const families: readonly (readonly [Family<unknown>, string | null])[] = [
   [statszReply, 'STATSZ'],
   [varzReply, 'VARZ'],
@@ -41,7 +41,7 @@ const families: readonly (readonly [Family<unknown>, string | null])[] = [
   [departureEvent, null],
 ];
 
-/** Told apart from a crash, and with a reason that holds nothing of the payload. */
+/** Expects a clean failure rather than a crash, with a reason that contains nothing from the payload. */
 function expectOrderly(family: Family<unknown>, decoded: Decoded<unknown>, secret: string): void {
   if (decoded.ok || decoded.error.kind === 'refused') return;
   const { what, reason } = decoded.error.undecodable;
@@ -50,7 +50,7 @@ function expectOrderly(family: Family<unknown>, decoded: Decoded<unknown>, secre
   expect(reason).not.toContain(secret);
 }
 
-/** What a broken or malicious server might put in place of any value. */
+/** Values that a broken or malicious server might send in place of any field. */
 const replacement = fc.oneof(
   fc.constantFrom<unknown>(null, '', 'geheim', 0, -1, 0.5, 1e308, true, [], {}, [null], [[]], { geheim: 1 }),
   fc.constantFrom<unknown>('0001-01-01T00:00:00Z', '\u0000', '__proto__', 'x'.repeat(5000), 2 ** 60),
@@ -81,19 +81,19 @@ function samplesOf(family: Family<unknown>, recorded: string | null): readonly u
 describe.each(families.map(([family, recorded]) => ({ name: family.name, family, recorded })))(
   '$name',
   ({ family, recorded }) => {
-    test.prop([fc.jsonValue()])('of any JSON is a value, a refusal or undecodable', (value) => {
+    test.prop([fc.jsonValue()])('decodes any JSON as a value, an error response or undecodable', (value) => {
       expectOrderly(family, family.decode(value), 'geheim');
       expectOrderly(family, family.read(bytes(value)), 'geheim');
     });
 
-    test.prop([fc.anything()])('of anything at all never throws', (value) => {
+    test.prop([fc.anything()])('never throws on arbitrary input', (value) => {
       expect(typeof family.decode(value).ok).toBe('boolean');
     });
 
     const samples = samplesOf(family, recorded);
     if (samples.length > 0) {
       test.prop([fc.nat(), fc.nat(), replacement], tries(300))(
-        'with any one value replaced is a value, a refusal or undecodable',
+        'decodes a reply with any one value replaced as a value, an error response or undecodable',
         (which, where, by) => {
           const sample = samples[which % samples.length];
           const paths = pathsOf(sample);
@@ -104,7 +104,7 @@ describe.each(families.map(([family, recorded]) => ({ name: family.name, family,
       );
 
       test.prop([fc.nat(), fc.nat(), fc.nat()])(
-        'cut or torn anywhere is undecodable or still a value',
+        'decodes a truncated or corrupted reply as undecodable or as a value',
         (which, from, to) => {
           const payload = bytes(samples[which % samples.length]);
           const cut = payload.subarray(0, from % payload.byteLength);

@@ -5,7 +5,7 @@ import { gatewayzReply } from './gatewayz';
 import { leafzReply } from './leafz';
 import { routezReply } from './routez';
 
-/** All values of the family, through the bytes; fails on anything that is not a value. */
+/** Decodes all replies from their bytes, and throws if any fails. */
 function all<T>(family: Family<T>, replies: readonly unknown[]): readonly T[] {
   return replies.map((reply) => {
     const decoded = family.read(bytes(reply));
@@ -16,21 +16,21 @@ function all<T>(family: Family<T>, replies: readonly unknown[]): readonly T[] {
 
 const everybody = ['leaf1', 'n1-c1', 'n1-c2', 'n2-c1', 'n2-c2', 'n3-c1', 'n3-c2'];
 
-describe.each(linkRecordings)('links as nats-server $version tells them', ({ version, replies }) => {
+describe.each(linkRecordings)('links as reported by nats-server $version', ({ version, replies }) => {
   const is29 = version.startsWith('2.9.');
   const routes = all(routezReply, replies.ROUTEZ);
   const gateways = all(gatewayzReply, replies.GATEWAYZ);
   const leafs = all(leafzReply, replies.LEAFZ);
   const ids = new Map(routes.map(({ server }) => [server.id as string, server.name as string]));
 
-  it('come from every server, the leaf node among them; without a cluster it names itself as one', () => {
+  it('come from every server, including the leaf node, which reports its own name as its cluster', () => {
     for (const words of [routes, gateways, leafs]) {
       expect(words.map(({ server }) => server.name as string).sort()).toEqual(everybody);
       expect(words.find(({ server }) => server.name === 'leaf1')?.server.cluster).toBe('leaf1');
     }
   });
 
-  it('routes are a pool of three and one for each account that asked for its own, since 2.10', () => {
+  it('include a pool of three routes plus one per account with a dedicated route, since 2.10', () => {
     for (const { server, routes: rows } of routes) {
       if (server.name === 'leaf1') expect(rows).toEqual([]);
       else expect(rows).toHaveLength(is29 ? 2 : 10);
@@ -40,7 +40,7 @@ describe.each(linkRecordings)('links as nats-server $version tells them', ({ ver
     }
   });
 
-  it('gateways name the far server by its id, and have one dialled connection to each other cluster', () => {
+  it("identify a gateway's remote server by ID, with one outbound connection to each other cluster", () => {
     for (const { server, own, outbound, inbound } of gateways) {
       expect(own).toBe(server.name === 'leaf1' ? null : server.cluster);
       const far = server.cluster === 'c1' ? 'c2' : 'c1';
@@ -50,11 +50,11 @@ describe.each(linkRecordings)('links as nats-server $version tells them', ({ ver
         expect(rtt).toBeGreaterThan(0);
       }
     }
-    // What one dialled, another lists as inbound: as many of each.
+    // Every outbound connection is inbound on another server, so the counts match.
     expect(gateways.flatMap(({ inbound }) => inbound)).toHaveLength(6);
   });
 
-  it('leaf connections tell both ends apart and name them, but for 2.9', () => {
+  it('distinguish and name both ends of a leaf node connection, except on 2.9', () => {
     const said = leafs.flatMap(({ server, leafs: rows }) =>
       rows.map(({ remote, spoke, account }) => [server.name, remote, spoke, account].map(String).join(' ')),
     );

@@ -19,7 +19,7 @@ const reply = (data: unknown) => ({ server, data });
 describe('peers', () => {
   const row = { name: 'n2', peer: 'abcd1234', current: true, active: 1_500_000 };
 
-  it('are rows with what servers leave out filled in', () => {
+  it('get defaults for the fields that servers omit', () => {
     expect(peerFacts(row)).toEqual({
       name: 'n2',
       peer: 'abcd1234',
@@ -31,7 +31,7 @@ describe('peers', () => {
     });
   });
 
-  it('without a known name have none, whatever text stands there', () => {
+  it('have a null name if it is unknown, whatever the placeholder text', () => {
     expect(peerNameOrNull('Server name unknown at this time (peerID: abcd1234)')).toBeNull();
     expect(peerNameOrNull('')).toBeNull();
     expect(peerNameOrNull('n1')).toBe('n1');
@@ -43,18 +43,18 @@ describe('peers', () => {
     ['the time since 1970, which is "never seen" before 2.15', 1795228950453892900n],
     ['the same, rounded by a plain parser', 1795228950453892900],
     ['just above 1e16 ns', 10_000_000_001_000_000],
-  ])('were heard at an unknown time when it is %s', (_what, active) => {
+  ])('have an unknown last-seen time if the value is %s', (_what, active) => {
     expect(contact(active)).toBeNull();
   });
 
-  it('were heard in this run of the cluster otherwise', () => {
+  it('were otherwise seen during this run of the cluster', () => {
     expect(contact(1_000_000_000)).toBe(1000);
     expect(contact(9_000_000_000_000_000)).toBe(9e9);
   });
 });
 
-describe('groups', () => {
-  it('may have no leader, no members and no name', () => {
+describe('Raft groups', () => {
+  it('may have no leader, no peers and no name', () => {
     expect(groupFacts({})).toEqual({
       cluster: null,
       leader: null,
@@ -66,7 +66,7 @@ describe('groups', () => {
     expect(groupFacts({ leader: '', replicas: null })).toMatchObject({ leader: null, replicas: [] });
   });
 
-  it('tell of a running reconfiguration from 2.15 on', () => {
+  it('report a reconfiguration in progress from 2.15 on', () => {
     const desired = {
       replicas: [
         { name: 'n1', peer: 'p1' },
@@ -78,7 +78,7 @@ describe('groups', () => {
     expect(groupFacts({ desired: {} }).desired).toEqual({ replicas: [], status: null, description: null });
   });
 
-  it('of the meta group keep "lists none" apart from "has none"', () => {
+  it('distinguish unreported meta peers from an empty peer list', () => {
     expect(metaFacts({ name: 'C1', cluster_size: 3 })).toMatchObject({ leader: null, replicas: null, size: 3 });
     expect(metaFacts({ cluster_size: 1, replicas: [] }).replicas).toEqual([]);
     expect(metaFacts({ cluster_size: 3, pending: 4 }).pendingRequests).toBe(4);
@@ -88,7 +88,7 @@ describe('groups', () => {
     });
   });
 
-  it('of the meta group tell of their snapshot from 2.14 on', () => {
+  it("report the meta group's snapshot from 2.14 on", () => {
     const snapshot = {
       pending_entries: 8,
       pending_size: 7693,
@@ -105,7 +105,7 @@ describe('groups', () => {
 });
 
 describe('JSZ', () => {
-  it('of a server without JetStream is disabled, with neither totals nor a meta group', () => {
+  it('from a server without JetStream is disabled, with no totals and no meta group', () => {
     const decoded = jszReply.decode(reply({ disabled: true, now: '2026-11-21T02:42:16.5Z' }));
     expect(decoded).toMatchObject({
       ok: true,
@@ -113,7 +113,7 @@ describe('JSZ', () => {
     });
   });
 
-  it('tells the unique tag and the limit of HA assets, where there are any', () => {
+  it('reports the unique tag and the HA asset limit, if set', () => {
     const config = { max_storage: 1, unique_tag: 'az' };
     const totals = { uniqueTag: 'az', maxHaAssets: 40 };
     expect(jszReply.decode(reply({ config, limits: { max_ha_assets: 40 } }))).toMatchObject({ value: { totals } });
@@ -122,7 +122,7 @@ describe('JSZ', () => {
     });
   });
 
-  it('tells the limits that a server sets for streams and consumers, from 2.11 on', () => {
+  it("reports the server's stream and consumer limits, from 2.11 on", () => {
     const ofStreams = { max_duplicate_window: 60_000_000_000, default_max_consumers: 1000 };
     const limits = { ...ofStreams, max_ack_pending: 500, max_request_batch: 100 };
     const told = (data: object) => {
@@ -146,7 +146,7 @@ describe('JSZ', () => {
     expect(decoded.ok && decoded.value.accounts[0]?.id).toBe('A');
   });
 
-  it('is undecodable as a whole for one wrong row, and says which server and where', () => {
+  it('is entirely undecodable if one row is invalid, and the error names the server and the path', () => {
     const state = { messages: 1, bytes: 1, first_seq: 1, last_seq: 1 };
     const streams = [
       { name: 'A', state },
@@ -166,7 +166,7 @@ describe('JSZ', () => {
     });
   });
 
-  it('is not spoiled by what an account writes into its descriptions and metadata', () => {
+  it("is unaffected by the contents of an account's descriptions and metadata", () => {
     const state = { messages: 0, bytes: 0, first_seq: 0, last_seq: 0 };
     const config = {
       num_replicas: 1,
@@ -178,7 +178,7 @@ describe('JSZ', () => {
     expect(jszReply.decode(reply({ account_details: [{ name: 'A', stream_detail: [stream] }] })).ok).toBe(true);
   });
 
-  it('takes an error for a refusal even when data comes with it', () => {
+  it('treats a reply with an error as failed, even if it also has data', () => {
     const decoded = jszReply.decode({ ...reply({}), error: { code: 400, description: 'json: bad' } });
     expect(decoded).toEqual({
       ok: false,
@@ -191,16 +191,16 @@ describe('JSZ', () => {
 });
 
 describe('other replies', () => {
-  it('STATSZ of a server without JetStream has neither usage nor meta group', () => {
+  it('STATSZ from a server without JetStream has no usage and no meta group', () => {
     const decoded = statszReply.decode({ server, statsz: { start: '2026-11-21T02:42:11Z', mem: 1 } });
     expect(decoded).toMatchObject({ ok: true, value: { jetstream: null, meta: null, activeServers: null } });
   });
 
-  it('HEALTHZ of a sick server is a value; its status may be new', () => {
+  it('HEALTHZ from an unhealthy server is decoded, even with an unknown status', () => {
     const text =
       "JetStream stream 'APP > BIG' is not current: stream write error: expected sequence does not match store";
     const place = { account: 'APP', stream: 'BIG' };
-    // As 2.15.3 answers once the disk of a copy was full: with `details`, and without.
+    // The responses of 2.15.3 after a replica's disk filled up, with and without `details`.
     const full = { status: 'error', status_code: 503, errors: [{ type: 'STREAM', ...place, error: text }] };
     expect(healthzReply.decode(reply(full))).toMatchObject({
       value: { status: 'error', errors: [{ ...place, consumer: null, text }] },
@@ -211,14 +211,14 @@ describe('other replies', () => {
     expect(healthzReply.decode(reply({ status: 'confused' }))).toMatchObject({ value: { status: 'unknown' } });
   });
 
-  it('LEAFZ and STREAM.NAMES write an empty list as null', () => {
+  it('LEAFZ and STREAM.NAMES encode an empty list as null', () => {
     expect(leafzReply.decode(reply({ leafs: null }))).toMatchObject({ value: { leafs: [] } });
     expect(streamNamesPage.decode({ total: 0, offset: 0, limit: 1024, streams: null })).toMatchObject({
       value: { names: [] },
     });
   });
 
-  it('LEAFZ and GATEWAYZ name the other side', () => {
+  it('LEAFZ and GATEWAYZ name the remote side', () => {
     const leaf = {
       name: 'edge',
       account: 'APP',
@@ -249,7 +249,7 @@ describe('other replies', () => {
     });
   });
 
-  it('USER.INFO keeps "everything" apart from "nothing", and tells when the login ends', () => {
+  it('USER.INFO distinguishes "allow everything" from "allow nothing", and reports when the credentials expire', () => {
     const data = { user: 'u', account: 'A', permissions: { publish: { allow: ['a.>'] } }, expires: 60_000_000_000 };
     expect(userInfoReply.decode({ server, data })).toMatchObject({
       value: {
@@ -259,7 +259,7 @@ describe('other replies', () => {
     });
   });
 
-  it('USER.INFO tells from 2.12 on what those are called who are known by keys', () => {
+  it('USER.INFO reports names for users and accounts identified by keys, from 2.12 on', () => {
     const data = { user: 'UABC', account: 'AABC', account_name: 'my shop', user_name: 'ada' };
     expect(userInfoReply.decode({ server, data })).toMatchObject({
       value: { accountName: 'my shop', userName: 'ada' },
@@ -269,7 +269,7 @@ describe('other replies', () => {
     });
   });
 
-  it('RAFTZ of a member without a leader has none, and a state that is new is null', () => {
+  it('RAFTZ from a peer without a leader has a null leader, and an unknown state is null', () => {
     const node = {
       id: 'p1',
       state: 'DREAMING',
@@ -288,7 +288,7 @@ describe('other replies', () => {
     expect(raftzReply.decode(reply({}))).toMatchObject({ value: { groups: [] } });
   });
 
-  it('a step-down is accepted only when the leader says so', () => {
+  it('a step-down is accepted only if the leader confirms it', () => {
     expect(successReply.decode({ success: true })).toEqual({ ok: true, value: { accepted: true } });
     expect(successReply.decode({ success: false })).toMatchObject({ error: { kind: 'undecodable' } });
     expect(successReply.decode({})).toMatchObject({ error: { kind: 'undecodable' } });
@@ -298,7 +298,7 @@ describe('other replies', () => {
     });
   });
 
-  it('something without an envelope names no server', () => {
+  it('a reply without an envelope names no server', () => {
     expect(jszReply.read(bytes('[]'))).toMatchObject({
       error: { undecodable: { reason: 'not an object', server: null } },
     });
@@ -313,7 +313,7 @@ describe('events', () => {
   const head = { id: 'x', timestamp: '2026-11-21T02:42:16Z' };
   const type = (kind: string) => `io.nats.jetstream.advisory.v1.${kind}`;
 
-  it('of a kind that is new are kept by their type', () => {
+  it('of an unknown type are kept with their type', () => {
     expect(advisoryEvent.decode({ ...head, type: type('new') })).toMatchObject({
       value: { kind: 'other', type: type('new') },
     });
@@ -322,7 +322,7 @@ describe('events', () => {
     });
   });
 
-  it('tell of lost quorum, removed servers and changed streams', () => {
+  it('report lost quorum, removed servers and changed streams', () => {
     const asset = { ...head, account: 'APP', stream: 'S', consumer: 'C' };
     expect(advisoryEvent.decode({ ...asset, type: type('consumer_quorum_lost') })).toMatchObject({
       value: { kind: 'quorumLost', account: 'APP', stream: 'S', consumer: 'C' },
@@ -339,8 +339,8 @@ describe('events', () => {
   });
 });
 
-describe('a recording that went through a plain parser', () => {
-  it('is read like the bytes themselves', () => {
+describe('a recording that went through a standard JSON parser', () => {
+  it('decodes the same as its bytes', () => {
     for (const recording of recordings) {
       for (const value of recording.replies('JSZ full'))
         expect(jszReply.decode(value)).toEqual(jszReply.read(bytes(value)));

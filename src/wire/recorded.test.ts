@@ -20,7 +20,7 @@ import { varzReply } from './varz';
 
 const newest = recordings.find((recording) => recording.version === '2.15.1') as VersionFixture;
 
-/** All values of the family, through the bytes; fails on anything that is not a value. */
+/** Decodes all replies from their bytes, and throws if any fails. */
 function all<T>(family: Family<T>, replies: readonly unknown[]): readonly T[] {
   return replies.map((reply) => {
     const decoded = family.read(bytes(reply));
@@ -29,7 +29,7 @@ function all<T>(family: Family<T>, replies: readonly unknown[]): readonly T[] {
   });
 }
 
-describe.each(recordings)('replies of nats-server $version', (recording) => {
+describe.each(recordings)('replies from nats-server $version', (recording) => {
   const is29 = recording.version.startsWith('2.9.');
   const is215 = recording.version.startsWith('2.15.');
   const three = ['n1', 'n2', 'n3'];
@@ -49,7 +49,7 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     }
   });
 
-  it('VARZ has the limits of the connection and when the server started', () => {
+  it("VARZ has the connection limits and the server's start time", () => {
     for (const reply of all(varzReply, recording.replies('VARZ'))) {
       expect(reply).toMatchObject({ maxPayload: 1_048_576, maxPending: 67_108_864, systemAccount: '$SYS' });
       expect(reply.started).toBeLessThan(reply.server.time);
@@ -71,13 +71,13 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     expect(leader?.meta?.quorumNeeded).toBe(is215 ? 2 : null);
   });
 
-  it('JSZ leaves out the meta peers in followers before 2.15: null, not an empty list', () => {
+  it('JSZ from followers omits the meta peers before 2.15: null, not an empty list', () => {
     const replies = all(jszReply, recording.replies('JSZ'));
     const followers = replies.filter((reply) => reply.server.name !== reply.meta?.leader);
     expect(followers.map((reply) => reply.meta?.replicas === null)).toEqual(is215 ? [false, false] : [true, true]);
   });
 
-  it('JSZ with everything has streams, configuration, consumers and groups', () => {
+  it('JSZ with all options has streams, configuration, consumers and groups', () => {
     const streams = all(jszReply, recording.replies('JSZ full'))
       .flatMap((reply) => reply.accounts)
       .filter((account) => account.id === 'APP')
@@ -114,21 +114,21 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     expect(streams.find((stream) => stream.name === 'SOURCING')?.config?.sourcesOf).toEqual(['R1']);
   });
 
-  it('JSZ with streams alone leaves configuration and consumers unknown, not empty', () => {
+  it('JSZ with streams only leaves configuration and consumers unknown, not empty', () => {
     const accounts = all(jszReply, recording.replies('JSZ streams')).flatMap((reply) => reply.accounts);
     const streams = accounts.flatMap((account) => account.streams);
     expect(streams.length).toBeGreaterThanOrEqual(8);
     for (const stream of streams) expect(stream).toMatchObject({ config: null, consumers: null });
   });
 
-  it('ACCOUNT.JSZ is one account, and reservations written as 2^64 - 1 are unlimited', () => {
+  it('ACCOUNT.JSZ has one account, and reservations of 2^64 - 1 are unlimited', () => {
     for (const reply of all(accountJszReply, recording.replies('ACCOUNT.JSZ'))) {
       expect(reply.account).toMatchObject({ id: 'APP', reservedMemory: 'unlimited', reservedStorage: 'unlimited' });
       expect(reply.account.streams.length).toBeGreaterThanOrEqual(2);
     }
   });
 
-  it('ACCOUNT.JSZ of an unknown account is a refusal by every server, not something unreadable', () => {
+  it('ACCOUNT.JSZ for an unknown account is an error response from every server, not undecodable', () => {
     const problems = recording.replies('ACCOUNT.JSZ refused').map((reply) => accountJszReply.read(bytes(reply)));
     expect(problems).toHaveLength(3);
     for (const problem of problems) {
@@ -139,12 +139,12 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     }
   });
 
-  it('IDZ is there from 2.10 on', () => {
+  it('IDZ is available from 2.10 on', () => {
     const names = all(idzReply, recording.replies('IDZ')).map((reply) => reply.name);
     expect(names.sort()).toEqual(is29 ? [] : three);
   });
 
-  it('ROUTEZ tells the remote id, and the round trip in ms', () => {
+  it('ROUTEZ reports the remote ID and the round-trip time in ms', () => {
     const routes = all(routezReply, recording.replies('ROUTEZ')).flatMap((reply) => reply.routes);
     expect(routes).toHaveLength(is29 ? 6 : 24);
     for (const route of routes) {
@@ -169,13 +169,13 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     }
   });
 
-  it('HEALTHZ of a server that is well gives no reasons', () => {
+  it('HEALTHZ from a healthy server lists no errors', () => {
     for (const reply of all(healthzReply, recording.replies('HEALTHZ'))) {
       expect(reply).toMatchObject({ status: 'ok', errors: [] });
     }
   });
 
-  it('RAFTZ shows the meta group, and the groups of an account when asked for', () => {
+  it("RAFTZ shows the meta group, and an account's groups on request", () => {
     const meta = all(raftzReply, recording.replies('RAFTZ')).flatMap((reply) => reply.groups);
     expect(meta.map((node) => node.group)).toEqual(is29 ? [] : ['_meta_', '_meta_', '_meta_']);
     expect(meta.filter((node) => node.state === 'leader')).toHaveLength(is29 ? 0 : 1);
@@ -194,7 +194,7 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     expect(JSON.stringify(replies)).not.toContain('192.0.2.1');
   });
 
-  it('USER.INFO says who we are, from 2.10 on', () => {
+  it('USER.INFO identifies the current user, from 2.10 on', () => {
     expect(all(userInfoReply, recording.replies('USER.INFO'))).toMatchObject(
       is29 ? [] : [{ user: 'admin', account: '$SYS', permissions: null, expiresIn: null }],
     );
@@ -206,7 +206,7 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     ]);
   });
 
-  it('an error of the JetStream API is a refusal with its own code', () => {
+  it('a JetStream API error is decoded with its own error code', () => {
     expect(apiInfoReply.decode(recording.replies('JS API refused')[0])).toMatchObject({
       error: { kind: 'refused', refusal: { code: 503, errorCode: 10039, server: null } },
     });
@@ -219,7 +219,7 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     expect(all(successReply, recording.replies('STEPDOWN'))).toEqual([{ accepted: true }]);
   });
 
-  it('advisories tell who leads', () => {
+  it('advisories report the leader', () => {
     const prefix = '$JS.EVENT.ADVISORY';
     expect(advisoryEvent.decode(recording.event(`${prefix}.STREAM.LEADER_ELECTED.R3`))).toMatchObject({
       value: {
@@ -238,20 +238,20 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
     });
   });
 
-  it('an advisory that came through an import has the same id and no account', () => {
+  it('an imported advisory has the same ID and no account', () => {
     const subject = '$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.R3';
     const [plain, imported] = all(advisoryEvent, [recording.event(subject), recording.event(`APP.${subject}`)]);
     expect(plain).toMatchObject({ account: 'APP' });
     expect(imported).toEqual({ ...plain, account: null });
   });
 
-  it('every recorded advisory is of a kind that is known', () => {
+  it('every recorded advisory has a known type', () => {
     const advisories = recording.events.filter((event) => JSON.stringify(event).includes('io.nats.jetstream.advisory'));
     expect(all(advisoryEvent, advisories).filter((advisory) => advisory.kind === 'other')).toEqual([]);
     expect(advisories.length).toBeGreaterThan(8);
   });
 
-  it('events tell of departures and load', () => {
+  it('events report shutdowns and load', () => {
     expect(departureEvent.decode(recording.event('$SYS.SERVER.*.SHUTDOWN'))).toMatchObject({
       value: { name: expect.stringMatching(/^n[23]$/) as string, version: recording.version },
     });
@@ -260,7 +260,7 @@ describe.each(recordings)('replies of nats-server $version', (recording) => {
 });
 
 describe('the meta leader election', () => {
-  it('names a peer id where every other election names a server', () => {
+  it('names a peer ID, whereas every other election names a server', () => {
     const event = newest.event('$JS.EVENT.ADVISORY.DOMAIN.LEADER_ELECTED');
     expect(advisoryEvent.decode(event)).toMatchObject({
       value: { kind: 'metaLeaderElected', leader: expect.stringMatching(/^\w{8}$/) as string },

@@ -3,13 +3,13 @@ import { accountId, serverName } from '../domain/base/ids';
 import { connzBody } from './connz-request';
 import { accountJszBody, jszBody, raftzBody, streamNamesBody, type JszRequestOptions } from './requests';
 
-describe('the body of a request', () => {
-  it('is empty without options, which every version takes', () => {
+describe('a request body', () => {
+  it('is empty without options, which every version accepts', () => {
     expect([jszBody(), jszBody({}), raftzBody(), accountJszBody()]).toEqual(Array(4).fill(''));
     expect(jszBody({ streams: false })).toBe('');
   });
 
-  it("uses the servers' own names, which are not ours", () => {
+  it("uses the servers' field names, not the console's", () => {
     const all = { accounts: true, streams: true, consumers: true, config: true, raft: true };
     expect(JSON.parse(jszBody({ ...all, account: accountId('APP') }))).toEqual({
       accounts: true,
@@ -30,13 +30,13 @@ describe('the body of a request', () => {
     });
   });
 
-  it('of JSZ never has a limit or an offset of its own, not even one that was smuggled in', () => {
+  it("for JSZ never has a caller's limit or offset, even if one bypasses the types", () => {
     const smuggled = { streams: true, limit: 5, offset: 5 } as JszRequestOptions;
     expect(JSON.parse(jszBody(smuggled))).toEqual({ streams: true, limit: 100_000 });
     expect(JSON.parse(accountJszBody(smuggled))).toEqual({ streams: true });
   });
 
-  it('of CONNZ has a limit between 1 and 1,024, and an offset that is not negative', () => {
+  it('for CONNZ has a limit between 1 and 1,024 and a non-negative offset', () => {
     expect(JSON.parse(connzBody({ offset: 0, limit: 1, state: 'closed', account: accountId('A') }))).toEqual({
       auth: true,
       offset: 0,
@@ -48,7 +48,7 @@ describe('the body of a request', () => {
     for (const offset of [-1, 0.5, NaN]) expect(() => connzBody({ offset, limit: 1 })).toThrow('invariant');
   });
 
-  it('of STREAM.NAMES is an offset as a number, since a text is refused', () => {
+  it('for STREAM.NAMES has a numeric offset, because servers reject a string', () => {
     expect(streamNamesBody(1024)).toBe('{"offset":1024}');
     expect(() => streamNamesBody(-1)).toThrow('invariant');
   });

@@ -3,8 +3,8 @@ import { apiInfoReply, streamNamesPage } from './stream-names';
 
 const head = { type: 'io.nats.jetstream.api.v1.account_info_response' };
 
-describe('INFO of an account', () => {
-  it('tells the domain that its API is of, the nameless one by leaving it out', () => {
+describe('account INFO', () => {
+  it('reports the domain of its API, omitted for the default domain', () => {
     expect(apiInfoReply.decode({ ...head, streams: 2, consumers: 1, domain: 'hub' })).toEqual({
       ok: true,
       value: { domain: 'hub', streams: 2, consumers: 1 },
@@ -13,7 +13,7 @@ describe('INFO of an account', () => {
     expect(apiInfoReply.decode({ ...head, domain: '' })).toMatchObject({ value: { domain: '' } });
   });
 
-  it('without a meta leader is a refusal, which tells no domain', () => {
+  it('without a meta leader is an error response with no domain', () => {
     const error = { code: 503, err_code: 10008, description: 'JetStream system temporarily unavailable' };
     expect(apiInfoReply.decode({ ...head, error })).toMatchObject({
       ok: false,
@@ -21,7 +21,7 @@ describe('INFO of an account', () => {
     });
   });
 
-  it.each([7, {}, ['hub'], 'a\nb'])('with %j for a domain cannot be read', (domain) => {
+  it.each([7, {}, ['hub'], 'a\nb'])('with %j as the domain is undecodable', (domain) => {
     expect(apiInfoReply.decode({ ...head, domain })).toMatchObject({
       ok: false,
       error: { kind: 'undecodable', undecodable: { what: 'INFO' } },
@@ -30,7 +30,7 @@ describe('INFO of an account', () => {
 });
 
 describe('a page of stream names', () => {
-  it('has its place in the whole', () => {
+  it('has its offset, limit and total', () => {
     const page = { total: 1500, offset: 1024, limit: 1024, streams: ['A', 'B'] };
     expect(streamNamesPage.decode(page)).toEqual({
       ok: true,
@@ -38,17 +38,17 @@ describe('a page of stream names', () => {
     });
   });
 
-  it('of an account without streams has none, written as null or left out', () => {
+  it('is empty for an account without streams, whether the list is null or omitted', () => {
     for (const page of [{ total: 0, streams: null }, { total: 0 }])
       expect(streamNamesPage.decode(page)).toMatchObject({ ok: true, value: { total: 0, offset: 0, names: [] } });
   });
 
-  it('without a total cannot be read: nobody could tell whether it is the last', () => {
+  it('is undecodable without a total, which is needed to detect the last page', () => {
     expect(streamNamesPage.decode({ streams: ['A'] })).toMatchObject({ ok: false });
     expect(streamNamesPage.decode({ total: -1, streams: [] })).toMatchObject({ ok: false });
   });
 
-  it('with something that is no name is read by no part', () => {
+  it('is rejected entirely if any name is invalid', () => {
     for (const streams of [[''], [1], ['A', null], 'A', { A: 1 }])
       expect(streamNamesPage.decode({ total: 1, streams })).toMatchObject({ ok: false });
   });

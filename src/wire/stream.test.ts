@@ -14,8 +14,8 @@ const state = {
 };
 const position = { consumer_seq: 5, stream_seq: 6 };
 
-describe('the state of a stream', () => {
-  it('has every number in its place', () => {
+describe("a stream's state", () => {
+  it('maps every number to the right field', () => {
     const times = { first_ts: '2026-08-21T10:00:00Z', last_ts: '2026-08-21T10:00:01Z' };
     expect(streamState({ ...state, ...times })).toEqual({
       messages: 7,
@@ -31,7 +31,7 @@ describe('the state of a stream', () => {
     });
   });
 
-  it('of an empty stream leaves out what is none, and writes the year 1 for never', () => {
+  it('defaults the omitted fields of an empty stream and treats the year 1 as never', () => {
     const empty = { messages: 0, bytes: 0, first_seq: 0, last_seq: 0, first_ts: '0001-01-01T00:00:00Z' };
     expect(streamState(empty)).toMatchObject({
       firstTime: null,
@@ -42,7 +42,7 @@ describe('the state of a stream', () => {
     });
   });
 
-  it('counts the messages that a disk has lost', () => {
+  it('counts messages lost from storage', () => {
     expect(streamState({ ...state, lost: { msgs: [4, 5], bytes: 200 } })).toMatchObject({ lost: 2 });
     expect(streamState({ ...state, lost: { msgs: null, bytes: 0 } })).toMatchObject({ lost: 0 });
     const many = Array.from({ length: 200_000 }, (_, seq) => seq);
@@ -50,15 +50,15 @@ describe('the state of a stream', () => {
     expect(() => streamState({ ...state, lost: { msgs: 'many' } })).toThrow(Mismatch);
   });
 
-  it.each(['messages', 'bytes', 'first_seq', 'last_seq'])('without %s is no state', (field) => {
+  it.each(['messages', 'bytes', 'first_seq', 'last_seq'])('is invalid without %s', (field) => {
     expect(() => streamState({ ...state, [field]: undefined })).toThrow(Mismatch);
     expect(() => streamState({ ...state, [field]: -1 })).toThrow(Mismatch);
     expect(() => streamState({ ...state, [field]: '7' })).toThrow(Mismatch);
   });
 });
 
-describe('a stream of a server', () => {
-  it('without clustering has no group, and without being asked neither configuration nor consumers', () => {
+describe('a stream as reported by a server', () => {
+  it('has no group without clustering, and no configuration or consumers unless requested', () => {
     expect(streamDetail({ name: 'S', state })).toMatchObject({
       name: 'S',
       created: null,
@@ -70,12 +70,12 @@ describe('a stream of a server', () => {
     });
   });
 
-  it('that was asked for its consumers and has none is not one that was not asked', () => {
+  it('distinguishes an empty consumer list from one that was not requested', () => {
     expect(streamDetail({ name: 'S', state, consumer_detail: [] }).consumers).toEqual([]);
     expect(streamDetail({ name: 'S', state, consumer_detail: null }).consumers).toBeNull();
   });
 
-  it('tells how far it follows others, and never the time since 1970 for a span', () => {
+  it('reports mirror and source lag, and never mistakes the time since 1970 for a duration', () => {
     const sources = [
       { name: 'A', lag: 5, active: 2_000_000_000 },
       { name: 'B', active: -1, error: { code: 404, description: 'stream not found' } },
@@ -89,23 +89,23 @@ describe('a stream of a server', () => {
     });
   });
 
-  it('tells of an origin in another account or domain that it is there', () => {
+  it('marks an upstream in another account or domain as external', () => {
     const external = { api: '$JS.hub.API', deliver: '' };
     expect(streamDetail({ name: 'S', state, mirror: { name: 'M', external } }).mirror?.external).toBe('$JS.hub.API');
     expect(streamDetail({ name: 'S', state, mirror: { name: 'M' } }).mirror).not.toHaveProperty('external');
   });
 
-  it('without a name or a state is none', () => {
+  it('is invalid without a name or a state', () => {
     expect(() => streamDetail({ state })).toThrow(Mismatch);
     expect(() => streamDetail({ name: '', state })).toThrow(Mismatch);
     expect(() => streamDetail({ name: 'S' })).toThrow(Mismatch);
   });
 });
 
-describe('the configuration of a stream', () => {
+describe("a stream's configuration", () => {
   const least = { name: 'S', num_replicas: 3 };
 
-  it('has what is not written at what it means', () => {
+  it('uses defaults for omitted fields', () => {
     expect(streamConfig(least)).toEqual({
       subjects: [],
       description: '',
@@ -130,7 +130,7 @@ describe('the configuration of a stream', () => {
     });
   });
 
-  it('has limits as servers write them: -1 for none, an age of 0 for none', () => {
+  it('decodes limits as servers encode them: -1, or an age of 0, means unlimited', () => {
     expect(streamConfig({ ...least, max_msgs: -1, max_bytes: -1, max_age: 0 })).toMatchObject({
       maxMessages: 'unlimited',
       maxBytes: 'unlimited',
@@ -154,7 +154,7 @@ describe('the configuration of a stream', () => {
     });
   });
 
-  it('has the placement, the mirror and the sources by name', () => {
+  it('has the placement and the names of the mirror and sources', () => {
     const config = {
       ...least,
       placement: { cluster: 'C2', tags: ['ssd', 'az:a'] },
@@ -169,7 +169,7 @@ describe('the configuration of a stream', () => {
     });
   });
 
-  it('keeps what it has no place for, as it came, and nothing twice', () => {
+  it('keeps other fields verbatim, without duplicating decoded ones', () => {
     const config = { ...least, retention: 'limits', allow_direct: true, metadata: { team: 'x' }, republish: null };
     expect(streamConfig(config)).toMatchObject({
       retention: 'limits',
@@ -178,7 +178,7 @@ describe('the configuration of a stream', () => {
     expect(Object.keys(streamConfig(config).other)).not.toContain('retention');
   });
 
-  it('of a newer server may hold words that are not known yet', () => {
+  it('from a newer server may contain unknown enum values', () => {
     expect(streamConfig({ ...least, retention: 'forever', storage: 'tape', discard: 'random' })).toMatchObject({
       retention: null,
       storage: null,
@@ -186,7 +186,7 @@ describe('the configuration of a stream', () => {
     });
   });
 
-  it('without a number of copies is none', () => {
+  it('is invalid without a replica count', () => {
     expect(() => streamConfig({ name: 'S' })).toThrow(Mismatch);
   });
 });
@@ -194,7 +194,7 @@ describe('the configuration of a stream', () => {
 describe('a consumer', () => {
   const least = { name: 'C', delivered: position, ack_floor: { consumer_seq: 3, stream_seq: 4 } };
 
-  it('has every number in its place', () => {
+  it('maps every number to the right field', () => {
     const numbers = { num_ack_pending: 1, num_redelivered: 2, num_waiting: 3, num_pending: 4 };
     expect(consumerDetail({ ...least, ...numbers, push_bound: true, paused: true })).toMatchObject({
       name: 'C',
@@ -209,7 +209,7 @@ describe('a consumer', () => {
     });
   });
 
-  it('leaves out what is none', () => {
+  it('uses defaults for omitted fields', () => {
     expect(consumerDetail(least)).toMatchObject({
       created: null,
       group: null,
@@ -223,31 +223,31 @@ describe('a consumer', () => {
     });
   });
 
-  it('without its positions is none', () => {
+  it('is invalid without its positions', () => {
     expect(() => consumerDetail({ name: 'C', delivered: position })).toThrow(Mismatch);
     expect(() => consumerDetail({ name: 'C', ack_floor: position })).toThrow(Mismatch);
   });
 
   const config = (own: object) => consumerDetail({ ...least, config: own }).config;
 
-  it('is durable by a durable name only', () => {
+  it('is durable only if it has a durable name', () => {
     expect(config({ durable_name: 'C' })).toMatchObject({ durable: true });
     expect(config({ name: 'C' })).toMatchObject({ durable: false });
     expect(config({ durable_name: '' })).toMatchObject({ durable: false });
   });
 
-  it('has one filter or several in one place, as before and after 2.10', () => {
+  it('merges the single filter from before 2.10 and the later multiple filters into one field', () => {
     expect(config({ filter_subject: 'a.>' })?.filterSubjects).toEqual(['a.>']);
     expect(config({ filter_subjects: ['a', 'b'] })?.filterSubjects).toEqual(['a', 'b']);
     expect(config({})?.filterSubjects).toEqual([]);
   });
 
-  it('has as many copies as its stream where none are written', () => {
+  it("inherits its stream's replica count if none is set", () => {
     expect(config({})?.replicas).toBe(0);
     expect(config({ num_replicas: 1 })?.replicas).toBe(1);
   });
 
-  it('has limits and spans as servers write them', () => {
+  it('decodes limits and durations as servers encode them', () => {
     expect(config({ max_ack_pending: -1, max_deliver: -1, ack_wait: 30_000_000_000 })).toMatchObject({
       maxAckPending: 'unlimited',
       maxDeliver: 'unlimited',

@@ -38,7 +38,7 @@ afterEach(() => {
 });
 
 describe('the demo', () => {
-  it('takes the code out of the address before it asks, and never puts it back', async () => {
+  it('removes the access code from the URL before the request and never puts it back', async () => {
     location.hash = '#demo=abc-123';
     fetched.mockImplementation(() => {
       expect(location.href).not.toContain('abc-123');
@@ -49,7 +49,7 @@ describe('the demo', () => {
     expect(location.hash).toBe('');
   });
 
-  it('logs in with one click, and after a reload by itself as the same', async () => {
+  it('signs in with one click, and automatically as the same user after a reload', async () => {
     location.hash = '#demo=abc';
     await open(client());
     expect(heard.filter((message) => message.type === 'req')).toEqual([]);
@@ -63,7 +63,7 @@ describe('the demo', () => {
     expect([sessionStorage, localStorage].map((kept) => JSON.stringify(kept)).join()).not.toContain('secret');
   });
 
-  it('says when the logins are not handed out', async () => {
+  it('shows an error when the credentials request is refused', async () => {
     location.hash = '#demo=old';
     fetched.mockImplementation(() => Promise.resolve(new Response('no', { status: 403 })));
     await open(client());

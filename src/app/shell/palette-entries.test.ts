@@ -10,17 +10,17 @@ const entry = (text: string, account = 'APP'): PaletteEntry => ({
 const entries = [entry('KV_orders'), entry('ORDERS'), entry('ORDERS_2', 'SHOP'), entry('jobs')];
 const found = (wish: string, most = 10) => matchEntries(entries, wish, most).shown.map(({ text }) => text);
 
-describe('the palette', () => {
-  it('puts names that begin with the wish first', () => {
+describe('the command palette', () => {
+  it('ranks names that start with the query first', () => {
     expect(found('ord')).toEqual(['ORDERS', 'ORDERS_2', 'KV_orders']);
   });
-  it('finds a stream by its account too', () => {
+  it('also finds a stream by its account', () => {
     expect(found('shop orders')).toEqual(['ORDERS_2']);
   });
-  it('shows a few of everything before anything is typed, and says how many more there are', () => {
+  it('shows the first few entries for an empty query and counts the rest', () => {
     expect(matchEntries(entries, '', 3)).toMatchObject({ more: 1 });
   });
-  it('finds nothing of another name', () => {
+  it('finds nothing when no name matches', () => {
     expect(found('zzz')).toEqual([]);
   });
 });

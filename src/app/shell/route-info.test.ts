@@ -4,8 +4,8 @@ import { crumbsOf, parseRoute } from './route-info';
 const crumbs = (path: string) =>
   crumbsOf(parseRoute(path), (screen) => screen).map(({ text, href }) => `${text} ${href ?? ''}`.trim());
 
-describe('crumbs', () => {
-  it('lead from the cluster to the place', () => {
+describe('breadcrumbs', () => {
+  it('lead from the cluster to the current page', () => {
     expect(crumbs('/c/C1/streams/APP/ORD%2FERS')).toEqual([
       'C1 #/c/C1/overview',
       'streams #/c/C1/streams',
@@ -15,17 +15,17 @@ describe('crumbs', () => {
     expect(crumbs('/c/C1/servers/n1')).toEqual(['C1 #/c/C1/overview', 'servers #/c/C1/servers', 'n1']);
   });
 
-  it('lead to a screen below another one', () => {
+  it('lead to a nested page', () => {
     const servers = ['C1 #/c/C1/overview', 'servers #/c/C1/servers'];
     expect(crumbs('/c/C1/servers/n1/take-out')).toEqual([...servers, 'n1 #/c/C1/servers/n1', 'take-out']);
     expect(crumbs('/c/C1/rolling-restart')).toEqual([...servers, 'rolling-restart']);
-    // A server may be called like a screen.
+    // A server can have the same name as a page.
     expect(crumbs('/c/C1/servers/rolling-restart')).toEqual([...servers, 'rolling-restart']);
     expect(parseRoute('/c/C1/rolling-restart').screen).toBe('servers');
     expect(crumbs('/c/C1/restore')).toEqual(['C1 #/c/C1/overview', 'streams #/c/C1/streams', 'restore']);
   });
 
-  it('lead from what is in a stream back to the stream, in its domain', () => {
+  it('lead from the subpages of a stream back to the stream, keeping its domain', () => {
     const streams = ['C1 #/c/C1/overview', 'streams #/c/C1/streams', 'APP #/c/C1/streams?filter=APP'];
     const stream = '#/c/C1/streams/APP/ORDERS';
     expect(crumbs('/c/C1/streams/APP/ORDERS/messages')).toEqual([...streams, `ORDERS ${stream}`, 'messages']);
@@ -43,17 +43,17 @@ describe('crumbs', () => {
     expect(inLeaf.at(-2)?.href).toBe(`${stream}?domain=leaf`);
   });
 
-  it('begin with the name of the cluster, where it is known: an address writes it in its own way', () => {
+  it('start with the cluster name if known, because the URL spells it differently', () => {
     const [first] = crumbsOf(parseRoute('/c/c1_c2/streams'), (screen) => screen, { clusterName: 'c1+c2' });
     expect(first).toEqual({ text: 'c1+c2', href: '#/c/c1_c2/overview' });
   });
 
-  it('are none outside of a cluster, and no screen where there is none of that name', () => {
+  it('are empty outside a cluster, and an unknown page name matches no page', () => {
     expect(crumbs('/connect')).toEqual([]);
     expect(parseRoute('/c/C1/nowhere').screen).toBeNull();
   });
 
-  it('stand as they are when they cannot be decoded', () => {
+  it('keep segments that cannot be decoded unchanged', () => {
     expect(parseRoute('/c/%E0%A4%A/overview').cluster).toBe('%E0%A4%A');
   });
 });

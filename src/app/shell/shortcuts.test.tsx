@@ -19,8 +19,8 @@ afterEach(() => {
   typed.current = '';
 });
 
-describe('letters after Ctrl-K', () => {
-  it('are kept for the palette, and lead nowhere else', () => {
+describe('keys typed after Ctrl-K', () => {
+  it('are buffered for the palette and trigger no shortcut', () => {
     listen();
     press('k', { ctrlKey: true });
     type('g?n4');
@@ -29,7 +29,7 @@ describe('letters after Ctrl-K', () => {
     expect(typed.current).toBe('g?n4');
   });
 
-  it('are those of the newest palette', () => {
+  it('are discarded when the palette is opened again', () => {
     listen();
     press('k', { ctrlKey: true });
     type('old');
@@ -38,7 +38,7 @@ describe('letters after Ctrl-K', () => {
     expect(typed.current).toBe('new');
   });
 
-  it('belong to the palette once it is there', () => {
+  it('are not buffered once the palette is open', () => {
     listen();
     press('k', { ctrlKey: true });
     const dialog = document.createElement('dialog');
@@ -49,7 +49,7 @@ describe('letters after Ctrl-K', () => {
   });
 });
 
-it('keys do nothing while somebody types', () => {
+it('shortcuts are ignored while typing in a field', () => {
   listen();
   const field = document.body.appendChild(document.createElement('input'));
   fireEvent.keyDown(field, { key: '?' });

@@ -25,12 +25,12 @@ it.each([
   [500, 10_000, undefined],
   [501, 30, 'More than 500 servers: updates may be delayed'],
   [5, 10_001, 'More than 10,000 streams: updates may be delayed'],
-])('of %i servers and %i streams the page says: %s', (servers, streams, words) => {
+])('with %i servers and %i streams the banner is: %s', (servers, streams, words) => {
   show(servers, streams);
   expect(screen.queryByRole('alert')?.textContent).toBe(words);
 });
 
-it('who knows it can hide it', () => {
+it('the banner can be hidden', () => {
   show(5, 20_000);
   fireEvent.click(screen.getByRole('button', { name: 'Hide' }));
   expect(screen.queryByRole('alert')).toBeNull();

@@ -14,11 +14,11 @@ const round = (request: RoundModel['request'], endedAt: number, unread = undecod
   interrupted: false,
 });
 
-it('counts the unread replies of the latest round of every request', () => {
+it('counts the undecodable replies in the latest poll of each request', () => {
   const rounds = [round('summary', 900_000), round('placement', 880_000), round('liveness', 900_000, [])];
   expect(recentUndecodable(rounds, localMs(900_000))).toEqual([...undecodable, ...undecodable]);
 });
 
-it('forgets those of a request that is no longer made', () => {
+it('ignores undecodable replies to a request that is no longer sent', () => {
   expect(recentUndecodable([round('account', 0)], localMs(120_000))).toEqual([]);
 });

@@ -9,12 +9,12 @@ const never = new AbortController().signal;
 const pageSize = 256;
 
 /**
- * What a cluster tells of an asset in a list: all; its configuration, and its name among `missing` (all its servers are down);
- * nothing but its name (its leader is silent); or its name twice, with a reason (it needs a newer server).
+ * How a list reports an asset: in full; with its configuration and its name in `missing` (all its servers are down); by
+ * name only (its leader is not responding); or by name twice, with a reason (it needs a newer server).
  */
 type Told = 'whole' | 'stopped' | 'silent' | 'unsupported';
 
-/** A list as the meta leader puts it together (`jsClusteredStreamListRequest`, 2.15.3), and how many pages were read. */
+/** Builds a list the way the meta leader does (`jsClusteredStreamListRequest`, 2.15.3) and counts the pages read. */
 function world(count: number, toldOf: (index: number) => Told) {
   const asked = { pages: 0 };
   const names = Array.from({ length: count }, (_, index) => ({ name: `S${index + 1000}`, told: toldOf(index) }));
@@ -38,8 +38,8 @@ function world(count: number, toldOf: (index: number) => Told) {
   return { asked, deps };
 }
 
-describe('the list of what an account has', () => {
-  it('is whole while servers are down: their streams are told, and named beside', async () => {
+describe("the list of an account's assets", () => {
+  it('is complete while servers are down, when their streams are both listed and reported as missing', async () => {
     const { asked, deps } = world(421, (index) => (index % 3 === 0 ? 'stopped' : 'whole'));
     const read = await accountStreams(deps, place, never);
     if (!read.ok) throw new Error(read.error.kind);
@@ -48,7 +48,7 @@ describe('the list of what an account has', () => {
     expect(asked.pages).toBe(2);
   });
 
-  it('has every stream that is told, and is not whole where one is only named', async () => {
+  it('contains every reported stream, and is incomplete if one is reported by name only', async () => {
     const { deps } = world(600, (index) => (['whole', 'silent', 'unsupported'] as const)[index % 3] ?? 'whole');
     const read = await accountStreams(deps, place, never);
     if (!read.ok) throw new Error(read.error.kind);
@@ -56,7 +56,7 @@ describe('the list of what an account has', () => {
     expect(read.value).toMatchObject({ total: 600, complete: false });
   });
 
-  it('holds for consumers as well', async () => {
+  it('works the same for consumers', async () => {
     const { deps } = world(300, (index) => (index < 256 ? 'stopped' : 'whole'));
     const stream = streamKey(place.domain, place.account, streamName('S'));
     const read = await streamConsumers(deps, { stream }, never);
@@ -65,7 +65,7 @@ describe('the list of what an account has', () => {
     expect(read.value.complete).toBe(true);
   });
 
-  it('of nothing is whole', async () => {
+  it('is complete when empty', async () => {
     const { deps } = world(0, () => 'whole');
     expect(await accountStreams(deps, place, never)).toEqual({
       ok: true,

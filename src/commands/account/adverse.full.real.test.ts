@@ -15,7 +15,7 @@ import { createCommands } from '../create-commands';
 const stream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const plain = { headers: [], id: null, lastSequence: null, lastSubjectSequence: null, ttl: null } as const;
 const large = new Uint8Array(500_000);
-/** The server's refusal: resource limits exceeded for account. */
+/** The server error "resource limits exceeded for account". */
 const full = { error: { kind: 'refused', code: 10002 } } as const;
 
 describeLines('2.14')('an account that is full, and streams without a leader, on servers of %s', (line) => {
@@ -28,7 +28,7 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
 
   beforeAll(async () => {
     const accounts = demoAccounts(line);
-    // Six megabytes, each copy counted.
+    // 6 MB, counting every replica.
     const limits = 'jetstream: { max_mem: 1000000, max_file: 6000000 }';
     const text = accounts.text.replace(/(\bAPP \{[^]*?)jetstream: enabled/, `$1${limits}`);
     expect(text).toContain(limits);
@@ -60,7 +60,7 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     askOnce('keyWrite', { stream: stream('KV_k'), key, write: { kind: 'put', value, revision: null } });
   const kindOf = (result: Result<unknown, AccountQueryFailure>) => (result.ok ? 'ok' : result.error.kind);
 
-  /** Asked over and over while the connection looks for the server that is left; no answer takes longer than 15 s. */
+  /** Retries while the client reconnects to the remaining server. No response may take longer than 15 s. */
   async function heard<T>(ask: () => Promise<Result<T, AccountQueryFailure>>): Promise<Result<T, AccountQueryFailure>> {
     const took: number[] = [];
     const answer = await waitFor(
@@ -76,9 +76,9 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     return answer;
   }
 
-  it('what a full account refuses is told in its words, and nothing is called stored', async () => {
+  it("a full account's errors are passed on verbatim, and nothing is reported as stored", async () => {
     const page = await client();
-    // What the servers count is some moments behind what they have taken.
+    // The servers' usage counters lag slightly behind the stored data.
     await expect.poll(() => publish(page, large), { timeout: 15_000 }).toMatchObject(full);
     await expect.poll(() => publish(page, large, 'OBJ_o', '$O.o.C.probe'), { timeout: 15_000 }).toMatchObject(full);
     await expect.poll(() => put(page, 'probe', large), { timeout: 15_000 }).toMatchObject(full);
@@ -93,15 +93,16 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     await expect.poll(() => publish(page, new Uint8Array(10)).then(kindOf), { timeout: 10_000 }).toBe('ok');
   });
 
-  it('without a leader nothing is called stored or empty, and everything works again when there is one', async () => {
+  it('without a leader nothing is reported as stored or empty, and everything recovers after an election', async () => {
     const page = await client();
-    // Room that was made is counted everywhere some moments later.
+    // Freed space takes a moment to be counted on all servers.
     await expect.poll(() => put(page, 'kept', new Uint8Array(3)).then(kindOf), { timeout: 15_000 }).toBe('ok');
     await Promise.all(['n2', 'n3'].map((name) => cluster.kill(name)));
     const failures = new Set(['silent', 'outcomeUnknown', 'nobodyListens', 'refused']);
     expect(failures).toContain(kindOf(await heard(() => publish(page, new Uint8Array(1)))));
     expect(failures).toContain(kindOf(await heard(() => put(page, 'b', new Uint8Array(1)))));
-    // Who led may answer questions for some seconds yet, and any copy that is left by direct reads: by what it has.
+    // The old leader may keep responding for a few seconds, and any remaining replica serves direct gets from its own
+    // data.
     const listing = { stream: stream('S'), order: 'newest', filter: '', from: null, limit: 10 } as const;
     const listed = await heard(() => page.askOnce('messagePage', listing));
     if (listed.ok) expect(listed.value.messages.length).toBeGreaterThan(0);
@@ -110,7 +111,7 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     expect([...failures, 'ok']).toContain(kindOf(told));
     await Promise.all(['n2', 'n3'].map((name) => cluster.start(name)));
     await expect.poll(() => publish(page, new Uint8Array(1)).then(kindOf), { timeout: 60_000 }).toBe('ok');
-    // A copy that has only just come back may answer first.
+    // A replica that has only just restarted may respond first.
     const kept = async () => (await page.value('keyHistory', { stream: stream('KV_k'), key: 'kept' })).length;
     await expect.poll(kept, { timeout: 20_000 }).toBe(1);
   }, 150_000);

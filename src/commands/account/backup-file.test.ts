@@ -10,8 +10,8 @@ const description = bytes(JSON.stringify(reply));
 const file = (name: string, content: Uint8Array<ArrayBuffer>): ChosenFile => ({ name, content: new Blob([content]) });
 const fault = (name: string) => ({ ok: true, value: { fault: name } });
 
-describe('a chosen backup', () => {
-  it.each(recordedVersions)('of %s tells what it holds', async (version) => {
+describe('a selected backup', () => {
+  it.each(recordedVersions)('from %s describes its contents', async (version) => {
     const recorded = recordedBackup(version);
     const format = version === '2.15.1' ? 'messages' : 'files';
     const files = [file(dataFile, recorded.data), file(backupJsonFile, bytes(JSON.stringify(recorded.reply)))];
@@ -25,7 +25,7 @@ describe('a chosen backup', () => {
     ['as Chrome renames a second download', 'backup (1).json', 'stream.tar (1).s2'],
     ['as Firefox does', 'backup(2).json', 'stream.arc(2).s2'],
     ['as Safari does', 'backup-3.json', 'stream.arc-3.s2'],
-  ])('is read out of both files, a folder and a tar, %s', async (_, json, s2) => {
+  ])('is read from two files, a folder or a tar archive, %s', async (_, json, s2) => {
     const facts = { ok: true, value: { facts: { config: { name: 'SHELF' }, size: data.length } } };
     const both = [file(json, description), file(s2, data)];
     const folder = [
@@ -39,13 +39,13 @@ describe('a chosen backup', () => {
     for (const files of [both, folder, tar, renamed]) expect(await readBackup({ files })).toMatchObject(facts);
   });
 
-  it('may have a byte order mark and the line ends of Windows in its description', async () => {
+  it('may have a byte order mark and Windows line endings in its metadata file', async () => {
     const edited = bytes(`\ufeff${JSON.stringify(reply, null, 2).replaceAll('\n', '\r\n')}`);
     const read = await readBackup({ files: [file(backupJsonFile, edited), file('stream.arc.s2', data)] });
     expect(read).toMatchObject({ ok: true, value: { facts: { config: { name: 'SHELF' } } } });
   });
 
-  it('is one of several in the folder of an account, in its tar, and among several files', async () => {
+  it('is recognised as one of several in an account folder, its tar archive or a set of files', async () => {
     const folder = [
       file('all/SHELF/backup.json', description),
       file('all/SHELF/stream.arc.s2', data),
@@ -78,7 +78,7 @@ describe('a chosen backup', () => {
     }
   });
 
-  it('says what is missing, or what it is instead', async () => {
+  it('reports what is missing or what was selected instead', async () => {
     const json = file(backupJsonFile, description);
     const s2 = file('stream.arc.s2', data);
     const sparse = new Blob([]);
@@ -94,7 +94,7 @@ describe('a chosen backup', () => {
       [[json, file('stream.arc.s2', bytes('x'.repeat(900)))], 'notArchive'],
       [[json, s2, file('stream.tar.s2', data)], 'mixed'],
       [[json, file('backup (1).json', description), s2], 'mixed'],
-      // Of a tool that was stopped, or was refused a stream in memory.
+      // Left by a tool that was interrupted or was refused a backup of a memory stream.
       [[file(backupJsonFile, new Uint8Array()), file('stream.tar.s2', new Uint8Array())], 'unfinished'],
       [[file(backupJsonFile, new Uint8Array()), s2], 'unfinished'],
       [[json, { name: 'stream.arc.s2', content: sparse }], 'tooLarge'],
@@ -107,7 +107,7 @@ describe('a chosen backup', () => {
     }
   });
 
-  it('is cut where the file ends before its end, and damaged where a head is', async () => {
+  it('is reported as truncated if the file ends early, and as damaged if a header is corrupt', async () => {
     const whole = tarOf({ [backupJsonFile]: description, 'stream.arc.s2': data });
     expect(await readBackup({ files: [file('a.tar', whole.slice(0, -2000))] })).toEqual(fault('cut'));
     expect(await readBackup({ files: [file('a.tar', whole.with(2048, 7))] })).toMatchObject({ ok: true });
@@ -115,7 +115,7 @@ describe('a chosen backup', () => {
     expect(await readBackup({ files: [file('a.tar', second)] })).toEqual(fault('damaged'));
   });
 
-  it('cannot be read where the disk does not give it', async () => {
+  it('is reported as unreadable after a disk error', async () => {
     const gone = new Blob(['x'.repeat(600)]);
     gone.slice = () => {
       throw new Error('gone');
@@ -125,8 +125,8 @@ describe('a chosen backup', () => {
   });
 });
 
-describe('the data before they are sent', () => {
-  it('are read to their end, and told how far', async () => {
+describe('the data check before a restore', () => {
+  it('reads to the end and reports progress', async () => {
     const told: number[] = [];
     expect(await checkData(new Blob([data]), never, (at) => told.push(at))).toMatchObject({
       ok: true,
@@ -135,7 +135,7 @@ describe('the data before they are sent', () => {
     expect(told).toEqual([data.length]);
   });
 
-  it('are refused where they are damaged or end too early', async () => {
+  it('rejects damaged or truncated data', async () => {
     expect(await checkData(new Blob([data.with(300, 1)]), never, () => undefined)).toEqual({
       ok: false,
       error: 'damaged',
@@ -146,7 +146,7 @@ describe('the data before they are sent', () => {
     });
   });
 
-  it('are left alone when it is stopped', async () => {
+  it('returns no result when aborted', async () => {
     expect(await checkData(new Blob([data]), AbortSignal.abort(), () => undefined)).toEqual({ ok: true, value: null });
   });
 });

@@ -25,25 +25,25 @@ import { prove, summarizeOutcome } from '../../testing/proofs';
 import { createCommands } from '../create-commands';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
-/** By hand what matters most is tried. */
+/** Local runs cover only the most important cases. */
 const onlyInFull = isFull ? it : () => undefined;
 
 const [account, domain] = [accountId('APP'), domainName('')];
 const stream = (name: string) => streamKey(domain, account, streamName(name));
-/** The server's word for "no message found". */
+/** The server's error code for "no message found". */
 const noMessage = 10037;
-/** The server has several whole messages by then. */
+/** By this point the server has received several complete messages. */
 const isSending = ({ report }: JobUpdate) =>
   report.kind === 'restore' && report.stage === 'sending' && report.bytes > 2_000_000;
 
-/** A server that missed a round ends it before anything is sent: then it is asked for once more. */
+/** If a server misses a poll, the restore aborts before sending anything and is retried. */
 function isUnsent({ report }: JobUpdate): boolean {
   if (report.kind !== 'restore' || report.outcome?.kind !== 'aborted') return false;
   const { reason } = report.outcome;
   return reason === 'planChanged' || isTransientRefusal(reason);
 }
 
-// Nothing is restored before the servers have run for 45 s.
+// Restores are refused until the servers have been up for 45 s.
 vi.setConfig({ testTimeout: 120_000 });
 
 describeLines('2.12')('backup and restore of a stream, on servers of %s', (line) => {
@@ -81,7 +81,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     const sent = Array.from({ length: count }, (_, index) => {
       const lines = headers();
       lines.set('Number', String(index));
-      // What no compression makes small.
+      // Incompressible data.
       const body = new Uint8Array(size);
       for (let at = 0; at < size; at += 65_536) crypto.getRandomValues(body.subarray(at, at + 65_536));
       return js.publish(`${name}.${String(index % 7)}`, body, { headers: lines, ...retryingPublishOptions });
@@ -143,7 +143,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
   const foldersOf = (name: string) =>
     cluster.servers.map((server) => join(cluster.dir, server.name, 'jetstream', account, 'streams', name));
 
-  /** Also from the disks: 2.15 now and then refuses to restore into what is left there. */
+  /** Also waits for the files on disk: 2.15 sometimes refuses to restore over leftovers. */
   async function untilGone(name: string): Promise<void> {
     const isGone = async () => (await copies(name)).length === 0 && !foldersOf(name).some(existsSync);
     await waitFor(isGone, { what: `the end of ${name}` });
@@ -165,7 +165,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     );
   }
 
-  /** Every message of a stream: outside of all that is tested. */
+  /** Reads every message of a stream, independently of the code under test. */
   async function messagesOf(name: string) {
     const manager = await outside.jetstreamManager();
     const { state } = await askUntilAnswered(name, () => manager.streams.info(name));
@@ -179,7 +179,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     return { first: state.first_seq, last: state.last_seq, all };
   }
 
-  /** A consumer that is new, or came back, first elects its leader. */
+  /** A new or restored consumer must elect a leader first. */
   const nextOf = (name: string, consumer: string) =>
     waitFor(
       async () => {
@@ -194,7 +194,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     return { name, content };
   };
 
-  it('brings back a stream as it was: its messages and gaps, its configuration, its consumers', async () => {
+  it('restores a stream exactly: messages, gaps, configuration and consumers', async () => {
     const page = await client('SHELF');
     const manager = await outside.jetstreamManager();
     const [before, wasConfig] = [await messagesOf('SHELF'), (await manager.streams.info('SHELF')).config];
@@ -213,7 +213,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
       holding: { messages: 295, firstSeq: 3, lastSeq: 300 },
       format: isNew ? 'messages' : 'files',
     });
-    // What is there is never replaced.
+    // An existing stream is never overwritten.
     await refusedFor(page.page, restoreOf(facts), 'nameInUse');
     await remove('SHELF');
     expect(await restore(page, files, restoreOf(facts))).toMatchObject({
@@ -223,10 +223,10 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
       left: null,
     });
     expect(await messagesOf('SHELF')).toEqual(before);
-    // Servers note for themselves what they need to know of a stream.
+    // Servers add their own metadata to a stream.
     const config = (await manager.streams.info('SHELF')).config;
     expect({ ...config, metadata: null }).toEqual({ ...wasConfig, metadata: null });
-    // What came back elects its leader first.
+    // The restored consumer must elect a leader first.
     const floor = async () => (await manager.consumers.info('SHELF', 'reader')).ack_floor.stream_seq;
     await expect.poll(floor, { timeout: 30_000 }).toBe(readerWas.ack_floor.stream_seq);
     const next = await nextOf('SHELF', 'reader');
@@ -271,7 +271,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     expect(stopped.kind === 'restore' && stopped.left).toMatch(/^(nothing|removed)$/);
     await expect(manager.streams.info('BIG')).rejects.toMatchObject({ code: '404' });
     await untilGone('BIG');
-    // And nothing of it is in the way of another try.
+    // No leftovers block another attempt.
     const again = await restore(page, [fileOf(report)], restoreOf(facts));
     expect(again).toMatchObject({ outcome: { kind: 'verified' } });
     await manager.streams.delete('BIG');

@@ -22,7 +22,7 @@ import { removeOrphanedChunks } from './orphaned-chunks';
 import { uploadJob } from './upload';
 
 const isFull = !!process.env['CONCLAVE_FULL'];
-/** By hand what matters most is tried. */
+/** Local runs cover only the most important cases. */
 const onlyInFull = isFull ? it : () => undefined;
 
 const stream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
@@ -38,7 +38,7 @@ interface Jsz {
   }[];
 }
 
-/** Bytes that no compression makes small, and that differ from place to place. */
+/** Incompressible bytes that vary by offset. */
 function content(size: number): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(size);
   for (let at = 0, seed = 7; at < size; at += 1) {
@@ -69,13 +69,13 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     outside = await connectAs(cluster, 'app');
     const js = outside.jetstream();
     const keys = await askUntilAnswered('a bucket', () => js.views.kv('settings', { history: 5, replicas: 3 }));
-    // Nobody hears the first one before its subject is known everywhere.
+    // The first publish has no responders until the subject has propagated.
     await js.publish('$KV.settings.a.one', bytes('1'), retryingPublishOptions);
     for (const value of ['2', '3']) await keys.put('a.one', bytes(value));
     await keys.put('b', new Uint8Array([0, 255]));
     await keys.put('gone', 'x');
     await keys.delete('gone');
-    // The library's own way to make one is refused by 2.15: it sends a field that servers do not know.
+    // 2.15 rejects the client library's own create request, which contains a field that servers do not know.
     for (const [name, limits] of [
       ['files', { num_replicas: 3 }],
       ['small', { max_bytes: 300_000 }],
@@ -97,7 +97,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     return clientPage(page, 'APP', cluster.logins.app);
   }
 
-  /** What the last page's engine is given, with a connection of the account that a test can reach. */
+  /** The dependencies of the last page's engine, with an account connection that the test can access. */
   async function ownSenders() {
     const deps = given.at(-1);
     if (deps === undefined) throw new Error('no commands were made');
@@ -116,7 +116,9 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     return state === undefined ? 'none' : `${state.messages} ${state.last_seq}`;
   }
 
-  /** Any of the three copies is read: what the leader has acknowledged the others apply a moment later. */
+  /**
+   * Reads can go to any of the three replicas, and followers apply a write shortly after the leader acknowledges it.
+   */
   async function even(name: string): Promise<void> {
     const areEven = async () => {
       const states = await Promise.all(cluster.servers.map((server) => stateAt(server.name, name)));
@@ -127,7 +129,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
 
   const rowsOf = ({ report }: JobUpdate) => (report.kind === 'keys' ? report.changed : []);
 
-  /** Each report holds only the keys that changed since the one before. */
+  /** Each report contains only the keys that changed since the previous one. */
   async function allRows(value: ClientPage['value'], job: JobId): Promise<readonly KeyRow[]> {
     const rows: KeyRow[] = [];
     await follow(value, job, (news) => {
@@ -182,7 +184,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     },
   );
 
-  it('reads and writes keys, and a revision that is not the expected one is refused', async () => {
+  it('reads and writes keys, and rejects a write with the wrong expected revision', async () => {
     const { ask, value } = await client();
     const bucket = { stream: stream('KV_settings') };
     const history = await value('keyHistory', { ...bucket, key: 'a.one' });
@@ -235,7 +237,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     });
   });
 
-  it('writes a file, reads it back with the right digest, and deletes it', async () => {
+  it('uploads a file, downloads it with a matching digest and deletes it', async () => {
     const { ask, value } = await client();
     const bucket = { stream: stream('OBJ_files') };
     const file = content(1_000_000);
@@ -348,7 +350,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       const args = { ...bucket, entry: entryOf(name), name };
       return follow(value, await value('startJob', { kind: 'download', args }), ended);
     };
-    // Beyond Latin-1, as any client writes it.
+    // Names outside Latin-1, encoded as any client would.
     const names = ['漢字 <b>🙂</b>', `\u202egnp.${'x'.repeat(2500)}`];
     for (const name of names) expect(await upload(name)).toMatchObject({ end: { kind: 'done' } });
     await about('broken', '{"name":');
@@ -365,7 +367,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       new Set([`${names[0]} false 0`, `${names[1]} false 0`, `${names[0]} true 0`, 'large false 800']),
     );
 
-    // Neither deleting nor replacing an entry that names all pieces removes the pieces of others.
+    // Deleting or replacing an entry whose ID matches all chunks must not remove the chunks of other objects.
     expect(await ask('objectDelete', { ...bucket, entry: entryOf('all') })).toEqual({
       ok: false,
       error: { kind: 'unreadable' },
@@ -405,7 +407,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     }
   });
 
-  it('pieces that no object needs are counted, and removed when they have rested; all others stay', async () => {
+  it('orphaned chunks are counted and removed once they are old enough; all other chunks are kept', async () => {
     const { value } = await client();
     const bucket = { stream: stream('OBJ_files') };
     const args = { ...bucket, name: 'whole', description: '', content: new Blob([content(300_000)]) };
@@ -413,7 +415,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       kind: 'done',
     });
     const manager = await outside.jetstreamManager();
-    // Servers take what is no subject to publish to, and a purge of it would be one of all.
+    // Servers accept a publish to a wildcard subject, and purging that subject would remove all chunks.
     await outside.jetstream().publish('$O.files.C.*', new Uint8Array(5));
     await even('OBJ_files');
     const { messages } = (await manager.streams.info('OBJ_files')).state;
@@ -434,7 +436,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     expect(await value('ownerlessPieces', bucket)).toEqual({ old: none, young: none, isCut: false });
   });
 
-  it('pieces that come from another stream are those of its uploads, and nothing to be removed', async () => {
+  it('chunks from an upstream stream belong to its uploads and are not removed', async () => {
     const pieces = [{ src: '$O.files.C.>', dest: '$O.copy.C.>' }];
     const [name, origin] = ['OBJ_copy', { name: 'OBJ_files', subject_transforms: pieces }];
     const { value } = await client();
@@ -456,13 +458,13 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await manager.streams.purge('OBJ_files', { filter: '$O.files.C.COPIED' });
   });
 
-  it('an upload whose entry is stored keeps its pieces, although its acknowledgement never comes', async () => {
+  it('an upload whose entry was stored keeps its chunks even if the acknowledgement is lost', async () => {
     await client();
     const { deps, senders } = await ownSenders();
     const native = senders.own(accountId('APP'))?.link?.native;
     if (native == null) throw new Error('no connection');
     const request = native.request.bind(native);
-    // As when the leader dies right after it has stored it.
+    // Simulates the leader dying right after it stores the entry.
     native.request = async (subject, ...rest) => {
       const answer = await request(subject, ...rest);
       if (subject.startsWith('$O.files.M.')) throw new NatsError('TIMEOUT', 'TIMEOUT');
@@ -483,7 +485,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     expect(await run()).toBe('done');
     expect(report(0).report).toMatchObject({ object: { name: 'unheard', size: 300_000 } });
     senders.stop();
-    // Three pieces and their entry.
+    // Three chunks plus the entry.
     expect((await manager.streams.info('OBJ_files')).state.messages).toBe(before + 4);
     await even('OBJ_files');
     const objects = await outside.jetstream().views.os('files');

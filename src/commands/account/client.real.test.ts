@@ -79,7 +79,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     (to: string, publication: Partial<Publication> & { subject: string }) =>
       ask('publish', { stream: stream(to), publication: { ...plain, ...publication } });
 
-  /** What the account's own client finds in the stream. Only a leader answers that. */
+  /** Reads a stored message with an independent client of the account. Only a leader responds to this request. */
   async function stored(of: string, seq: number) {
     const manager = await outside.jetstreamManager();
     return waitFor(() => manager.streams.getMessage(of, { seq }), { what: `message ${seq} of ${of}` });
@@ -90,7 +90,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     return manager.consumers.info(of, name);
   }
 
-  it('publishes what was asked for, and tells the acknowledgement or why there is none', async () => {
+  it('publishes the given message and returns the acknowledgement or the reason for the failure', async () => {
     const publish = publisher(await client());
     const body = new Uint8Array([0, 255, 13, 10, 128]);
     const headers = [
@@ -114,7 +114,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     expect(await publish('ONE', { subject: 'ONE.b', lastSubjectSequence: 0 })).toMatchObject({
       error: { kind: 'refused', code: 10071 },
     });
-    // Another stream takes the subject: this panel's own is not it.
+    // The subject belongs to a different stream than the one this panel shows.
     expect(await publish('ONE', { subject: 'WORK.a' })).toMatchObject({
       error: { kind: 'refused', code: 10060 },
     });
@@ -138,7 +138,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     }
   });
 
-  it('publishes many, counts them, and stops', async () => {
+  it('publishes many messages, counts them and can be stopped', async () => {
     const { value } = await client();
     const order: Extract<JobRequest, { kind: 'publishMany' }>['args'] = {
       stream: stream('WORK'),
@@ -154,7 +154,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     const last = await stored('WORK', 500);
     expect(last.string()).toMatch(/^publication #\d+ @ \d{4}-/);
     expect(last.subject).toBe(`WORK.${/#(\d+)/.exec(last.string())?.[1]}`);
-    // The same ids once more.
+    // The same message IDs again.
     const again = await value('startJob', { kind: 'publishMany', args: { ...order, count: 20 } });
     expect(await follow(value, again, ended)).toMatchObject({ report: { stored: 20, duplicates: 20 } });
 
@@ -175,7 +175,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     });
   });
 
-  it('fetches as a client does, and each message is settled by hand', async () => {
+  it('fetches messages like a client and settles each one manually', async () => {
     const { ask, value } = await client();
     const key = consumer('WORK', 'C');
     const fetch = (batch: number): Promise<FetchResult> =>
@@ -193,7 +193,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     const [acknowledged, negative, later, terminated] = first.deliveries;
     expect(await settle(acknowledged, { kind: 'acknowledge' })).toEqual({ ok: true, value: null });
     expect((await consumerInfo('WORK', 'C')).ack_floor.stream_seq).toBe(1);
-    // Settled for good: said once more it is confirmed, and changes nothing.
+    // The ack is final: a later nak is confirmed but changes nothing.
     expect(await settle(acknowledged, { kind: 'negative', delay: 0 })).toEqual({ ok: true, value: null });
     expect(await settle(negative, { kind: 'negative', delay: 0 })).toMatchObject({ ok: true });
     expect(await settle(later, { kind: 'negative', delay: 60_000 })).toMatchObject({ ok: true });
@@ -206,7 +206,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     expect(await settle(again.deliveries[0], { kind: 'inProgress' })).toMatchObject({ ok: true });
     for (const delivery of again.deliveries) await settle(delivery, { kind: 'acknowledge' });
     const info = await consumerInfo('WORK', 'C');
-    // The third waits for its minute.
+    // The third message is still in its one-minute delay.
     expect([info.ack_floor.stream_seq, info.num_ack_pending]).toEqual([2, 1]);
 
     for (const reply of ['', 'WORK.x', '$JS.ACK.WORK.C.1 1'])
@@ -215,7 +215,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
       });
   });
 
-  it('says how a fetch ended', async () => {
+  it('reports how a fetch ended', async () => {
     const { ask, value } = await client();
     const manager = await outside.jetstreamManager();
     await manager.consumers.add('FULL', {
@@ -225,7 +225,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     });
     const fetch = (of: string, name: string, wait: number) =>
       ask('fetchNext', { consumer: consumer(of, name), batch: 1, wait, group: null });
-    // Till it is known everywhere nobody hears it.
+    // The consumer has no responders until it has propagated to all servers.
     const heard = async () => {
       const fetched = await fetch('FULL', 'EMPTY', 0);
       return fetched.ok && fetched.value.end === 'nobodyListens' ? null : fetched;
@@ -255,7 +255,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     );
   });
 
-  it('fetches for a priority group, again and again while that is pinned to this client', async () => {
+  it('fetches for a priority group repeatedly while the group is pinned to this client', async () => {
     const { value } = await client();
     await api('CONSUMER.DURABLE.CREATE.WORK.TURNS', {
       stream_name: 'WORK',
@@ -284,7 +284,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     expect(await fetch(null)).toMatchObject({ end: 'complete' });
   });
 
-  it('without a connection nothing is published, and what is fetched cannot be settled', async () => {
+  it('without an account connection, nothing is published and fetched messages cannot be settled', async () => {
     const { page } = await connected((rows) => rows.length >= 3);
     const without = await clientPage(page, 'APP', null);
     const { ask, value } = without;
@@ -299,7 +299,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     expect(fetched).toMatchObject({ end: 'complete', canSettle: false });
     const [delivery] = fetched.deliveries;
     expect(text(delivery!.body)).toMatch(/^publication #/);
-    // Where it is acknowledged nobody listens in the system account: it is delivered again.
+    // The ack subject has no responders in the system account, so the message is redelivered.
     const system = await connectAs(cluster, 'admin');
     await expect(system.request(delivery!.reply ?? '', '+ACK', { timeout: 10_000 })).rejects.toMatchObject({
       code: '503',
@@ -323,7 +323,7 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     ).toEqual({ ok: false, error: { kind: 'needsConnection' } });
   });
 
-  it('what is on its way when the connection is lost is unknown, and the job ends with it', async () => {
+  it('losing the connection ends the job and leaves in-flight messages unknown', async () => {
     const { page, value } = await client();
     const args = {
       stream: stream('ONE'),

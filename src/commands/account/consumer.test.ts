@@ -7,11 +7,11 @@ const consumer = consumerKey(streamKey(domainName(''), accountId('APP'), streamN
 const command = { kind: 'consumerDelete', consumer } as const;
 const notFound = { error: { code: 404, err_code: 10014, description: 'consumer not found' } };
 
-/** What is said of a consumer that is there, when a server says `after` so many ms that it is not, the first `times`. */
+/** The permit for an existing consumer when the first `times` requests get "not found" after `after` ms. */
 async function permitAfter(after: number, times: number) {
   const session = await commandSession(createCommands);
   session.stream.consumers = ['C'];
-  // What it takes is loaded with the first.
+  // The first plan loads the required modules.
   expect((await session.plan(command)).permit).toEqual({ kind: 'allowed' });
   const { clock, transport } = session;
   const request = transport.request.bind(transport);
@@ -27,7 +27,7 @@ async function permitAfter(after: number, times: number) {
   return (await planning).permit;
 }
 
-it('that there is no such consumer is believed at once by who says it at once, else when it is said again', async () => {
+it('"consumer not found" is trusted if it arrives immediately, and otherwise only when repeated', async () => {
   const gone = { kind: 'refused', reason: 'consumerGone' };
   expect(await permitAfter(10, 1)).toEqual(gone);
   expect(await permitAfter(500, 1)).toEqual({ kind: 'allowed' });

@@ -5,10 +5,10 @@ import { decompressBody } from './decompress-body';
 const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 const most = 8 * 1024 * 1024;
 
-/** The head of a frame of zstd with a window of 8 MiB. */
+/** A zstd frame header with an 8 MiB window. */
 const head = [0x28, 0xb5, 0x2f, 0xfd, 0x00, 13 << 3];
 
-/** Blocks of four bytes each, that become one byte so many times. */
+/** Four-byte RLE blocks, each expanding to `size` repetitions of one byte. */
 function runs(count: number, size: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => {
     const header = (size << 3) | (1 << 1) | (index === count - 1 ? 1 : 0);
@@ -16,8 +16,8 @@ function runs(count: number, size: number): readonly number[] {
   }).flat();
 }
 
-describe('a packed body', () => {
-  it('is opened: gzip, zlib and zstd', async () => {
+describe('a compressed payload', () => {
+  it('is decompressed from gzip, zlib and zstd', async () => {
     const json = '{"hello":"world"}';
     for (const [body, packing] of [
       [gzipSync(json), 'gzip'],
@@ -27,7 +27,7 @@ describe('a packed body', () => {
       expect(opened).toMatchObject({ kind: 'opened', packing, whole: true });
       expect(opened?.kind === 'opened' && text(opened.bytes)).toBe(json);
     }
-    // Written by the zstd tool.
+    // Generated with the zstd CLI.
     const zstd = Uint8Array.from(atob('KLUv/QRogQAAeyJoZWxsbyI6InpzdGQifcZFDo4='), (character) =>
       character.charCodeAt(0),
     );
@@ -35,7 +35,7 @@ describe('a packed body', () => {
     expect(opened?.kind === 'opened' && text(opened.bytes)).toBe('{"hello":"zstd"}');
   });
 
-  it('is opened up to a cap, however much is in it', async () => {
+  it('is decompressed only up to the size limit', async () => {
     const gzip = await decompressBody(new Uint8Array(gzipSync(new Uint8Array(3 * most))), '');
     expect(gzip).toMatchObject({ kind: 'opened', whole: false });
     expect(gzip?.kind === 'opened' && gzip.bytes.length).toBe(most);
@@ -44,22 +44,22 @@ describe('a packed body', () => {
     expect(zstd?.kind === 'opened' && zstd.bytes.length).toBe(most);
   });
 
-  it('that wants more memory set aside than is opened at all is not begun', async () => {
+  it('is not decompressed if its window exceeds the size limit', async () => {
     const greedy = [0x28, 0xb5, 0x2f, 0xfd, 0x00, 20 << 3, ...runs(2, 1)];
     expect(await decompressBody(new Uint8Array(greedy), '')).toEqual({ kind: 'notOpened', packing: 'zstd' });
-    // Nor one that stands behind another that is modest.
+    // The same applies when it follows a frame with a small window.
     const second = new Uint8Array([...head, ...runs(1, 1), ...greedy]);
     expect(await decompressBody(second, '')).toEqual({ kind: 'damaged', packing: 'zstd' });
   });
 
-  it('of a few bytes is given no more memory than what is opened, whatever its blocks say they become', async () => {
+  it('of a few bytes allocates no more than the limit, whatever size its blocks declare', async () => {
     const before = process.memoryUsage().arrayBuffers;
     const blocks = new Uint8Array([...head, ...runs(250, 2 ** 21 - 1)]);
     expect(await decompressBody(blocks, '')).toEqual({ kind: 'damaged', packing: 'zstd' });
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(100_000_000);
   });
 
-  it('is opened over all its frames, and block by block', async () => {
+  it('is decompressed across all frames, block by block', async () => {
     const frames = new Uint8Array([...head, ...runs(3, 2), ...head, ...runs(1, 1)]);
     expect(await decompressBody(frames, '')).toMatchObject({ kind: 'opened', whole: true });
     const opened = await decompressBody(frames, '');
@@ -67,14 +67,14 @@ describe('a packed body', () => {
     expect(await decompressBody(frames.subarray(0, -1), '')).toEqual({ kind: 'damaged', packing: 'zstd' });
   });
 
-  it('that is damaged, or of a kind that nothing here opens, is told as that', async () => {
+  it('is reported as damaged or unsupported where that applies', async () => {
     const cut = new Uint8Array(gzipSync('hello world, hello world')).subarray(0, 20);
     expect(await decompressBody(cut, '')).toEqual({ kind: 'damaged', packing: 'gzip' });
     const s2 = new Uint8Array([0xff, 6, 0, 0, 0x53, 0x32, 0x73, 0x54, 0x77, 0x4f]);
     expect(await decompressBody(s2, '')).toEqual({ kind: 'notOpened', packing: 's2' });
   });
 
-  it('is not looked for in a text, nor believed of bytes that only begin alike', async () => {
+  it('is not detected in text, or in bytes that merely start with a similar signature', async () => {
     expect(await decompressBody(new TextEncoder().encode('x^2'), 'gzip')).toBeNull();
     expect(await decompressBody(new Uint8Array([0x78, 0x9c, 0xff, 0xff]), '')).toBeNull();
     expect(await decompressBody(new Uint8Array([0x78, 0x9c, 0xff, 0xff]), 'deflate')).toMatchObject({

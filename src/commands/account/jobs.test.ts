@@ -49,7 +49,7 @@ function world() {
 }
 
 describe('a job', () => {
-  it('answers at once with what is new, and waits for news where there are none', async () => {
+  it('returns pending updates immediately, and otherwise waits for one', async () => {
     const { clock, jobs, start, advance } = world();
     const id = start();
     const first = await jobs.read(id, 0, never);
@@ -63,14 +63,14 @@ describe('a job', () => {
     expect(second).toMatchObject({ revision: 2, report: { sent: 1 } });
   });
 
-  it('answers after some seconds without news, so that it is asked again', async () => {
+  it('returns after a few seconds without updates, so that the caller polls again', async () => {
     const { clock, jobs, start } = world();
     const reading = jobs.read(start(), 1, never);
     await clock.pass(10_000);
     expect(await reading).toMatchObject({ revision: 1, end: null });
   });
 
-  it('gathers news: two answers are some time apart', async () => {
+  it('batches updates, with a minimum interval between responses', async () => {
     const { clock, jobs, start, advance } = world();
     const id = start();
     await jobs.read(id, 0, never);
@@ -84,7 +84,7 @@ describe('a job', () => {
     expect(second).toMatchObject({ revision: 3, report: { sent: 2 } });
   });
 
-  it('is stopped by its number, and tells its last news', async () => {
+  it('is stopped by ID and returns its final update', async () => {
     const { jobs, start, advance, contexts } = world();
     const id = start();
     advance();
@@ -94,7 +94,7 @@ describe('a job', () => {
     expect(await jobs.read(id, 0, never)).toMatchObject({ report: { sent: 1 }, end: { kind: 'stopped' } });
   });
 
-  it('ends with why it failed, or as done', async () => {
+  it('ends as failed with a reason, or as done', async () => {
     const failing = world();
     const id = failing.start();
     failing.finish({ kind: 'silent' });
@@ -109,7 +109,7 @@ describe('a job', () => {
     expect(await fine.jobs.read(other, 0, never)).toMatchObject({ end: { kind: 'done' } });
   });
 
-  it('ends with its connection, not with one that only does not answer for a moment', async () => {
+  it('ends when its connection is lost, but not when the connection is briefly stale', async () => {
     const { jobs, start, tell } = world();
     const id = start();
     tell('stale');
@@ -122,7 +122,7 @@ describe('a job', () => {
     });
   });
 
-  it('that nobody reads for a minute is stopped and forgotten', async () => {
+  it('is stopped and discarded if it is not read for a minute', async () => {
     const { clock, jobs, start, contexts } = world();
     const id = start();
     await clock.pass(50_000);
@@ -134,7 +134,7 @@ describe('a job', () => {
     expect(await jobs.read(id, 0, never)).toBeNull();
   });
 
-  it('pauses no longer than until it is stopped', async () => {
+  it('ends a pause as soon as it is stopped', async () => {
     const { jobs, start, contexts } = world();
     const id = start();
     let over = false;
@@ -146,7 +146,7 @@ describe('a job', () => {
     expect(over).toBe(true);
   });
 
-  it('of another number is none', async () => {
+  it('is not found under an unknown ID', async () => {
     const { jobs } = world();
     expect(await jobs.read(7, 0, never)).toBeNull();
     jobs.stop(7);

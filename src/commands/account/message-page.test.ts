@@ -18,7 +18,10 @@ interface Held {
 interface World {
   readonly held: readonly Held[];
   readonly last: number;
-  /** How DIRECT.GET answers: in batches, one reply of each (an import without streams of replies), or nobody. */
+  /**
+   * How DIRECT.GET responds: in batches, with one reply per request (an import without streamed responses), or not at
+   * all.
+   */
   readonly direct: 'batch' | 'single' | 'nobody';
 }
 
@@ -29,7 +32,7 @@ interface Query {
   readonly max_bytes?: number;
 }
 
-/** A stream as servers serve it, counted by how often it is asked. */
+/** Simulates a stream's API and counts the requests. */
 function serve({ held, last, direct }: World) {
   const asked = { info: 0, get: 0, batch: 0 };
   const first = held[0]?.seq ?? 1;
@@ -108,7 +111,7 @@ const dense = (count: number, size = 10): readonly Held[] =>
 const sequences = ({ messages }: MessagePage) => messages.map(({ seq }) => seq);
 
 describe('a page of messages', () => {
-  it('of a dense stream is one batch, newest first as well', async () => {
+  it('takes one batch for a stream without gaps, even newest first', async () => {
     const { deps, asked } = serve({ held: dense(1000), last: 1000, direct: 'batch' });
     const page = await pageOf(deps, newest);
     expect(sequences(page)).toEqual(Array.from({ length: 50 }, (_, index) => 1000 - index));
@@ -116,7 +119,7 @@ describe('a page of messages', () => {
     expect(asked).toEqual({ info: 1, get: 0, batch: 1 });
   });
 
-  it('finds a message that is rare in a long stream, and gives up in bounds', async () => {
+  it('finds a rare message in a long stream with a bounded number of requests', async () => {
     const rare = [{ seq: 3, subject: 'rare', size: 1 }];
     const held = [...dense(2), ...rare, ...dense(20_000).slice(3)];
     const { deps, asked } = serve({ held, last: 20_000, direct: 'batch' });
@@ -126,7 +129,7 @@ describe('a page of messages', () => {
     expect(asked.batch).toBeLessThan(10);
   });
 
-  it('steps over ranges that are deleted, whoever answers', async () => {
+  it('skips deleted ranges, whether a replica or the leader responds', async () => {
     const held = [...dense(60), { seq: 900_000, subject: 'a.1', size: 1 }];
     for (const direct of ['batch', 'single', 'nobody'] as const) {
       const { deps, asked } = serve({ held, last: 900_000, direct });
@@ -140,14 +143,14 @@ describe('a page of messages', () => {
     }
   });
 
-  it('asks copies that do not answer in batches no second time', async () => {
+  it('does not try again to read batches from replicas that do not return them', async () => {
     const { deps, asked } = serve({ held: dense(100), last: 100, direct: 'single' });
     await pageOf(deps, newest);
     await pageOf(deps, { ...newest, from: 50 });
     expect(asked.batch).toBe(1);
   });
 
-  it('of large bodies ends early, and goes on where it ended', async () => {
+  it('ends early with large payloads, and the next page continues from there', async () => {
     const { deps } = serve({ held: dense(30, 1024 * 1024), last: 30, direct: 'batch' });
     const page = await pageOf(deps, { ...newest, limit: 30 });
     expect(page.ended).toBe('bytes');
@@ -158,14 +161,14 @@ describe('a page of messages', () => {
     expect(upwards).toMatchObject({ ended: 'bytes', next: upwards.messages.length + 1 });
   });
 
-  it('behind the end is empty, and says where the next message will be', async () => {
+  it('is empty past the end and returns the sequence of the next message', async () => {
     const { deps } = serve({ held: dense(10), last: 10, direct: 'batch' });
     expect(await pageOf(deps, { ...newest, order: 'oldest', from: 11 })).toMatchObject({ next: 11, ended: 'end' });
     const gone = serve({ held: [], last: 10, direct: 'batch' });
     expect(await pageOf(gone.deps, newest)).toMatchObject({ messages: [], ended: 'end' });
   });
 
-  it('that nobody waits for any more is given up', async () => {
+  it('stops loading when aborted', async () => {
     const { deps, asked } = serve({ held: dense(10), last: 10, direct: 'nobody' });
     const page = await messagePage(deps, newest, AbortSignal.abort());
     expect(page).toEqual({ ok: false, error: { kind: 'aborted' } });

@@ -10,7 +10,7 @@ const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const pieces = { kind: 'streamPurge', stream, filter: 'S.x', upToSequence: null, keep: null } as const;
 
 async function broken() {
-  // What knows configurations is loaded by the first look: the clock of a test would run on meanwhile.
+  // Preload the configuration code. The first pre-flight check would import it while the fake clock keeps running.
   await import('../asset-preflight');
   const given: PipelineDeps[] = [];
   const session = await commandSession((deps) => {
@@ -29,8 +29,8 @@ async function broken() {
   return { ...session, clear };
 }
 
-describe('the pieces of an upload that broke off', () => {
-  it('are removed when the store answers again', async () => {
+describe('the chunks of an interrupted upload', () => {
+  it('are removed once the object store responds again', async () => {
     const { clear, changes, stream: store } = await broken();
     const answers = [null, null, false];
     expect(store.lastSeq).toBeGreaterThan(0);
@@ -38,26 +38,26 @@ describe('the pieces of an upload that broke off', () => {
     expect(changes).toEqual(['APP.$JS.API.STREAM.PURGE.S']);
   });
 
-  it('are no longer looked for where none is left', async () => {
+  it('need no cleanup if none are left', async () => {
     const { clear, changes, stream: store } = await broken();
     store.firstSeq = store.lastSeq + 1;
     expect(await clear(() => Promise.resolve(false))).toBe('nothing');
     expect(changes).toEqual([]);
   });
 
-  it('stay when the entry of the object was stored all the same', async () => {
+  it("are kept if the object's entry was stored after all", async () => {
     const { clear, changes } = await broken();
     expect(await clear(() => Promise.resolve(true))).toBe('stored');
     expect(changes).toEqual([]);
   });
 
-  it('are unknown when the store does not answer any more, and nothing is sent', async () => {
+  it('are reported as unknown if the object store stops responding, and nothing is sent', async () => {
     const { clear, changes } = await broken();
     expect(await clear(() => Promise.resolve(null))).toBe('unknown');
     expect(changes).toEqual([]);
   });
 
-  it('are still there when the store may not be purged', async () => {
+  it('remain if the object store denies purging', async () => {
     const { clear, changes, stream: store } = await broken();
     store.config = { deny_purge: true };
     expect(await clear(() => Promise.resolve(false))).toBe('there');

@@ -27,7 +27,7 @@ import { createCommands } from '../create-commands';
 const isFull = !!process.env['CONCLAVE_FULL'];
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 
-/** `DIRECT` may be read in batches, `LEADER` from its leader alone; both hold the same. */
+/** `DIRECT` allows batched direct gets; `LEADER` can be read only from its leader. Both have the same messages. */
 const streams = ['DIRECT', 'LEADER'] as const;
 const replicas = { DIRECT: 3, LEADER: 1 } as const;
 const count = 300;
@@ -49,12 +49,12 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   );
   const isBatching = isAtLeast(line, 2, 11);
 
-  /** A subject is known everywhere a moment after its stream stands: till then nobody has the message. */
+  /** A subject takes a moment to propagate after its stream is created; until then, a publish has no responders. */
   async function publish(subject: string, body?: string | Uint8Array, options: Partial<JetStreamPublishOptions> = {}) {
     await jetstream.publish(subject, body, { ...retryingPublishOptions, ...options });
   }
 
-  /** Said twice it is refused, and done all the same. */
+  /** A repeated delete returns an error, but the message is gone either way. */
   async function remove(name: string, sequences: readonly number[]) {
     const areGone = async () => {
       for (const seq of sequences) await askAccount(`$JS.API.STREAM.MSG.DELETE.${name}`, { seq });
@@ -83,7 +83,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
       }
       await remove(name, [5, 6, 7, 100]);
     }
-    // Any copy is read: what the leader has acknowledged the others apply a moment later.
+    // Reads can go to any replica, and followers apply a write shortly after the leader acknowledges it.
     const areEven = async (name: (typeof streams)[number]) => {
       const held = await copies(name);
       return held.length === replicas[name] && held.every(({ messages }) => messages === count - 4);
@@ -103,7 +103,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     return told.value.value as AccountQueries[Name]['value'];
   }
 
-  /** A page that reaches the account by the prefix, or by a connection of its own. */
+  /** Opens a page that accesses the account through the prefix or over an account connection. */
   async function pageOf(over: 'prefix' | 'connection'): Promise<TestPage> {
     const { page } = await connected((rows) => rows.length >= streams.length);
     if (over === 'connection') {
@@ -127,7 +127,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     limit: 50,
   });
 
-  /** Page after page to the end. */
+  /** Reads all pages. */
   async function readAll(page: TestPage, request: PageRequest): Promise<readonly MessagePage[]> {
     const pages: MessagePage[] = [];
     let from = request.from;
@@ -143,7 +143,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     pages.flatMap(({ messages }) => messages.map(({ seq }) => seq));
   const present = Array.from({ length: count }, (_, index) => index + 1).filter((seq) => ![5, 6, 7, 100].includes(seq));
 
-  /** Copies that were late once are asked no more for a minute: by another page they are. */
+  /** After one late response, a page stops using replicas for a minute, so retry with a new page. */
   async function readUpwards(over: 'prefix' | 'connection', name: (typeof streams)[number]) {
     const wanted = name === 'DIRECT' && isBatching ? 'copies' : 'leader';
     for (const deadline = performance.now() + 20_000; ;) {
@@ -179,7 +179,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
         expect(sequencesOf(await readAll(page, { ...everything(name), filter: 'nothing' }))).toEqual([]);
       });
 
-  it('one message comes whole, by sequence, as the last and as the next of a subject', async () => {
+  it('a single message is read in full: by sequence, and as the last or next on a subject', async () => {
     const page = await pageOf('prefix');
     const stream = keyOf('DIRECT');
     expect(await ask(page, 'message', { stream, at: { kind: 'sequence', seq: 20 } })).toMatchObject({
@@ -202,7 +202,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     expect(await ask(page, 'message', { stream, at: next })).toMatchObject({ seq: 110 });
   });
 
-  it('the first message since a time is found, at both ends and between', async () => {
+  it('the first message since a given time is found at either end and in the middle', async () => {
     const page = await pageOf('prefix');
     const stream = keyOf('LEADER');
     const [first] = (await ask(page, 'messagePage', everything('LEADER'))).messages;
@@ -218,7 +218,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     expect(await at(Date.now() + 3_600_000)).toBeNull();
   });
 
-  it('deleted sequences are told as ranges, and subjects by their tokens', async () => {
+  it('deleted sequences are returned as ranges, and subjects are grouped by token', async () => {
     const page = await pageOf('prefix');
     const stream = keyOf('DIRECT');
     expect(await ask(page, 'deleted', { stream })).toMatchObject({
@@ -259,7 +259,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     });
   });
 
-  it('bodies are left as they are stored, whatever their headers say, and unpacked where they are packed', async () => {
+  it('payloads are returned as stored regardless of their headers, and decompressed if they are compressed', async () => {
     await api('STREAM.CREATE.BODIES', { name: 'BODIES', subjects: ['BODIES.>'], allow_direct: true });
     const packed = gzipSync('{"hello":"world"}');
     const sent = natsHeaders();
@@ -267,7 +267,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     await publish('BODIES.gzip', packed, { headers: sent });
     await publish('BODIES.liar', 'plain', { headers: sent });
     await publish('BODIES.empty');
-    // Headers that the client library itself would neither send nor read.
+    // Headers that the client library would refuse to send or parse.
     const block = 'NATS/1.0\r\nbad name: 1\r\nNats-Msg-Id: raw\r\n\r\n';
     const { clientPort } = cluster.server(await cluster.waitForMetaLeader());
     const hasRaw = async () => {
@@ -275,7 +275,8 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
       await publishRaw(clientPort, cluster.logins.app, 'BODIES.raw', block, 'raw');
       return false;
     };
-    // Nobody acknowledges it, and the subject may not be known at that server yet. Its id keeps it from being stored twice.
+    // Retry, because there is no ack and the subject may not have reached that server yet. The message ID prevents
+    // duplicates.
     await waitFor(hasRaw, { what: 'the fourth body', intervalMs: 500 });
     const { page } = await connected((rows) => rows.some(({ name }) => name === 'BODIES'));
     const read = await ask(page, 'messagePage', everything('BODIES'));
@@ -297,17 +298,17 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
         ['Nats-Msg-Id', 'raw'],
       ],
     });
-    // The session lives on.
+    // The session still works.
     expect((await ask(page, 'messagePage', everything('BODIES'))).messages).toHaveLength(4);
   });
 
-  it('a body of each packing is opened where the browser or a library can, and else told by its name', async () => {
+  it('each compression format is decompressed if the browser or a library supports it, and named otherwise', async () => {
     await api('STREAM.CREATE.PACKED', { name: 'PACKED', subjects: ['PACKED.>'], allow_direct: true });
     const hello = '{"hello":"zstd"}';
     const bodies = {
       gzip: gzipSync(hello),
       zlib: deflateSync(hello),
-      // Written by the zstd tool; of the others the first bytes, which name them.
+      // The zstd payload was generated with the zstd CLI; the others are just the magic bytes of their format.
       zstd: Buffer.from('KLUv/QRogQAAeyJoZWxsbyI6InpzdGQifcZFDo4=', 'base64'),
       s2: Buffer.from([0xff, 6, 0, 0, 0x53, 0x32, 0x73, 0x54, 0x77, 0x4f, 0, 1]),
       snappy: Buffer.from([0xff, 6, 0, 0, 0x73, 0x4e, 0x61, 0x50, 0x70, 0x59, 0, 1]),
@@ -325,7 +326,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     }
   });
 
-  it('what is not there, or cannot be asked, is told as what it is', async () => {
+  it('missing streams and invalid requests return the matching error', async () => {
     const { page } = await connected((rows) => rows.length > 0);
     const tell = async (name: AccountQueryName, args: unknown) => {
       const told = await page.call('inside', { name, args });
@@ -339,7 +340,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     expect(await tell('message', { stream: keyOf('A.B'), at: { kind: 'sequence', seq: 1 } })).toEqual(unsendable);
     expect(await tell('sequenceAt', { stream: keyOf('DIRECT'), time: 1e300 })).toEqual(unsendable);
     await api('STREAM.CREATE.EMPTY', { name: 'EMPTY', subjects: ['EMPTY.>'] });
-    // The meta leader may not know of it yet.
+    // The meta leader may not know the stream yet.
     const isKnown = async () => (await tell('messagePage', everything('EMPTY'))).ok;
     await waitFor(isKnown, { what: 'the empty stream' });
     for (const order of ['newest', 'oldest'])
@@ -350,7 +351,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   });
 });
 
-/** As many configurations are: they were written for requests with one reply. */
+/** Common in existing configurations, which were written for single-reply requests. */
 (isFull ? describe : () => undefined)('reading a stream through an import that lets one reply pass', () => {
   let cluster: Cluster;
   const { api, publish, connected, closePages } = operate(
@@ -373,7 +374,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   afterEach(closePages);
   afterAll(() => cluster.dispose());
 
-  it('goes to the leader, and misses nothing', async () => {
+  it('falls back to the leader and misses no messages', async () => {
     const { page } = await connected((rows) => rows.length === 1);
     const args = { stream: keyOf('ONE'), order: 'newest', from: null, filter: '', limit: 100 };
     const told = await page.call('inside', { name: 'messagePage', args });
@@ -383,7 +384,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   });
 });
 
-/** A message with a block of headers as it is given here. */
+/** Publishes a message with a raw header block. */
 async function publishRaw(
   port: number,
   login: { readonly user: string; readonly password: string },

@@ -11,7 +11,7 @@ type World = Awaited<ReturnType<typeof restoreSession>>;
 const deleted = 'DELETE.SHELF';
 const named = (...streams: readonly string[]) => replyOf({ total: streams.length, streams });
 
-/** What is left of a restore that left its name in the meta group. */
+/** Cleans up after a restore that left its stream name in the meta group. */
 async function left(
   then: (world: World) => void = () => undefined,
   options: CommandSessionOptions = {},
@@ -21,7 +21,7 @@ async function left(
   const { deps, clock, script } = world;
   script.isKept = true;
   then(world);
-  // What knows configurations is loaded by the first look: in a time of its own.
+  // Preload the configuration code: the first pre-flight check imports it, which takes real time.
   await world.settled(world.plan(restoreOf));
   const began = clock.now();
   const pipe = { ...deps, senders: new AccountConnections(deps) };
@@ -29,8 +29,8 @@ async function left(
   return { left: await world.settled(cleared), asked: world.asked(), tookMs: clock.now() - began };
 }
 
-describe('a name that a restore leaves behind', () => {
-  it('is freed when its servers have given it up, which they do after five seconds', async () => {
+describe('a stream name left behind by a restore', () => {
+  it('is freed once its servers have abandoned the restore, which takes five seconds', async () => {
     const { tookMs, ...rest } = await left();
     expect(rest).toEqual({ left: 'removed', asked: [deleted] });
     expect(tookMs).toBeGreaterThan(5000);
@@ -43,7 +43,7 @@ describe('a name that a restore leaves behind', () => {
   it.each([
     ['was gone by then', replyOf(refusal(10_059, 'stream not found')), 'nothing'],
     ['may not be deleted', replyOf(refusal(10_109, 'stream is sealed')), 'there'],
-  ] as const)('that %s is told so', async (_, answer, expected) => {
+  ] as const)('that %s is reported accordingly', async (_, answer, expected) => {
     const told = await left(({ script }) => (script.remove = () => answer));
     expect(told).toMatchObject({ left: expected, asked: [deleted] });
   });
@@ -53,7 +53,7 @@ describe('a name that a restore leaves behind', () => {
     ['nothing', replyOf({})],
     ['nonsense', replyOf('words')],
   ])(
-    'whose deletion is answered with %s is looked for among the names of the account, and deleted once',
+    "is deleted once and then looked up in the account's stream names if the deletion's response is %s",
     async (...on) => {
       const [, answer] = on;
       const deletedAt = (world: World, names: World['script']['names']) => {
@@ -72,7 +72,7 @@ describe('a name that a restore leaves behind', () => {
     },
   );
 
-  it('is found on whatever page of the names it is', async () => {
+  it('is found on any page of stream names', async () => {
     const page = (offset: number, name: string) =>
       replyOf({
         total: 2500,
@@ -87,18 +87,18 @@ describe('a name that a restore leaves behind', () => {
     expect((await left(({ script }) => (script.remove = () => ((script.names = empty), lost)))).left).toBe('unknown');
   });
 
-  it('is deleted unseen only where the account is said to have it', async () => {
+  it('is deleted without a visible stream only if the account lists it', async () => {
     const unlisted = await left(({ script }) => (script.names = () => named('OTHER')));
     expect(unlisted).toMatchObject({ left: 'nothing', asked: [] });
     const silent = await left(({ script }) => (script.names = () => lost));
     expect(silent).toMatchObject({ left: 'unknown', asked: [] });
   });
 
-  it('is free again: nothing is sent, so that nobody can lose a stream that is made now', async () => {
+  it('is not deleted if it is already free, so that a stream created just then cannot be lost', async () => {
     expect(await left(({ script }) => (script.isKept = false), {}, true)).toMatchObject({ left: 'nothing', asked: [] });
   });
 
-  it('is looked at again when its deletion is written down: it may be that of a new stream by then', async () => {
+  it('is checked again after the deletion is logged, because a new stream may have taken it', async () => {
     for (const { by, expected } of [
       { by: (world: World) => void world.stand({ lastTime: newest + 1 }), expected: 'there' },
       { by: () => undefined, expected: 'nothing' },
@@ -120,7 +120,7 @@ describe('a name that a restore leaves behind', () => {
     }
   });
 
-  it('is deleted as every stream is: written down, and not at all where that must be kept and is not', async () => {
+  it('is deleted like any stream: audited, and not at all if required auditing fails', async () => {
     const entries = new Map<string, AuditEntry>();
     const keep = (entry: AuditEntry) => Promise.resolve(void entries.set(entry.id, entry));
     await left(undefined, { audit: { target: null, keep } });
@@ -135,13 +135,13 @@ describe('a name that a restore leaves behind', () => {
   });
 });
 
-it('nobody is asked what a restore has left where the API of its account is not reached', async () => {
+it('the leftovers of a restore are not queried if the account API is inaccessible', async () => {
   const { deps, settled } = await restoreSession(createCommands, { imports: [] });
   const asked = findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command: restoreOf });
   expect(await settled(asked)).toEqual({ ok: false, error: { kind: 'noAccess' } });
 });
 
-it('a part of a restore is known again where a server has filled in less than usual, by a limit that it does not tell', async () => {
+it('a partial restore is recognised even if an unreported server limit lowered a default', async () => {
   const config = JSON.parse(restoreOf.config) as object;
   const command = { ...restoreOf, config: JSON.stringify({ ...config, duplicate_window: 0 }) };
   const remainsWith = async (window: unknown) => {

@@ -5,15 +5,15 @@ import { isRestoring, whileRestoring } from './restore-lock';
 const [big, other] = ['BIG', 'OTHER'].map((name) => streamKey(domainName(''), accountId('APP'), streamName(name)));
 if (big === undefined || other === undefined) throw new Error('no streams');
 
-/** A browser, of which this is one page. */
+/** Stubs the browser that this page runs in. */
 function browser(locks: object) {
   vi.stubGlobal('navigator', { locks });
 }
 
 afterEach(() => vi.unstubAllGlobals());
 
-describe('a restore that runs', () => {
-  it('is known in this page, and in every other one of the browser, whatever that knows of the cluster', async () => {
+describe('a running restore', () => {
+  it('is visible to this page and all other pages in the browser, whatever they know about the cluster', async () => {
     const held: { readonly name: string }[] = [];
     const query = () => Promise.resolve({ held });
     const request = (name: string, _: LockOptions, run: (lock: object) => Promise<unknown>) => {
@@ -30,7 +30,7 @@ describe('a restore that runs', () => {
     expect(await isRestoring(big)).toBe(false);
   });
 
-  it('runs where the browser refuses locks, and then no other page can tell', async () => {
+  it('still runs if the browser denies locks, but other pages cannot detect it', async () => {
     const refuse = () => Promise.reject(new DOMException('storage is switched off', 'SecurityError'));
     browser({ query: refuse, request: refuse });
     expect(await whileRestoring(big, () => isRestoring(big))).toBe(true);

@@ -28,12 +28,12 @@ const { data } = recordedBackup('2.15.1');
 const requested = 'RESTORE.SHELF';
 const deleted = 'DELETE.SHELF';
 const back = { messages: 10, firstSeq: 2, lastSeq: 12, consumers: 1 };
-/** What a stream of that name holds that an application made, with one message so far. */
+/** The state of a same-named stream that an application created, with one message so far. */
 const another = { firstSeq: 1, lastSeq: 1, gone: new Set<number>(), consumers: [], lastTime: newest + 1 };
 const noSpace = refusal(10_023, 'insufficient resources, see /var/lib/nats/jetstream');
 const inWords = { kind: 'failed', code: 10_023, description: 'insufficient resources, see …/jetstream' };
 
-/** As a job, which ends with its connection. */
+/** Runs the restore as a job, which ends when its connection is lost. */
 const begin: BeginRestore = (deps, order, changed) => {
   const jobs = new Jobs(deps.clock);
   const id = jobs.start(({ signal, changed: news }) => {
@@ -58,7 +58,7 @@ async function prepared() {
 }
 
 describe('a restore', () => {
-  it('that nothing comes in the way of is checked, sent once, looked for, and told with what came back', async () => {
+  it('without errors is checked, sent once, verified and reported with the restored contents', async () => {
     const { run, asked, sent } = await prepared();
     const { report, stages, end } = await run();
     expect(report).toMatchObject({
@@ -71,7 +71,7 @@ describe('a restore', () => {
     expect(sent.map(({ size }) => size)).toEqual([100, 100, 100, 100, 100, 100, 100, 100, 14, 0]);
   });
 
-  it('whose first piece finds no responders sends it again, and no other piece before it is acknowledged', async () => {
+  it('resends the first chunk if it has no responders, and sends no other until it is acknowledged', async () => {
     const { run, script, asked, sent } = await prepared();
     const replies = ['nobody' as const, 'nobody' as const];
     script.piece = () => replies.shift() ?? emptyPayload;
@@ -80,14 +80,14 @@ describe('a restore', () => {
     expect(asked()).toEqual([requested]);
   });
 
-  it('whose later piece finds no responders fails: sent again, it would be out of order', async () => {
+  it('fails if a later chunk has no responders, because a resend would be out of order', async () => {
     const { run, script, sent } = await prepared();
     script.piece = (number) => (number === 2 ? 'nobody' : emptyPayload);
     expect((await run()).report).toMatchObject({ outcome: { kind: 'failed', description: 'noResponders' } });
     expect(sent.filter(({ number }) => number === 2)).toHaveLength(1);
   });
 
-  it('whose consumers come a little later is done when they are there', async () => {
+  it('waits for consumers that appear slightly later', async () => {
     const { run, script, stand, clock } = await prepared();
     script.end = () => {
       const stream = stand({ consumers: [] });
@@ -101,7 +101,7 @@ describe('a restore', () => {
   it.each([
     ['whose consumers never come', { consumers: [] }, { ...back, consumers: 0 }],
     ['that brought fewer messages', { lastSeq: 11 }, { ...back, messages: 9, lastSeq: 11 }],
-  ])('%s is told with what is there, and nothing of it is taken away', async (_, change, found) => {
+  ])('%s reports what was found and deletes nothing', async (_, change, found) => {
     const { run, script, stand, asked } = await prepared();
     script.end = () => (stand(change), jsonPayload({ config: {} }));
     const { report } = await run();
@@ -113,21 +113,21 @@ describe('a restore', () => {
     ['nothing that can be read', new Uint8Array([1, 2, 3])],
     ['an empty word', emptyPayload],
     ['something else', jsonPayload([])],
-  ])('that ends with %s is looked for', async (_, word) => {
+  ])('that ends with %s is verified by reading the stream', async (_, word) => {
     const { run, script, stand } = await prepared();
     script.end = () => (stand(), word);
     expect((await run()).report).toMatchObject({ outcome: { kind: 'verified' }, found: back, left: null });
   });
 });
 
-describe('a file that is none, or damaged', () => {
+describe('an invalid or damaged file', () => {
   it.each([
     ['damaged', chosenBackup(data.with(400, 1))],
     ['truncated', chosenBackup(data.slice(0, 500))],
     ['notArchive', chosenBackup(new Uint8Array(2000).fill(65))],
     ['notArchive', { name: 'a.tar', content: new Blob(['x'.repeat(600)]) }],
     ['cut', { name: 'a.tar', content: chosenBackup().content.slice(0, 2100) }],
-  ] as const)('is told to be so (%s), and no server is asked', async (fault, file) => {
+  ] as const)('is reported as such (%s) without contacting a server', async (fault, file) => {
     const { run, asked } = await prepared();
     const { report, end } = await run([file]);
     expect(report).toMatchObject({ stage: 'checking', fault, outcome: null, left: null, found: null });
@@ -135,7 +135,7 @@ describe('a file that is none, or damaged', () => {
     expect(asked()).toEqual([]);
   });
 
-  it('is not sent when it is stopped while it is read', async () => {
+  it('is not sent if the restore is stopped while it is being read', async () => {
     const { run, asked } = await prepared();
     const { report, end } = await run([chosenBackup()], (_stage, stop) => stop());
     expect(report).toMatchObject({ stage: 'checking', fault: null, outcome: null, left: null });
@@ -143,12 +143,12 @@ describe('a file that is none, or damaged', () => {
     expect(asked()).toEqual([]);
   });
 
-  it('that goes from the disk while it is sent ends the restore, and what came is taken away', async () => {
+  it('ends the restore if it vanishes from disk during the upload, and the partial stream is removed', async () => {
     const world = await prepared();
     const { content } = chosenBackup();
     const state = { isGone: false };
     const slice = content.slice.bind(content);
-    // Slices of slices, as the tar is cut.
+    // The tar reader takes slices of slices.
     content.slice = (...range) => {
       const part = slice(...range);
       const inner = part.slice.bind(part);
@@ -170,15 +170,15 @@ describe('a file that is none, or damaged', () => {
   });
 });
 
-describe('a restore that is not taken', () => {
-  it('because a stream of that name came meanwhile is not asked for', async () => {
+describe('a restore that does not start', () => {
+  it('because a stream with that name has appeared sends no request', async () => {
     const { run, stand, asked, isThere } = await prepared();
     const { report } = await run([chosenBackup()], () => void stand());
     expect(report).toMatchObject({ stage: 'done', outcome: { kind: 'aborted', reason: 'nameInUse' }, left: null });
     expect([asked(), isThere()]).toEqual([[], true]);
   });
 
-  it('because the server refuses it says so in its words, and touches nothing', async () => {
+  it("because the server refuses it reports the server's error and changes nothing", async () => {
     const { run, script, asked } = await prepared();
     script.request = () => replyOf(noSpace);
     const { report, stages } = await run();
@@ -199,7 +199,7 @@ describe('a restore that is not taken', () => {
       { code: 'requestTooLarge', limitBytes: 1 },
       { kind: 'failed', description: 'requestTooLarge' },
     ],
-  ])('because nobody gets it ($code) touches nothing', async (error, outcome) => {
+  ])('because the request is not delivered ($code) changes nothing', async (error, outcome) => {
     const { run, script, asked } = await prepared();
     script.request = () => failing(error);
     expect((await run()).report).toMatchObject({ stage: 'done', outcome, left: null, found: null });
@@ -207,7 +207,7 @@ describe('a restore that is not taken', () => {
   });
 });
 
-describe('a request whose answer is lost or cannot be read', () => {
+describe('a request whose response is lost or unreadable', () => {
   const answers = [
     ['lost', failing({ code: 'timeout' })],
     ['unknown', failing({ code: 'outcomeUnknown' })],
@@ -215,7 +215,7 @@ describe('a request whose answer is lost or cannot be read', () => {
     ['nonsense', replyOf('words')],
   ] as const;
 
-  it.each(answers)('(%s) frees a name that is kept for it', async (_, answer) => {
+  it.each(answers)('(%s) frees the name reserved for it', async (_, answer) => {
     const { run, script, asked } = await prepared();
     script.request = () => ((script.isKept = true), answer);
     const { report, stages } = await run();
@@ -224,14 +224,14 @@ describe('a request whose answer is lost or cannot be read', () => {
     expect(asked()).toEqual([requested, deleted]);
   });
 
-  it.each(answers)('(%s) leaves nothing where no name is kept', async (_, answer) => {
+  it.each(answers)('(%s) leaves nothing behind if no name was reserved', async (_, answer) => {
     const { run, script } = await prepared();
     script.request = () => answer;
     expect((await run()).report).toMatchObject({ left: 'nothing' });
   });
 
   it.each(answers)(
-    '(%s) leaves a stream alone that somebody made meanwhile, and that holds one new message',
+    '(%s) does not touch a stream with one new message that another client created in the meantime',
     async (_, answer) => {
       const { run, script, stand, asked, isThere } = await prepared();
       script.request = () => (stand(another), answer);
@@ -241,7 +241,7 @@ describe('a request whose answer is lost or cannot be read', () => {
   );
 });
 
-/** What comes in the way while the data are sent, and what is said of it. */
+/** Failures during the upload, with the expected outcomes. */
 const troubles: Readonly<
   Record<string, { readonly happens: (world: World, stop: () => void) => void; outcome: object }>
 > = {
@@ -271,14 +271,14 @@ const troubles: Readonly<
   },
 };
 
-describe.each(Object.entries(troubles))('a restore %s while it is sent', (_, { happens, outcome }) => {
+describe.each(Object.entries(troubles))('a restore %s during the upload', (_, { happens, outcome }) => {
   const on = (world: World, also: () => void) => (stage: Stage, stop: () => void) => {
     if (stage !== 'sending') return;
     happens(world, stop);
     also();
   };
 
-  it('frees the name that is kept for it', async () => {
+  it('frees the name reserved for it', async () => {
     const world = await prepared();
     const { report, stages } = await world.run(
       [chosenBackup()],
@@ -289,7 +289,7 @@ describe.each(Object.entries(troubles))('a restore %s while it is sent', (_, { h
     expect(world.asked()).toEqual([requested, deleted]);
   });
 
-  it('takes away the part of it that came', async () => {
+  it('removes the partial stream', async () => {
     const world = await prepared();
     const { report } = await world.run(
       [chosenBackup()],
@@ -305,7 +305,7 @@ describe.each(Object.entries(troubles))('a restore %s while it is sent', (_, { h
     ['holds no message any more, and held one', { ...another, firstSeq: 2 }],
     ['has other consumers, too', { consumers: ['reader', 'other'] }],
     ['is configured otherwise', { config: { max_msgs: 5 } }],
-  ])('leaves a stream alone that somebody else made: it %s', async (__, change) => {
+  ])('does not touch a stream created by another client, which %s', async (__, change) => {
     const world = await prepared();
     const { report } = await world.run(
       [chosenBackup()],
@@ -316,8 +316,8 @@ describe.each(Object.entries(troubles))('a restore %s while it is sent', (_, { h
   });
 });
 
-describe('a connection that is lost', () => {
-  it('while data are sent, for good, leaves it unknown what is there, and deletes nothing', async () => {
+describe('losing the connection', () => {
+  it('permanently during the upload leaves the state unknown and deletes nothing', async () => {
     const world = await prepared();
     const { report, end } = await world.run([chosenBackup()], (stage) => {
       if (stage === 'sending') world.lose();
@@ -331,7 +331,7 @@ describe('a connection that is lost', () => {
   });
 
   it.each([7000, 14_000, 14_600, 15_000, 20_000, 22_500])(
-    'and is back after %d ms deletes nothing of a stream that somebody made meanwhile',
+    'for %d ms does not delete a stream that another client created in the meantime',
     async (backAfter) => {
       const world = await prepared();
       const { report } = await world.run([chosenBackup()], (stage) => {
@@ -344,7 +344,7 @@ describe('a connection that is lost', () => {
     },
   );
 
-  it('when all data are there takes nothing away: it is looked for', async () => {
+  it('after the upload deletes nothing, and the result is verified', async () => {
     const world = await prepared();
     world.script.end = () => (world.stand(), null);
     const { report } = await world.run([chosenBackup()], (stage) => {
@@ -354,7 +354,7 @@ describe('a connection that is lost', () => {
     expect(world.asked()).toEqual([requested]);
   });
 
-  it('when all data are there, for good, says that it is lost, and takes nothing away', async () => {
+  it('permanently after the upload is reported and deletes nothing', async () => {
     const world = await prepared();
     const { report } = await world.run([chosenBackup()], (stage) => {
       if (stage === 'restoring') world.lose();
@@ -367,8 +367,8 @@ describe('a connection that is lost', () => {
   });
 });
 
-describe('a restore whose data are all there', () => {
-  it('cannot be stopped any more', async () => {
+describe('a fully uploaded restore', () => {
+  it('can no longer be stopped', async () => {
     const { run, asked } = await prepared();
     const { report, end } = await run([chosenBackup()], (stage, stop) => {
       if (stage === 'restoring' || stage === 'looking') stop();
@@ -383,7 +383,7 @@ describe('a restore whose data are all there', () => {
     ['a kept name', 'removed', ({ script }) => void (script.isKept = true)],
     ['all of its messages', 'removed', ({ stand }) => void stand()],
     ['more than its messages', 'there', ({ stand }) => void stand({ lastSeq: 20 })],
-  ])('and that the server could not make a stream of has failed, and leaves %s: %s', async (_, left, leave) => {
+  ])('fails if the server cannot create the stream, and leaves %s: %s', async (_, left, leave) => {
     const world = await prepared();
     world.script.end = () => {
       leave(world);

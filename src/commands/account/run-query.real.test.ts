@@ -8,7 +8,7 @@ import { accountId, domainName, streamKey, streamName } from '../../domain/base/
 import { operate } from '../../testing/engine/operate';
 import { createCommands } from '../create-commands';
 
-/** Two pages of them where there is time. */
+/** Enough for two pages in a full run. */
 const amount = process.env['CONCLAVE_FULL'] ? 300 : 20;
 
 describeLines('2.14')('inside an account of a server of %s', (line) => {
@@ -29,7 +29,7 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
 
   const stream = (account: string, name: string) => streamKey(domainName(''), accountId(account), streamName(name));
 
-  it('a stream tells its configuration, and what is not there is refused in the words of the server', async () => {
+  it("a stream's configuration is read, and a missing stream fails with the server's error", async () => {
     const { page, row } = await connected((rows) => rows.length === 1);
     const told = await page.call('inside', { name: 'streamConfig', args: { stream: row('ONE')?.key } });
     expect(told).toMatchObject({
@@ -40,13 +40,13 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
     expect(missing).toMatchObject({ ok: true, value: { ok: false, error: { kind: 'refused', code: 10059 } } });
   });
 
-  it('an account whose API is not reached is told apart from one that says no', async () => {
+  it('an inaccessible account API is distinguished from an error response', async () => {
     const { page } = await connected((rows) => rows.length === 1);
     const answer = await page.call('inside', { name: 'streamConfig', args: { stream: stream('NOBODY', 'ONE') } });
     expect(answer).toEqual({ ok: true, value: { ok: false, error: { kind: 'noAccess' } } });
   });
 
-  it('an account tells all its streams and their configurations, page by page, and its limits', async () => {
+  it("an account's streams and their configurations are read page by page, as are its limits", async () => {
     const names = Array.from({ length: amount }, (_, index) => `MANY${String(index)}`);
     for (let from = 0; from < names.length; from += 50)
       await Promise.all(
@@ -56,7 +56,7 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
     const place = { account: accountId('APP'), domain: domainName('') };
     let last: unknown;
     const told = async () => (last = await page.call('inside', { name: 'accountStreams', args: place }));
-    // One that missed the question is not in the answer.
+    // A stream that missed the request is absent from the response.
     const complete = { ok: true, value: { ok: true, value: { complete: true } } };
     await expect.poll(told, { timeout: 30_000 }).toMatchObject(complete);
     const found = (last as { value: { value: AccountStreams } }).value.value;
@@ -68,7 +68,7 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
       value: { ok: true, value: { kind: 'flat', limits: { maxStreams: 'unlimited', maxBytesRequired: false } } },
     });
 
-    // Without a server, whose streams have no other copy, it is the meta leader that tells of them.
+    // When a server with R1 streams is down, the meta leader reports those streams.
     const leader = await cluster.waitForMetaLeader();
     await cluster.stop(cluster.servers.find(({ name }) => name !== leader)?.name ?? '');
     await expect.poll(told, { timeout: 30_000 }).toMatchObject(complete);

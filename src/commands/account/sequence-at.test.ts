@@ -13,14 +13,14 @@ interface Query {
   readonly start_time?: string;
 }
 
-/** A leader that answers a query with a message, or has none; and how often it was asked. */
+/** Simulates a leader that responds to a query with a message or "not found", and counts the requests. */
 function leader(find: (query: Query) => { readonly seq: number; readonly time: number } | undefined, last: number) {
   const asked = { get: 0 };
   const ask = (_account: unknown, { subject, body }: { subject: readonly string[]; body: string }) => {
     const state = { messages: last, bytes: 0, first_seq: 1, last_seq: last };
     if (subject.includes('INFO')) return Promise.resolve(replyOf({ config: { name: 'S' }, state }));
     asked.get += 1;
-    // What never ends by itself would never end the test.
+    // Keep an infinite loop from hanging the test.
     if (asked.get > 500) throw new Error('asked again and again');
     const found = find(JSON.parse(body) as Query);
     if (found === undefined) return Promise.resolve(replyOf({ error: { code: 404, err_code: 10037 } }));
@@ -37,7 +37,7 @@ function leader(find: (query: Query) => { readonly seq: number; readonly time: n
   return { asked, at };
 }
 
-/** One message a second; every third one is there. A server before 2.11 does not see `start_time`. */
+/** One message per second, of which every third still exists. Servers before 2.11 ignore `start_time`. */
 function older(last: number) {
   return leader(({ seq = 0 }) => {
     for (let one = Math.max(seq, 1); one <= last; one += 1)
@@ -46,8 +46,8 @@ function older(last: number) {
   }, last);
 }
 
-describe('the first message since a time', () => {
-  it('is looked for by halving where the server does not find it, also around what is deleted', async () => {
+describe('the first message since a given time', () => {
+  it('is found by binary search if the server cannot look it up, even across deleted messages', async () => {
     const { at, asked } = older(30_000);
     expect(await at(9000)).toEqual({ ok: true, value: 9 });
     expect(await at(9001)).toEqual({ ok: true, value: 12 });
@@ -57,19 +57,19 @@ describe('the first message since a time', () => {
     expect(asked.get).toBeLessThan(5 * 18);
   });
 
-  it('is the one that a newer server finds, with one question', async () => {
+  it('is found with a single request on newer servers', async () => {
     const { at, asked } = leader(({ start_time: start = '' }) => ({ seq: 77, time: Date.parse(start) + 5 }), 30_000);
     expect(await at(1000)).toEqual({ ok: true, value: 77 });
     expect(asked.get).toBe(1);
   });
 
-  it('is not looked for without end where the answers make no sense', async () => {
+  it('is not searched for endlessly if the responses are inconsistent', async () => {
     const { at, asked } = leader(() => ({ seq: 1, time: epoch }), 1_000_000);
     expect(await at(5000)).toEqual({ ok: true, value: null });
     expect(asked.get).toBeLessThan(30);
   });
 
-  it('is not looked for any more when nobody waits for it', async () => {
+  it('is no longer searched for after an abort', async () => {
     const { at, asked } = older(30_000);
     const over = new AbortController();
     over.abort();

@@ -7,7 +7,10 @@ import { subjects } from './subjects';
 
 const pageSize = 10;
 
-/** A stream with so many subjects, as servers tell them: a page at a time, and all counted anew for each. */
+/**
+ * Simulates a stream with `count` subjects. Like a real server, it returns one page at a time and recounts all subjects
+ * for each.
+ */
 function world(count: number) {
   const asked: number[] = [];
   const clock = { ms: 1000 };
@@ -33,7 +36,7 @@ function world(count: number) {
   return { asked, clock, read };
 }
 
-it('of many subjects a page is read at once, and one more whenever that is wanted', async () => {
+it('the first page of subjects is read immediately, and further pages on demand', async () => {
   const { asked, clock, read } = world(25);
   expect(await read(1)).toEqual([10, 25]);
   expect(asked).toEqual([0]);

@@ -8,7 +8,7 @@ const counter: fc.Arbitrary<Count> = fc
   .map(count);
 
 describe('a counter', () => {
-  it('is a number as long as that is exact, and one form only', () => {
+  it('is a number whenever that is exact, so each value has one representation', () => {
     expect(count(7n)).toBe(7);
     expect(count(BigInt(top))).toBe(top);
     expect(count(BigInt(top) + 1n)).toBe(2n ** 53n);
@@ -21,23 +21,23 @@ describe('a counter', () => {
     expect(subtract(add(a, b), b)).toBe(a);
   });
 
-  test.prop([counter, counter])('that is equal is identical, so that rows can be compared cheaply', (a, b) => {
+  test.prop([counter, counter])('is identical when equal, so rows can be compared cheaply', (a, b) => {
     expect(a === b).toBe(BigInt(a) === BigInt(b));
     expect(add(a, b)).toBe(add(b, a));
   });
 
-  test.prop([counter, counter])('is ordered by value, whatever its form', (a, b) => {
+  test.prop([counter, counter])('is ordered by value, whatever its representation', (a, b) => {
     expect(Math.sign(compare(a, b))).toBe(BigInt(a) < BigInt(b) ? -1 : BigInt(a) > BigInt(b) ? 1 : 0);
     expect(BigInt(max(a, b))).toBe(BigInt(a) > BigInt(b) ? BigInt(a) : BigInt(b));
   });
 
-  it('crosses the border of exact numbers in both directions', () => {
+  it('crosses the safe integer boundary in both directions', () => {
     expect(add(top, 1)).toBe(2n ** 53n);
     expect(subtract(2n ** 53n, 1)).toBe(top);
     expect(subtract(0, 2n ** 53n)).toBe(-(2n ** 53n));
   });
 
-  it('is rounded only where it is drawn', () => {
+  it('is rounded only for display', () => {
     expect(approximate(2n ** 63n)).toBe(2 ** 63);
     expect(approximate(12)).toBe(12);
   });

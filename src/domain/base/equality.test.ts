@@ -9,7 +9,7 @@ const plain = fc.oneof(
 );
 
 describe('equality by value', () => {
-  test.prop([plain])('holds for a copy', (value) => {
+  test.prop([plain])('holds for a clone', (value) => {
     expect(deepEqual(value, structuredClone(value))).toBe(true);
   });
 
@@ -23,20 +23,20 @@ describe('equality by value', () => {
     [new Map([[1, 2]]), new Map([[1, 3]])],
     [new Map([[1, undefined]]), new Map([[2, undefined]])],
     [new Set([1]), new Set([2])],
-  ])('tells %s from %s', (a, b) => {
+  ])('distinguishes %s from %s', (a, b) => {
     expect(deepEqual(a, b)).toBe(false);
     expect(deepEqual(b, a)).toBe(false);
   });
 });
 
 describe('identity', () => {
-  it('is kept for what is equal', () => {
+  it('is kept for equal values', () => {
     const old = { a: [1] };
     expect(keepIdentity(old, { a: [1] })).toBe(old);
     expect(keepIdentity(old, { a: [2] })).toEqual({ a: [2] });
   });
 
-  it('of a map is kept whole or by value', () => {
+  it('is kept for an equal map, or else for its equal values', () => {
     const old = new Map([
       ['a', { x: 1 }],
       ['b', { x: 2 }],

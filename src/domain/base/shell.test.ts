@@ -5,7 +5,7 @@ import { natsRequest, shellArgument, shellCommand, withHereDocument } from './sh
 
 const sh = (script: string, shell = 'sh') => execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8' });
 
-it.each(['sh', 'bash'])('a shell hands every argument on as it is: %s', (shell) => {
+it.each(['sh', 'bash'])('every quoted argument passes through the shell unchanged: %s', (shell) => {
   const texts = fc.sample(
     fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0')),
     { numRuns: 300, seed: 7 },
@@ -30,26 +30,26 @@ it.each(['sh', 'bash'])('a shell hands every argument on as it is: %s', (shell) 
   const all = [...texts, ...hard];
   const written = all.map(shellArgument).join(' ');
   expect(sh(`printf '%s\\0' ${written}`, shell)).toBe(all.map((text) => `${text}\0`).join(''));
-  // Pasted, any other control character acts on the terminal before the shell reads it.
+  // When pasted, any other control character acts on the terminal before the shell reads it.
   expect(written).not.toMatch(/[^\P{Cc}\n]/u);
 });
 
-it('what zsh would take for the path of a command stands in quotation marks', () => {
+it('quotes arguments that zsh would expand to a command path', () => {
   expect(['=ls', '=', 'a=b', '--a=b'].map(shellArgument)).toEqual(["'=ls'", "'='", 'a=b', '--a=b']);
 });
 
-it('the options of a command stand one below the other', () => {
+it('puts each option of a command on its own line', () => {
   expect(shellCommand(['nats', 'stream', 'add'], ['--a=1', '--b=x y'])).toBe(
     "nats stream add \\\n  --a=1 \\\n  '--b=x y'",
   );
 });
 
-it('a request with what the tool would take for a template says that it is none', () => {
+it('disables templates for a request that the nats CLI would treat as one', () => {
   expect(natsRequest(['$JS', 'API', 'INFO'], '{}')).toBe(`nats request '$JS.API.INFO' '{}'`);
   expect(natsRequest(['a', '{{ID}}'], '')).toBe(`nats request 'a.{{ID}}' '' --no-templates`);
 });
 
-it('what follows a command reaches it whole, whatever it holds', () => {
+it('passes a here-document to the command intact, whatever it contains', () => {
   const document = 'a $HOME `id`\nEND\nlast';
   expect(sh(withHereDocument(['cat'], document))).toBe(`${document}\n`);
 });

@@ -15,7 +15,7 @@ const dialog = <KeyWriteDialog stream={stream} name="key" current={null} revisio
 let engine: EngineClient;
 beforeAll(async () => {
   await loadEnglishMessages();
-  // jsdom has dialogs that cannot be shown.
+  // jsdom has dialog elements but cannot show them.
   HTMLDialogElement.prototype.showModal = () => undefined;
   HTMLDialogElement.prototype.close = () => undefined;
 });
@@ -24,7 +24,7 @@ afterEach(() => {
   engine.close();
 });
 
-/** Returns what the engine is asked. */
+/** Returns the requests sent to the engine. */
 function show(): readonly unknown[] {
   const asked: unknown[] = [];
   engine = new EngineClient(
@@ -50,7 +50,7 @@ function fileOf(size: number, arrayBuffer = () => Promise.resolve(new ArrayBuffe
 const shown = (text: RegExp) => screen.findByText(text, {}, { timeout: 30_000 });
 const write = () => userEvent.click(screen.getByText('Write'));
 
-it('a file that no message could hold is refused unread, and nothing is written in its place', async () => {
+it('a file too large for any message is rejected without being read, and nothing is written', async () => {
   const asked = show();
   const read = vi.fn<() => Promise<ArrayBuffer>>();
   await userEvent.upload(screen.getByLabelText('Or from a file'), fileOf(65 * mebibyte, read));
@@ -60,7 +60,7 @@ it('a file that no message could hold is refused unread, and nothing is written 
   expect(asked).toEqual([]);
 });
 
-it('a file that cannot be read is told, and another one can be written', async () => {
+it('an unreadable file is reported, and another file can then be written', async () => {
   const asked = show();
   const gone = fileOf(3, () => Promise.reject(new DOMException('', 'NotReadableError')));
   await userEvent.upload(screen.getByLabelText('Or from a file'), gone);

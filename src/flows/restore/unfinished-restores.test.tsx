@@ -26,7 +26,7 @@ const entry: AuditEntry = {
 };
 const listing = { rows: [entry], loaded: true };
 
-/** What is shown of a restore without an end, by what the engine answers. */
+/** The state shown for an unfinished restore, given the engine's response. */
 async function shownFor(
   answer: Result<Result<RestoreLeftovers, AccountQueryFailure>, OpError>,
 ): Promise<string | undefined> {
@@ -55,10 +55,10 @@ beforeAll(startI18n);
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('a restore without an end is told of by what the servers say, and not where nobody could be asked', async () => {
+it('an unfinished restore shows the state that the servers report, and is hidden if they cannot be queried', async () => {
   expect(await shownFor(ok(ok({ kind: 'name' })))).toBe('name');
   expect(await shownFor(ok(ok({ kind: 'unknown' })))).toBe('unknown');
-  // The login only reads, or nothing may be changed from this page.
+  // The user or the page is read-only.
   expect(await shownFor(err({ code: 'notAvailable' }))).toBeUndefined();
   expect(await shownFor(ok(err({ kind: 'noAccess' })))).toBeUndefined();
 });

@@ -13,7 +13,7 @@ import { SubjectsStatus } from './subjects-status';
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
-it('of a million subjects the first are shown as such, and more are read when that is asked for', async () => {
+it('a million subjects are shown as a partial list, and more are loaded on request', async () => {
   const account = accountId('APP');
   const stream = streamKey(domainName(''), account, streamName('S'));
   const query = { stream, filter: '>', under: '', search: '', sort: 'name', notBefore: 0, wanted: 1 } as const;

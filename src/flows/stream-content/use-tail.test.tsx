@@ -9,7 +9,7 @@ import type { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
 import { useTail } from './use-tail';
 
-/** Sequences that the stream holds. */
+/** The sequences stored in the stream. */
 let stored: number[] = [];
 let failure: AccountQueryFailure | null = null;
 
@@ -52,8 +52,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('new messages as they come', () => {
-  it('stand on top, the newest first', async () => {
+describe('live messages', () => {
+  it('appear at the top, newest first', async () => {
     const { result } = renderHook(() => useTail('S' as StreamKey, '', true), { wrapper });
     await second();
     stored = [1, 2, 3, 4, 5];
@@ -61,7 +61,7 @@ describe('new messages as they come', () => {
     expect(seen(result.current.rows)).toEqual([5, 4, 3, 2, 1]);
   });
 
-  it('stay while nobody answers, and go on after that', async () => {
+  it('stay visible while the servers are not responding, and resume afterwards', async () => {
     const { result } = renderHook(() => useTail('S' as StreamKey, '', true), { wrapper });
     await second();
     failure = { kind: 'silent' };
@@ -75,7 +75,7 @@ describe('new messages as they come', () => {
     expect(seen(result.current.rows)).toEqual([4, 3, 2, 1]);
   });
 
-  it('begin anew with a stream that was deleted and made again', async () => {
+  it('start over when the stream is deleted and re-created', async () => {
     const { result } = renderHook(() => useTail('S' as StreamKey, '', true), { wrapper });
     await second();
     stored = [1];

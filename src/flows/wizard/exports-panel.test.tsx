@@ -8,7 +8,7 @@ import { ExportsPanel } from './exports-panel';
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
-it('the nats command names the domain, where it would make a stream in that of its login without', () => {
+it("the nats command includes the domain, without which it would create the stream in the user's own domain", () => {
   const other = { text: '', note: '' };
   const exports = { cli: { text: 'nats stream add S', note: '' }, json: other, kubernetes: other, terraform: other };
   const commandIn = (domain: string) =>

@@ -9,7 +9,7 @@ import { PastePanel } from './paste-panel';
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
-/** What the panel hands over, one after the other. */
+/** Returns the values that the panel submits, in order. */
 function open(): readonly ImportedConfig<StreamConfig>[] {
   const used: ImportedConfig<StreamConfig>[] = [];
   render(<PastePanel what="stream" nameOf={({ name }) => name} onUse={(start) => used.push(start)} />);
@@ -22,7 +22,7 @@ const choose = (...files: readonly File[]) =>
 const begin = () => fireEvent.click(screen.getByRole('button', { name: 'Use this configuration' }));
 const saved = '{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "num_replicas": 3}';
 
-it('a field that servers do not know is named at once, and left out unless it is asked for', () => {
+it('a field unknown to the servers is reported immediately and omitted unless the user opts in', () => {
   const used = open();
   paste(saved);
   expect(screen.getByTestId('wizard-paste').textContent).toContain('omitted by default: Created');
@@ -32,7 +32,7 @@ it('a field that servers do not know is named at once, and left out unless it is
   expect(used.map(({ unknown }) => unknown.length)).toEqual([0, 1]);
 });
 
-it('a setting that cannot be read is named, and nothing is started without it', () => {
+it('an unreadable setting is reported and blocks the wizard from starting', () => {
   const used = open();
   paste('{"name": "S", "num_replicas": "three", "max_age": "1M"}');
   expect(
@@ -45,7 +45,7 @@ it('a setting that cannot be read is named, and nothing is started without it', 
   expect(used).toMatchObject([{ config: { replicas: 3, maxAge: 2_592_000_000_000_000 } }]);
 });
 
-it('a file is read whatever it is called', async () => {
+it('a file is read regardless of its name', async () => {
   open();
   choose(new File([`\ufeff${saved}`], 'meta (1).inf.txt'));
   expect(await screen.findByText('METERS loaded: 2 fields are set.')).toBeTruthy();
@@ -55,13 +55,13 @@ it.each<[string, RegExp, readonly BlobPart[]]>([
   ['in an old code page', /Save it as UTF-8/, [new Uint8Array([0x7b, 0x22, 0x4d, 0xfc, 0x22, 0x7d])]],
   ['that is empty', /The input is empty/, ['\r\n']],
   ['of more than 1 MiB', /larger than 1 MiB/, [new Uint8Array(1024 * 1024 + 1)]],
-])('a file %s is refused with what to do', async (_, words, parts) => {
+])('a file %s is rejected with advice', async (_, words, parts) => {
   open();
   choose(new File([...parts], 'config.json'));
   expect(await screen.findByText(words)).toBeTruthy();
 });
 
-it('of several files none is taken for all', async () => {
+it('selecting several files is rejected instead of using just one', async () => {
   open();
   choose(new File([saved], 'a.json'), new File([saved], 'b.json'));
   expect(await screen.findByText(/contains several configurations/)).toBeTruthy();

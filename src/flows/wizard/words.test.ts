@@ -33,17 +33,17 @@ beforeAll(async () => {
 const names = (record: object) =>
   [...new Set(Object.keys(record).map((key) => key.replace(/_(one|other)$/, '')))].sort();
 
-describe('every field has words', () => {
+describe('wizard texts', () => {
   it.each([
     ['streams', streamFields, english['stream-fields']],
     ['consumers', consumerFields, english['consumer-fields']],
     ['buckets', keyValueFields, english['bucket-fields']],
-  ])('of %s: a name and a line of help', (_, fields, words) => {
+  ])('exist for every field of %s: a label and a help line', (_, fields, words) => {
     expect(names(words.label)).toEqual(names(fields));
     expect(names(words.help)).toEqual(names(fields));
   });
 
-  it('and every choice, with a line that explains it', () => {
+  it('exist for every option, with an explanation', () => {
     const choices = (fields: Shapes) =>
       Object.entries(fields).flatMap(([key, shape]) =>
         shape.kind === 'choice' ? Object.keys(shape.options).map((option) => `${key}.${option}`) : [],
@@ -54,7 +54,7 @@ describe('every field has words', () => {
     for (const key of consumerOptions) expect(t(`consumer-fields:optionHelp.${key}`)).not.toContain('optionHelp');
   });
 
-  it('and every field of a part', () => {
+  it('exist for every nested field', () => {
     expect([...new Set(partsOf(streamFields))].sort()).toEqual([...partFields].sort());
     expect(partsOf(consumerFields)).toEqual([]);
     for (const key of partFields) {
@@ -63,7 +63,7 @@ describe('every field has words', () => {
     }
   });
 
-  it('and every template, with when to use it', () => {
+  it('exist for every template, with when to use it', () => {
     expect(names(english['stream-fields'].template)).toEqual(names(streamTemplates));
     expect(names(english['stream-fields'].templateHelp)).toEqual(names(streamTemplates));
     expect(names(english['consumer-fields'].template)).toEqual(names(consumerTemplates));
@@ -79,8 +79,8 @@ function partsOf(fields: Shapes): readonly string[] {
   );
 }
 
-describe('every rule has words', () => {
-  it('of streams and of consumers', () => {
+describe('validation messages', () => {
+  it('exist for every stream and consumer rule', () => {
     expect(names(english['stream-rules'])).toEqual(names(streamRules));
     expect(names(english['consumer-rules'])).toEqual(names(consumerRules));
   });
@@ -103,31 +103,37 @@ describe('every rule has words', () => {
     aServer({ name: `n${index + 1}`, tags: [`az:${zone}`], leads: index === 0, totals: {} }),
   );
   const room = { fit: placementContext(servers), domain: domainName(''), cluster: clusterName('C1') };
-  /** Nothing is left to be filled in, and nothing is filled in with nothing. */
+  /** No placeholder is left unfilled or filled with a missing value. */
   const isWhole = (text: string) => text !== '' && !/[{}]|undefined|NaN|\[object/.test(text);
 
-  it.each(Object.keys(streamBreakages) as (keyof typeof streamBreakages)[])('streams, broken: %s', (rule) => {
-    const words = streamFormTexts(t);
-    for (let seed = 1; seed <= 10; seed += 1) {
-      const tried = brokenStream(rule, new Random(seed));
-      for (const found of validateStream(tried.config, contextOf(tried, testbedLimits, room, '2.15.1'))) {
-        const text = words.rule(found.rule, found.parameters);
-        // A transform's own token may contain braces.
-        const own = text.replace(`“${String(found.parameters['token'])}”`, '');
-        expect(isWhole(own), text).toBe(true);
+  it.each(Object.keys(streamBreakages) as (keyof typeof streamBreakages)[])(
+    'are complete for a stream that violates %s',
+    (rule) => {
+      const words = streamFormTexts(t);
+      for (let seed = 1; seed <= 10; seed += 1) {
+        const tried = brokenStream(rule, new Random(seed));
+        for (const found of validateStream(tried.config, contextOf(tried, testbedLimits, room, '2.15.1'))) {
+          const text = words.rule(found.rule, found.parameters);
+          // A transform's own token may contain braces.
+          const own = text.replace(`“${String(found.parameters['token'])}”`, '');
+          expect(isWhole(own), text).toBe(true);
+        }
       }
-    }
-  });
+    },
+  );
 
-  it.each(Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[])('consumers, broken: %s', (rule) => {
-    const words = consumerFormTexts(t);
-    for (let seed = 1; seed <= 10; seed += 1) {
-      const tried = brokenConsumer(rule, new Random(seed));
-      const context = consumerContext(tried, testbedLimits[accountOf(tried.home)], '2.15.1');
-      for (const found of validateConsumer(tried.config, context)) {
-        const text = words.rule(found.rule, found.parameters);
-        expect(isWhole(text), text).toBe(true);
+  it.each(Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[])(
+    'are complete for a consumer that violates %s',
+    (rule) => {
+      const words = consumerFormTexts(t);
+      for (let seed = 1; seed <= 10; seed += 1) {
+        const tried = brokenConsumer(rule, new Random(seed));
+        const context = consumerContext(tried, testbedLimits[accountOf(tried.home)], '2.15.1');
+        for (const found of validateConsumer(tried.config, context)) {
+          const text = words.rule(found.rule, found.parameters);
+          expect(isWhole(text), text).toBe(true);
+        }
       }
-    }
-  });
+    },
+  );
 });

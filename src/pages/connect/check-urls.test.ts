@@ -3,8 +3,8 @@ import { checkUrls } from './check-urls';
 
 const fault = (text: string, secure = false) => checkUrls(text, secure).fault?.kind ?? null;
 
-describe('addresses as they are typed', () => {
-  it('may be several, on lines or with commas, with a slash at the end', () => {
+describe('typed server URLs', () => {
+  it('may be separated by newlines or commas and have a trailing slash', () => {
     expect(checkUrls(' ws://a:1/\nwss://b:2, wss://c ', false)).toEqual({
       urls: ['ws://a:1', 'wss://b:2', 'wss://c'],
       fault: null,
@@ -19,24 +19,24 @@ describe('addresses as they are typed', () => {
     ['https://n1', 'scheme'],
     ['nats://n1:4222', 'scheme'],
     ['wss://n1#x', 'fragment'],
-  ])('%j is refused: %s', (text, kind) => {
+  ])('%j is rejected: %s', (text, kind) => {
     expect(fault(text)).toBe(kind);
   });
 
-  it('never hold a login, and one that does is not repeated', () => {
+  it('must not contain credentials, and the error does not echo them', () => {
     for (const text of ['ws://admin:s3cret@n1:1', 'wss://token@n1']) {
       expect(checkUrls(text, false).fault).toEqual({ kind: 'credentials', url: '' });
     }
   });
 
-  it('must be encrypted on a page over https, except on this machine', () => {
+  it('must use TLS on an HTTPS page, except for localhost', () => {
     expect(fault('ws://n1:1', true)).toBe('mixed');
     expect(fault('ws://127.0.0.1:1', true)).toBeNull();
     expect(fault('ws://localhost:1', true)).toBeNull();
     expect(fault('wss://n1:1', true)).toBeNull();
   });
 
-  it('without encryption are pointed out, except on this machine', () => {
+  it('are flagged if unencrypted, except for localhost', () => {
     expect(checkUrls('ws://n1:1', false).plain).toBe(true);
     expect(checkUrls('ws://127.0.0.1:1', false).plain).toBe(false);
     expect(checkUrls('ws://[::1]:1', false).plain).toBe(false);

@@ -14,7 +14,10 @@ import { ConnectPage } from './connect-page';
 
 const asked: ToEngine[] = [];
 
-/** An engine that answers every `connect` in the given way. `lost`: why the last login ended. */
+/**
+ * Renders the page with an engine that gives the same response to every `connect`. `lost`: why the previous session
+ * ended.
+ */
 function show(answer: { readonly error: OpError } | null, lost: ConnectProblem | null = null) {
   asked.length = 0;
   const client = new EngineClient((listener) => {
@@ -65,8 +68,8 @@ async function logIn() {
   await userEvent.click(screen.getByRole('button', { name: 'Connect' }));
 }
 
-describe('the connect screen', () => {
-  it('sends what was typed and remembers the address alone', async () => {
+describe('the connect page', () => {
+  it('sends the entered values and remembers only the URL', async () => {
     const client = show(null);
     await logIn();
     expect(asked.find((message) => message.type === 'req')).toMatchObject({
@@ -82,7 +85,7 @@ describe('the connect screen', () => {
     client.close();
   });
 
-  it('keeps what was typed when it fails, and says why and how to mend it', async () => {
+  it('keeps the entered values on failure and shows the cause and the fix', async () => {
     const problem = { code: 'unreachable', url: 'ws://127.0.0.1:8080', detail: null } as const;
     const client = show({ error: { code: 'connect', problem } });
     await logIn();
@@ -94,7 +97,7 @@ describe('the connect screen', () => {
     client.close();
   });
 
-  it('says why a login ended by itself, until the next try', async () => {
+  it('shows why a session ended unexpectedly, until the next attempt', async () => {
     const client = show(null, { code: 'unreachable', url: 'ws://127.0.0.1:8080', detail: null });
     expect((await screen.findByRole('alert')).textContent).toContain('Could not connect to ws://127.0.0.1:8080');
     await logIn();
@@ -102,7 +105,7 @@ describe('the connect screen', () => {
     client.close();
   });
 
-  it('does not send an incomplete login, and says that something is needed', async () => {
+  it('does not submit incomplete credentials and indicates that input is missing', async () => {
     const client = show(null);
     await userEvent.click(screen.getByRole('button', { name: 'Connect' }));
     expect(asked.filter((message) => message.type === 'req')).toEqual([]);
@@ -110,7 +113,7 @@ describe('the connect screen', () => {
     client.close();
   });
 
-  it('shows no login that is pasted with an address or as a file, but whose it is', async () => {
+  it('hides credentials pasted in a URL or as a file, and shows whose they are', async () => {
     const client = show({ error: { code: 'connect', problem: { code: 'wrongPassword', url: null, detail: null } } });
     const secrets = () =>
       [...document.querySelectorAll<HTMLInputElement>('input[type=password]')].map((one) => one.value);
@@ -140,7 +143,7 @@ describe('the connect screen', () => {
     client.close();
   });
 
-  it('explains a wrong address while it is typed', async () => {
+  it('explains an invalid URL as it is typed', async () => {
     const client = show(null);
     await userEvent.type(screen.getByLabelText('Servers'), 'nats://n1:4222');
     expect(screen.getByText('nats://n1:4222 must start with ws:// or wss://.')).toBeDefined();

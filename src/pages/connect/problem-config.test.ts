@@ -12,8 +12,8 @@ const page: PageFacts = {
   signed: false,
 };
 
-describe('the configuration that removes the cause', () => {
-  it('admits the origin of this very page, with a certificate when it came over https', () => {
+describe('the suggested configuration fix', () => {
+  it('allows the origin of this page, with a certificate if the page was loaded over HTTPS', () => {
     expect(problemConfig('unreachable', page)).toContain('allowed_origins: ["https://console.example.com"]');
     expect(problemConfig('unreachable', page)).toContain('cert_file');
     expect(problemConfig('unreachable', { ...page, secure: false })).toContain('no_tls: true');
@@ -23,11 +23,11 @@ describe('the configuration that removes the cause', () => {
     expect(problemConfig('permissionsMissing', page)).toContain('"_INBOX_wall.>"');
   });
 
-  it('names the address that the policy of the page lacks, as valid JSON', () => {
+  it("adds the URL that the page's policy lacks, as valid JSON", () => {
     expect(JSON.parse(problemConfig('blockedByPolicy', page)!)).toMatchObject({ servers: [{ urls: [page.url] }] });
   });
 
-  it('is no account in a file where accounts are signed: no server of operator mode starts with one', () => {
+  it('has no accounts block in operator mode, where a server would not start with one', () => {
     const signed = { ...page, signed: true };
     for (const code of ['wrongPassword', 'notSystemAccount', 'noReply', 'permissionsMissing'] as const) {
       expect(problemConfig(code, page)).toMatch(/^(accounts|permissions) \{/);
@@ -36,13 +36,13 @@ describe('the configuration that removes the cause', () => {
     expect(problemConfig('permissionsMissing', signed)).toContain("--allow-sub '_INBOX_wall.>'");
   });
 
-  it('asks for nothing that changes the cluster', () => {
+  it('grants no permission that can change the cluster', () => {
     const codes = Object.keys(problems) as ConnectProblemCode[];
     expect(codes.map((code) => problemConfig(code, page)).join('\n')).not.toMatch(/STEPDOWN|REMOVE|PURGE|\$JS\.API/u);
   });
 });
 
-describe('words', () => {
+describe('connection error texts', () => {
   it.each(Object.entries(problems))('%s has its own title, reason and next step', (_code, words) => {
     const others = Object.values(problems).filter((other) => other !== words);
     for (const part of ['title', 'why', 'next'] as const) {

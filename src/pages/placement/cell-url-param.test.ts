@@ -10,8 +10,8 @@ const spot = (stream: ReturnType<typeof key>, consumer: string | null = null) =>
   server: serverName('n1'),
 });
 
-describe('a cell in an address', () => {
-  it('reads well, and nothing is written that is not there', () => {
+describe('a cell in a URL', () => {
+  it('is readable and omits absent parts', () => {
     expect(encodeCellRef(spot(key('APP', 'ORDERS')))).toBe('n1/APP/ORDERS');
     expect(encodeCellRef(spot(key('APP', 'ORDERS'), 'mail'))).toBe('n1/APP/ORDERS/mail');
     expect(encodeCellRef(spot(key('APP', 'ORDERS', 'leaf')))).toBe('n1/APP/ORDERS//leaf');
@@ -19,7 +19,7 @@ describe('a cell in an address', () => {
     expect(streamText(key('APP', 'ORDERS'))).toBe('APP/ORDERS');
   });
 
-  it('comes back as the same cell, whatever the names are', () => {
+  it('round-trips with any names', () => {
     for (const name of ['ORDERS', 'a/b', '100%', '%2F', 'ü 🜁', '=cmd()', '<img src=x>'])
       for (const one of [spot(key(name, name)), spot(key(name, name, name), name)]) {
         expect(parseCellRef(encodeCellRef(one))).toEqual(one);
@@ -27,7 +27,7 @@ describe('a cell in an address', () => {
       }
   });
 
-  it('that names nothing is no cell', () => {
+  it('is null if incomplete', () => {
     for (const text of ['', 'n1', 'n1/APP', '/APP/ORDERS', 'n1//ORDERS']) expect(parseCellRef(text)).toBeNull();
     for (const text of ['', 'APP', '/ORDERS']) expect(streamOf(text)).toBeNull();
   });

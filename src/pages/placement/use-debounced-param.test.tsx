@@ -23,8 +23,8 @@ function start() {
   };
 }
 
-describe('a value that keys change', () => {
-  it('is shown at once and written once, when the keys have come to rest', () => {
+describe('a value changed by key presses', () => {
+  it('is shown immediately and written once, after the key presses stop', () => {
     const { press, shown, rest, written } = start();
     for (const value of [2, 3, 4]) {
       press(value);
@@ -35,13 +35,13 @@ describe('a value that keys change', () => {
     expect(written).toEqual(['4']);
   });
 
-  it('follows an address that comes from elsewhere', () => {
+  it('follows an external URL change', () => {
     const { address, shown } = start();
     address('7');
     expect(shown()).toBe(7);
   });
 
-  it('does not fall back to its own address, which is older than the screen', () => {
+  it('does not revert to an older URL that it wrote itself', () => {
     const { press, rest, address, shown } = start();
     press(2);
     rest();

@@ -3,7 +3,7 @@ import { streamConfig } from '../../testing/builders';
 import { englishTranslator } from '../../testing/words';
 import { describeStreamLimits } from './limit-text';
 
-it('names every limit that a stream has, and none only where it has none', async () => {
+it('lists every limit of a stream, and shows "none" only if it has no limits', async () => {
   const t = await englishTranslator();
   const plain = streamConfig({ name: 'S', replicas: 1 });
   expect(describeStreamLimits(t, plain)).toBe('none');

@@ -20,7 +20,7 @@ it.each([
     five.withStream('S', ['n1', 'n4'], { config: true, replicas: 1, leader: null }).kill('n4'),
     'stuckChange',
   ],
-])('the sentence of a stream %s', (_what, cluster, expected) => {
+])('the summary of a stream %s', (_what, cluster, expected) => {
   const stream = streamIn(modelOf(cluster.poll(0), 100), 'S')!;
   expect(streamSummaryKey(stream)).toBe(expected);
 });

@@ -6,7 +6,10 @@ import type { Json } from '../../domain/config/schema/write';
 import { fc } from '../property';
 import { hostileNames, hostileTexts } from './hostile-texts';
 
-/** A text in any script, or one that some tool takes for something else; never half a character, which no bytes hold. */
+/**
+ * A string in any script, or one that some tool would parse as another type. Never a lone surrogate, which cannot be
+ * encoded.
+ */
 export const anyText = fc.oneof(
   fc.string({ unit: 'binary', maxLength: 12 }),
   fc.constantFrom(
@@ -25,12 +28,12 @@ export const anyText = fc.oneof(
   ),
 );
 
-/** Of 64 bits with a sign, more often near a bound. */
+/** A signed 64-bit integer, biased towards the bounds. */
 const anyInteger = fc
   .oneof(fc.integer({ min: -2, max: 2 }), fc.maxSafeInteger(), fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }))
   .map((value) => count(BigInt(value)));
 
-/** JSON of any form, whose keys are any texts, too. */
+/** Arbitrary JSON with arbitrary keys. */
 export const anyJson: fc.Arbitrary<Json> = fc.letrec<{ value: Json }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 4, withCrossShrink: true },
@@ -65,7 +68,7 @@ function anyValue(shape: Shape): fc.Arbitrary<unknown> {
       return fc.array(anyInteger, { maxLength: 3 });
     case 'limit':
     case 'byteLimit':
-      // 0 and -1 are said in other words.
+      // 0 and -1 have their own representation.
       return fc.oneof(
         fc.constant('unlimited'),
         anyInteger.filter((value) => value !== 0 && value !== -1),
@@ -79,7 +82,7 @@ function anyValue(shape: Shape): fc.Arbitrary<unknown> {
     case 'choice':
       return fc.constantFrom(...Object.keys(shape.options));
     case 'part':
-      // An empty placement, and limits of nothing, are none.
+      // An empty placement and empty limits count as unset.
       return anyFields(shape.fields).map((part) => (deepEqual(part, defaults(shape.fields)) ? null : part));
     case 'parts':
       return fc.array(anyFields(shape.fields), { maxLength: 3 });
@@ -95,7 +98,9 @@ function anyFields(fields: Shapes): fc.Arbitrary<Readonly<Record<string, unknown
   return fc.tuple(...values).map((entries) => Object.fromEntries(entries));
 }
 
-/** A configuration of the catalogue's form, a third of its fields not at their defaults, whether they go together or not. */
+/**
+ * A configuration in the catalogue's shape with a third of its fields at non-default values, which may be incompatible.
+ */
 export function anyConfig<F extends Shapes>(fields: F): fc.Arbitrary<ConfigOf<F>> {
   return anyFields(fields).map((config) => {
     assertConfig(fields, config);

@@ -14,7 +14,7 @@ import type { JszTotals } from '../../domain/replies/jsz';
 import { limitsOf } from '../server-limits';
 import { accountNames, type TestbedAccount } from './stream-world';
 
-/** Three servers in three zones, with the accounts of the world. */
+/** Starts three servers in three zones, with the test accounts. */
 export async function startConfigTestbed(line: Line): Promise<ConfigTestbed> {
   const cluster = await startCluster({
     binary: (await ensureNatsServer({ line })).path,
@@ -45,13 +45,13 @@ ${accountNames.map((name) => `  ${name} { jetstream: ${jetstream[name]}, ${users
 system_account: "$SYS"
 `;
 
-/** What a server answers to a request of its JetStream API. */
+/** A server's response to a JetStream API request. */
 export interface JetStreamApiResult {
   readonly error: { readonly code: number; readonly text: string } | null;
   readonly reply: Readonly<Record<string, unknown>>;
 }
 
-/** `JSClusterNotAvailErr`: nobody leads the meta group, as on a busy machine once in a while. */
+/** `JSClusterNotAvailErr`: the meta group has no leader, which happens occasionally on a busy machine. */
 const unavailable = 10008;
 const [noStream, noConsumer] = [10059, 10014];
 
@@ -64,7 +64,10 @@ function isRetryableApiResult({ reply, error }: JetStreamApiResult): boolean {
 export class ConfigTestbed {
   constructor(readonly cluster: Cluster) {}
 
-  /** One request; while the cluster says that it is not available for the moment, once more. Integers are exact both ways. */
+  /**
+   * Sends a request, retrying while the cluster reports that it is temporarily unavailable. Integers are exact in both
+   * directions.
+   */
   async api(account: TestbedAccount, what: string, body?: Json): Promise<JetStreamApiResult> {
     const port = this.cluster.servers[0]!.clientPort;
     const text = body === undefined ? undefined : { toJSON: () => JSON.parse(jsonText(body)) as unknown };
@@ -83,7 +86,10 @@ export class ConfigTestbed {
     return waitFor(ask, { what });
   }
 
-  /** {@link api}, for what must succeed, sooner or later: the meta leader may not know yet what has just been made. */
+  /**
+   * Like {@link api}, for requests that must eventually succeed. The meta leader may not know about a newly created
+   * asset yet.
+   */
   async must(account: TestbedAccount, what: string, body?: Json): Promise<JetStreamApiResult['reply']> {
     const ask = async (): Promise<JetStreamApiResult> => {
       const answer = await this.api(account, what, body);
@@ -95,13 +101,13 @@ export class ConfigTestbed {
     return reply;
   }
 
-  /** Makes a stream or a consumer (`STREAM`, `S`), and waits until the meta leader tells of it. */
+  /** Creates a stream or consumer (`STREAM`, `S`) and waits until the meta leader lists it. */
   async make(account: TestbedAccount, kind: ApiAssetKind, place: string, body: Json): Promise<void> {
     await this.must(account, `${kind}.CREATE.${place}`, body);
     await this.untilListed(account, kind, place);
   }
 
-  /** By the meta leader: what it does not know yet is not found by who asks for it. */
+  /** Waits until the meta leader lists the asset. Until then, requests for it fail with "not found". */
   async untilListed(account: TestbedAccount, kind: ApiAssetKind, place: string): Promise<void> {
     const [stream, name = stream] = place.split('.');
     const what = kind === 'STREAM' ? 'STREAM.NAMES' : `CONSUMER.NAMES.${stream}`;
@@ -113,7 +119,10 @@ export class ConfigTestbed {
     await waitFor(isListed, { what: `${place} in ${what}` });
   }
 
-  /** Deletes a stream or a consumer (`STREAM`, `S`). 2.10 does not answer while a move or a change of copies is under way. */
+  /**
+   * Deletes a stream or consumer (`STREAM`, `S`). 2.10 does not respond while a move or a change of replica count is in
+   * progress.
+   */
   async remove(account: TestbedAccount, kind: ApiAssetKind, place: string): Promise<void> {
     const port = this.cluster.servers[0]!.clientPort;
     await request(port, login(account), `$JS.API.${kind}.DELETE.${place}`, undefined, 1_000).catch(() => undefined);
@@ -129,7 +138,7 @@ export class ConfigTestbed {
     return Object.fromEntries(all) as Record<TestbedAccount, Limits>;
   }
 
-  /** The servers as their monitoring ports tell of them. */
+  /** The servers as reported by their monitoring ports. */
   async room(): Promise<PlacementScope> {
     const leader = await this.cluster.waitForMetaLeader();
     const servers = await Promise.all(this.cluster.servers.map(({ name }) => this.#server(name, leader)));
@@ -163,7 +172,7 @@ function totalsOf(jsz: unknown): Partial<JszTotals> {
   };
 }
 
-/** A server of cluster C1 that is well. */
+/** A healthy server of cluster C1. */
 export function aServer(given: {
   readonly name: string;
   readonly tags: readonly string[];

@@ -1,6 +1,6 @@
 import type { ConsumerField } from '../../domain/config/consumer/fields';
 
-/** Which fields a refusal of nats-server speaks of, by its text alone (2.15.1). */
+/** Maps the text of a nats-server error to the fields it concerns (2.15.1). */
 const blames: readonly (readonly [RegExp, readonly ConsumerField[]])[] = [
   [
     /path separators|name is too long|does not match durable|consumer (durable )?name can not|Durable and Name/i,
@@ -59,7 +59,7 @@ const blames: readonly (readonly [RegExp, readonly ConsumerField[]])[] = [
   [/can not update (pull|push) consumer/, ['deliverSubject']],
 ];
 
-/** `null`: the text is not known, which is a gap of this table. */
+/** `null`: the text is unknown, which means the table has a gap. */
 export function blamedConsumerFields(text: string): readonly ConsumerField[] | null {
   return blames.find(([pattern]) => pattern.test(text))?.[1] ?? null;
 }

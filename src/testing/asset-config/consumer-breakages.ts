@@ -5,10 +5,10 @@ import type { ConsumerCase } from './consumer-world';
 import type { Random } from './random';
 
 type ConsumerCaseChange = Partial<ConsumerConfig> & Partial<Pick<ConsumerCase, 'home' | 'before'>>;
-/** Breaks one rule of a good configuration, each time a little differently. */
+/** Breaks one rule of a valid configuration, slightly differently each time. */
 type ConsumerBreakage = (good: ConsumerConfig, random: Random) => ConsumerCaseChange;
 
-/** Rules that no request can break on the newest server, with no limits but those of accounts. */
+/** Rules that no request can break on the newest server when only account limits are set. */
 export type UnreachableConsumerRule =
   | 'nameNotSendable'
   | 'notSupported'
@@ -18,7 +18,7 @@ export type UnreachableConsumerRule =
   | 'ackPendingBeyondServer'
   | 'requestBatchBeyondServer';
 
-/** Warnings: nothing is refused. */
+/** Warnings: the server accepts the request. */
 export type ConsumerWarningRule =
   | 'sameConsumerExists'
   | 'metadataReserved'
@@ -161,7 +161,7 @@ export const consumerBreakages: Readonly<
     random.chance(0.5) ? edit(good, {}, push) : edit(good, push, { deliverSubject: '' }),
 };
 
-/** A consumer that breaks one rule alone. */
+/** A consumer that breaks exactly one rule. */
 export function brokenConsumer(rule: keyof typeof consumerBreakages, random: Random): ConsumerCase {
   const name = `B${random.word(10)}`;
   const good = consumerConfig({

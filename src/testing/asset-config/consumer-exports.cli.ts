@@ -23,10 +23,10 @@ import { cliFor, type NatsCli } from './nats-cli';
 import { Random } from './random';
 import { anyConsumer } from './random-consumer';
 
-/** Whole configurations of many settings at once. */
+/** Seeds for complete configurations that combine many settings. */
 const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
 
-/** The tool writes Go's zero time where no time is meant: paused until the year 1 is not paused. */
+/** The CLI writes Go's zero time for an unset time: paused until the year 1 means not paused. */
 function withoutZeroTime({ pause_until: until, ...rest }: Readonly<Record<string, unknown>>) {
   return typeof until === 'string' && until.startsWith('0001-') ? rest : { ...rest, pause_until: until };
 }
@@ -50,7 +50,7 @@ describeLines('2.10')('consumers on %s', (line) => {
 
   const remove = (stream: string, name: string) => world.remove('APP', 'CONSUMER', `${stream}.${name}`);
 
-  /** What the server tells of a consumer that was made, and then perhaps changed. */
+  /** The configuration that the server reports for a consumer after it is created and optionally edited. */
   async function made(stream: string, config: ConsumerConfig, make: () => Promise<unknown>): Promise<unknown> {
     const name = nameOfConsumer(config);
     try {
@@ -109,7 +109,7 @@ describeLines('2.10')('consumers on %s', (line) => {
     },
   );
 
-  it.each(hostileNames)('named %s, of a stream of that name', async (name) => {
+  it.each(hostileNames)('named %s, on a stream of the same name', async (name) => {
     const stream = streamConfig({ name, subjects: ['hostile.>'] });
     await world.must('APP', `STREAM.CREATE.${name}`, streamRequest(stream));
     try {
@@ -121,16 +121,16 @@ describeLines('2.10')('consumers on %s', (line) => {
     }
   });
 
-  it.each(seeds)('any, by seed %i', async (seed) => {
+  it.each(seeds)('a random configuration, seed %i', async (seed) => {
     const random = new Random(seed);
     const description = random.pick(hostileTexts);
     const metadata = hostileMetadata(random);
     for (;;) {
       const { home, config: some } = anyConsumer(random);
       const config = { ...some, description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
-      // An older server drops what it does not know, and the tool refuses to ask it for that.
+      // An older server ignores fields it does not know, and the CLI refuses to send them.
       if (unsupportedFields(consumerFields, config, known).length > 0) continue;
-      // 2.10 keeps negative numbers, which the tool does not even read.
+      // 2.10 keeps negative numbers, which the CLI cannot even parse.
       if (Object.values(config).some((value) => typeof value === 'number' && value < 0)) continue;
       const name = nameOfConsumer(config);
       const request = consumerRequest(home, config, 'create');

@@ -2,7 +2,10 @@ import type { ConsumerConfig, ConsumerField } from '../../domain/config/consumer
 import { hour, minute, second } from '../../domain/config/schema/duration';
 import type { SinceRelease } from '../../domain/config/schema/field';
 
-/** A value for each field, with what goes with it, and another one to change it to; `null`: it cannot be changed. */
+/**
+ * A value for a field, with any settings it depends on, and a second value to edit it to. `null`: the field is
+ * immutable.
+ */
 export interface ConsumerSample {
   readonly set: Partial<ConsumerConfig>;
   readonly edit: Partial<ConsumerConfig> | null;
@@ -10,7 +13,7 @@ export interface ConsumerSample {
 
 const push = { deliverSubject: 'to.me' } as const;
 const grouped = { priorityPolicy: 'pinned_client', priorityGroups: ['a'] } as const;
-/** Of the servers' own use: set by them alone. */
+/** Internal fields, set only by the servers. */
 export type InternalField = 'direct' | 'sourcing';
 export const consumerSamples: Readonly<Record<Exclude<ConsumerField, InternalField>, ConsumerSample>> = {
   durableName: { set: {}, edit: null },
@@ -48,7 +51,7 @@ export const consumerSamples: Readonly<Record<Exclude<ConsumerField, InternalFie
   metadata: { set: { metadata: { team: 'orders' } }, edit: { metadata: {} } },
 };
 
-/** What one sample of each field leaves out: every word of every choice. */
+/** Covers what one sample per field misses: every option of every choice. */
 export const moreConsumerSamples: Readonly<Record<string, ConsumerSample & { readonly since: SinceRelease }>> = {
   'from the last message': { since: '2.9', set: { deliverPolicy: 'last' }, edit: { description: 'x' } },
   'from the last of each subject': {

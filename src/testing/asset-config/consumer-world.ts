@@ -11,7 +11,7 @@ import type { TestbedAccount } from './stream-world';
 const consumer = (durableName: string, given: Partial<ConsumerConfig> = {}) =>
   consumerConfig({ durableName, name: durableName, ackPolicy: 'explicit', ...given });
 
-/** The streams that consumers are tried on, with the consumers that each has from the start. */
+/** The streams on which consumers are tested, each with its initial consumers. */
 export const hostStreams = {
   PLAIN: {
     stream: streamConfig({ name: 'PLAIN', subjects: ['plain.>'], replicas: 3 }),
@@ -48,7 +48,7 @@ export type HostStreamName = keyof typeof hostStreams;
 export const hostStreamNames = Object.keys(hostStreams) as HostStreamName[];
 export const accountOf = (home: HostStreamName): TestbedAccount => (home === 'SMALL' ? 'LIMITED' : 'APP');
 
-/** One try: a consumer to create, or to give another configuration. */
+/** One test case: a consumer to create or to update. */
 export interface ConsumerCase {
   readonly home: HostStreamName;
   readonly config: ConsumerConfig;

@@ -2,9 +2,9 @@ import type { HclBlock } from '../../domain/config/schema/hcl';
 import type { Json } from '../../domain/config/schema/write';
 
 /*
- * Reads the Terraform language that the console writes, by its specification (hcl/hclsyntax/spec.md): blocks, attributes,
- * numbers, lists, objects, and texts in which no template begins. Throws at everything else. Written down independently of the
- * writer.
+ * Parses the subset of Terraform's language that the console writes, following its specification
+ * (hcl/hclsyntax/spec.md): blocks, attributes, numbers, lists, objects and strings without templates. Throws on
+ * anything else. Implemented independently of the writer.
  */
 
 export function readHcl(text: string): HclBlock {

@@ -1,6 +1,6 @@
 import type { Random } from './random';
 
-/** What a shell, YAML, HCL or JSON could read as something else than a text. */
+/** Strings that a shell, YAML, HCL or JSON could interpret as something other than plain text. */
 export const hostileTexts: readonly string[] = [
   `it's "quoted" \`here\``,
   '$HOME $(echo no) ${HOME} %{if} !! \\n \\',
@@ -18,7 +18,7 @@ export const hostileTexts: readonly string[] = [
   ' blanks at both ends ',
 ];
 
-/** Names of streams and consumers that a shell or the tool could misunderstand, and that servers take. */
+/** Stream and consumer names that servers accept but a shell or the `nats` CLI could misinterpret. */
 export const hostileNames: readonly string[] = [
   '-x',
   '--force',
@@ -36,7 +36,7 @@ export const hostileNames: readonly string[] = [
   '\u001b[31m\u007f\u009b',
 ];
 
-/** Metadata of a user's own. */
+/** User-defined metadata. */
 export function hostileMetadata(random: Random): Readonly<Record<string, string>> {
   const some = Array.from({ length: random.integer(1, 4) }, () => random.pick(hostileTexts));
   return Object.fromEntries(some.map((key) => [key, random.pick(hostileTexts)]));

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConfigTestbed } from './cluster';
 
-/** The `nats` tool as an operator has it: in a shell, with a folder of its own for its settings. */
+/** The `nats` CLI as an operator runs it: in a shell, with its own settings folder. */
 export class NatsCli {
   readonly #home = mkdtempSync(join(tmpdir(), 'nats-cli-'));
-  /** Commands so far. */
+  /** Number of commands run so far. */
   ran = 0;
 
   constructor(
@@ -15,7 +15,7 @@ export class NatsCli {
     readonly login: { readonly url: string; readonly user: string; readonly password: string },
   ) {}
 
-  /** Runs what was copied. Rejects with all that was printed where it fails, or asks a question. */
+  /** Runs a command as copied from the console. Rejects with the full output if it fails or prompts for input. */
   async run(command: string): Promise<void> {
     this.ran += 1;
     const child = spawn('sh', ['-c', `nats() { "$TOOL" "$@"; }\n${command}\n`], {
@@ -29,7 +29,7 @@ export class NatsCli {
         NATS_URL: this.login.url,
         NATS_USER: this.login.user,
         NATS_PASSWORD: this.login.password,
-        // A time of day must not depend on where the shell is.
+        // Times must not depend on the shell's time zone.
         TZ: 'Asia/Tokyo',
       },
     });
@@ -42,7 +42,7 @@ export class NatsCli {
     if (code !== 0) throw new Error(`${command}\n${output}`);
   }
 
-  /** The name of a file with that text, for `--config`. */
+  /** Writes the text to a file for `--config` and returns its path. */
   file(text: string): string {
     const path = join(this.#home, 'config.json');
     writeFileSync(path, text);
@@ -54,7 +54,7 @@ export class NatsCli {
   }
 }
 
-/** The tool, logged in to the account APP of a world. */
+/** The CLI, signed in to the APP account of the test cluster. */
 export function cliFor({ cluster }: ConfigTestbed): NatsCli {
   const tool = process.env['NATS_CLI'];
   if (tool === undefined) throw new Error('this runs by `npm run check:exports`');

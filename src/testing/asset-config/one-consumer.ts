@@ -3,7 +3,7 @@ import type { ConsumerContext } from '../../domain/config/consumer/context';
 import { consumerConfig, type ConsumerConfig } from '../../domain/config/consumer/fields';
 import { streamConfig } from '../../domain/config/stream/fields';
 
-/** A stream of three copies on servers of 2.15.1 without any consumer, and without limits. */
+/** An R3 stream on 2.15.1 with no consumers and no limits. */
 export const bareContext: ConsumerContext = {
   version: parseVersion('2.15.1'),
   stream: streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 }),
@@ -13,6 +13,6 @@ export const bareContext: ConsumerContext = {
   edited: null,
 };
 
-/** A consumer that has nothing but its name, explicit acknowledgement, and what is given. */
+/** A consumer with only a name, explicit acks and the given fields. */
 export const consumerOf = (given: Partial<ConsumerConfig>): ConsumerConfig =>
   consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ...given });

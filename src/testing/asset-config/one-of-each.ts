@@ -13,7 +13,7 @@ import {
   time,
 } from '../../domain/config/schema/shape';
 
-/** A field of each shape that a configuration knows, called like it. */
+/** One field of each configuration shape, named after the shape. */
 export const oneOfEach = {
   text: text('text'),
   texts: texts('texts'),

@@ -3,7 +3,7 @@ import { hour, microsecond, millisecond, minute, second } from '../../domain/con
 import { hostStreamNames, type ConsumerCase } from './consumer-world';
 import type { Random } from './random';
 
-/** A consumer of many settings at once, some of which may not go together. */
+/** A consumer that combines many settings, some possibly incompatible. */
 export function anyConsumer(random: Random): ConsumerCase {
   const name = `R${random.word(10)}`;
   const home = random.pick([...hostStreamNames, 'PLAIN', 'PLAIN'] as const);
@@ -14,7 +14,7 @@ export function anyConsumer(random: Random): ConsumerCase {
   return { home, before: edits ? base : null, config: { ...base, ...Object.fromEntries(settings) } };
 }
 
-/** A value for each field, now and then a bad one. */
+/** A value for each field, occasionally an invalid one. */
 function choices(prefix: string, random: Random): Partial<ConsumerConfig> {
   const subject = () =>
     random.pick([`${prefix}.a`, `${prefix}.*`, `${prefix}.a.>`, `${prefix}.*.b`, 'elsewhere', `${prefix}..a`]);

@@ -5,7 +5,7 @@ import { source } from './sources';
 import { plainStream, streamBreakages } from './stream-breakages';
 import { accountNames, type StreamCase } from './stream-world';
 
-/** A stream that breaks one rule alone. */
+/** A stream that breaks exactly one rule. */
 export function brokenStream(rule: keyof typeof streamBreakages, random: Random): StreamCase {
   const name = `B${random.word(10)}`;
   const good = streamConfig(plainStream(random, { name, subjects: [`${name}.>`] }));
@@ -13,7 +13,7 @@ export function brokenStream(rule: keyof typeof streamBreakages, random: Random)
   return { account, before, consumer, config: { ...good, ...change } };
 }
 
-/** A stream of many settings at once, some of which may not go together. */
+/** A stream that combines many settings, some possibly incompatible. */
 export function anyStream(random: Random): StreamCase {
   const name = `R${random.word(10)}`;
   const config = streamConfig({ name, subjects: [`${name}.>`], ...someSettings(name, random) });
@@ -32,7 +32,7 @@ function someSettings(name: string, random: Random): Partial<StreamConfig> {
   return Object.fromEntries(settings.filter(() => random.chance(density)));
 }
 
-/** A value for each field, now and then a bad one. */
+/** A value for each field, occasionally an invalid one. */
 function choices(name: string, random: Random): Partial<StreamConfig> {
   const { pick } = { pick: <T>(from: readonly T[]) => random.pick(from) };
   const subject = () => pick([`${name}.a`, `${name}.*`, `${name}.b.>`, `x${name}`, 'taken.a', `${name}..a`]);

@@ -1,6 +1,6 @@
 const letters = 'abcdefghijklmnopqrstuvwxyz0123456789';
 
-/** Chance that a seed repeats (mulberry32). */
+/** A seeded, reproducible random number generator (mulberry32). */
 export class Random {
   #state: number;
 
@@ -8,7 +8,7 @@ export class Random {
     this.#state = seed >>> 0;
   }
 
-  /** From 0 to below 1. */
+  /** A number in [0, 1). */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -17,7 +17,7 @@ export class Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** From `least` to `most`, both possible. */
+  /** An integer from `min` to `max`, inclusive. */
   integer(min: number, max: number): number {
     return min + Math.floor(this.next() * (max - min + 1));
   }
@@ -26,7 +26,7 @@ export class Random {
     return from[this.integer(0, from.length - 1)]!;
   }
 
-  /** True this often, out of 1. */
+  /** True with the given probability, from 0 to 1. */
   chance(odds: number): boolean {
     return this.next() < odds;
   }

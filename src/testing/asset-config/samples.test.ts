@@ -7,7 +7,7 @@ import { isRecord } from '../../lib/is-record';
 import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { moreStreamSamples, streamSamples } from './stream-samples';
 
-/** Every place of a catalogue that can be set: each word of a choice, each field of a part. */
+/** Every settable path in a catalogue: each option of a choice and each nested field. */
 function placesOf(fields: Shapes, prefix = ''): readonly string[] {
   return Object.entries(fields).flatMap(([key, shape]) => {
     const path = `${prefix}${key}`;
@@ -19,7 +19,7 @@ function placesOf(fields: Shapes, prefix = ''): readonly string[] {
   });
 }
 
-/** The places that a configuration sets to something else than their default. */
+/** The paths that a configuration sets to a non-default value. */
 function setIn(fields: Shapes, config: object, prefix = ''): readonly string[] {
   return Object.entries(config).flatMap(([key, value]: readonly [string, unknown]) => {
     const shape: Shape | undefined = fields[key];
@@ -42,9 +42,9 @@ interface Catalogue {
   readonly samples: readonly Sample[];
   /** Set by every sample. */
   readonly always: readonly string[];
-  /** Cannot be set at creation by any request of a client. */
+  /** Cannot be set by a client at creation. */
   readonly never: readonly string[];
-  /** May be changed, but not by giving another configuration. */
+  /** Can be changed, but not through a configuration update. */
   readonly otherwise: readonly string[];
 }
 
@@ -55,7 +55,7 @@ describe.each<[string, Catalogue]>([
       fields: streamFields,
       samples: [...Object.values(streamSamples), ...Object.values(moreStreamSamples)],
       always: ['name'],
-      // Refused by 2.15.1 wherever it is set; a stream is sealed later only.
+      // 2.15.1 always rejects a preferred server, and a stream can be sealed only after creation.
       never: ['placement.preferred', 'sealed'],
       otherwise: [],
     },
@@ -66,18 +66,18 @@ describe.each<[string, Catalogue]>([
       fields: consumerFields,
       samples: [...Object.values(consumerSamples), ...Object.values(moreConsumerSamples)],
       always: ['durableName', 'name', 'ackPolicy=explicit'],
-      // The servers' own.
+      // Internal to the servers.
       never: ['direct', 'sourcing'],
       otherwise: ['pauseUntil'],
     },
   ],
-])('the samples that real servers are tried with, of %s', (_, { fields, samples, always, never, otherwise }) => {
-  it('set every field, every word of every choice and every part of a part', () => {
+])('the samples of %s tested on real servers', (_, { fields, samples, always, never, otherwise }) => {
+  it('set every field, every option of every choice and every nested field', () => {
     const set = new Set([...always, ...never, ...samples.flatMap((sample) => setIn(fields, sample.set))]);
     expect(placesOf(fields).filter((place) => !set.has(place))).toEqual([]);
   });
 
-  it('change every field that may be changed', () => {
+  it('change every editable field', () => {
     const changed = new Set([...otherwise, ...samples.flatMap(({ edit }) => Object.keys(edit ?? {}))]);
     const editable = Object.entries(fields).filter(([, { edit }]) => edit.kind !== 'fixed');
     expect(editable.map(([key]) => key).filter((key) => !changed.has(key))).toEqual([]);

@@ -1,6 +1,6 @@
 import type { StreamField } from '../../domain/config/stream/fields';
 
-/** Which fields a refusal of nats-server speaks of, by its text alone (2.15.1). */
+/** Maps the text of a nats-server error to the fields it concerns (2.15.1). */
 const blames: readonly (readonly [RegExp, readonly StreamField[]])[] = [
   [/stream name (in subject|is required|is too long|already in use|can not contain)/i, ['name']],
   [/^subject filter .* for the mirror/, ['mirror']],
@@ -68,7 +68,7 @@ const blames: readonly (readonly [RegExp, readonly StreamField[]])[] = [
   [/change to limits violates consumers/, ['consumerLimits']],
 ];
 
-/** `null`: the text is not known, which is a gap of this table. */
+/** `null`: the text is unknown, which means the table has a gap. */
 export function blamedStreamFields(text: string): readonly StreamField[] | null {
   return blames.find(([pattern]) => pattern.test(text))?.[1] ?? null;
 }

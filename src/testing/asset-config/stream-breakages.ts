@@ -5,11 +5,13 @@ import type { Random } from './random';
 import { source } from './sources';
 import type { StreamCase } from './stream-world';
 
-/** Breaks one rule of a good configuration, each time a little differently. */
+/** Breaks one rule of a valid configuration, slightly differently each time. */
 type StreamBreakage = (good: StreamConfig, random: Random) => StreamCaseChange;
 type StreamCaseChange = Partial<StreamConfig> & Partial<Pick<StreamCase, 'account' | 'before' | 'consumer'>>;
 
-/** Rules that no request can break on the newest server with accounts of a configuration file, and no limits of its own. */
+/**
+ * Rules that no request can break on the newest server with accounts from a configuration file and no server limits.
+ */
 export type UnreachableStreamRule =
   | 'nameNotSendable'
   | 'notSupported'
@@ -19,7 +21,7 @@ export type UnreachableStreamRule =
   | 'republishChanged'
   | 'retentionChanged';
 
-/** Warnings: nothing is refused. */
+/** Warnings: the server accepts the request. */
 export type StreamWarningRule =
   | 'sameStreamExists'
   | 'metadataReserved'
@@ -35,7 +37,7 @@ export type StreamWarningRule =
 
 const mirror = (random: Random) => ({ subjects: [], mirror: source({ name: random.pick(['GONE', 'ELSEWHERE']) }) });
 const from = (name: string) => source({ name });
-/** An edit of the configuration as it is. */
+/** An edit of the existing configuration. */
 const edit = (good: StreamConfig, before: Partial<StreamConfig>, after: Partial<StreamConfig>): StreamCaseChange => ({
   before: { ...good, ...before },
   ...before,
@@ -355,7 +357,7 @@ export const streamBreakages: Readonly<
   }),
 };
 
-/** A good configuration to break: no setting that another rule hangs on. */
+/** A valid configuration to break, with no setting that another rule depends on. */
 export function plainStream(random: Random, given: Partial<StreamConfig>): Partial<StreamConfig> {
   return {
     description: random.pick(['', 'a description', 'ünïcode']),

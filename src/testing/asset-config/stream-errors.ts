@@ -4,7 +4,7 @@ import type { StreamContext } from '../../domain/config/stream/context';
 import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
 import { isRefused, validateStream } from '../../domain/config/stream/validate';
 
-/** Nothing is known but the version, so that a configuration is judged by itself. */
+/** Only the version is known, so a configuration is validated in isolation. */
 export const emptyStreamContext: StreamContext = {
   version: parseVersion('2.15.1'),
   streams: [],
@@ -13,12 +13,12 @@ export const emptyStreamContext: StreamContext = {
   edited: null,
 };
 
-/** Streams that are there. */
+/** A context with these existing streams. */
 export const withExistingStreams = (...streams: readonly Partial<StreamConfig>[]): Pick<StreamContext, 'streams'> => ({
   streams: streams.map((given) => ({ name: streamName(given.name ?? ''), config: streamConfig(given) })),
 });
 
-/** What a server would refuse of a stream `S` that takes in `s.>`, each as its rule and the fields that it blames. */
+/** The errors that a server would return for a stream `S` on `s.>`, each as its rule and the fields concerned. */
 export function errorsOf(given: Partial<StreamConfig>, context: Partial<StreamContext> = {}): readonly string[] {
   const config = streamConfig({ name: 'S', subjects: ['s.>'], ...given });
   return validateStream(config, { ...emptyStreamContext, ...context })

@@ -18,7 +18,7 @@ import { anyStream } from './random-stream';
 import { moreStreamSamples, streamSamples } from './stream-samples';
 import { contextOf, testbedLimits, testbedStreams, type StreamCase } from './stream-world';
 
-/** Whole configurations of many settings at once. */
+/** Seeds for complete configurations that combine many settings. */
 const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
 
 describeLines('2.10')('streams on %s', (line) => {
@@ -40,7 +40,7 @@ describeLines('2.10')('streams on %s', (line) => {
   const told = async (name: string) => (await world.must('APP', `STREAM.INFO.${name}`))['config'];
   const remove = (name: string) => world.remove('APP', 'STREAM', name);
 
-  /** What the server tells of a stream that was made, and then perhaps changed. */
+  /** The configuration that the server reports for a stream after it is created and optionally edited. */
   async function made(name: string, make: () => Promise<unknown>): Promise<unknown> {
     try {
       await make();
@@ -53,7 +53,7 @@ describeLines('2.10')('streams on %s', (line) => {
   const create = (config: StreamConfig) => world.must('APP', `STREAM.CREATE.${config.name}`, streamRequest(config));
   const update = (config: StreamConfig) => world.must('APP', `STREAM.UPDATE.${config.name}`, streamRequest(config));
 
-  /** The command and the JSON, held against what the wizard's request makes. */
+  /** Checks that the command and the JSON give the same result as the wizard's request. */
   async function expectSame(config: StreamConfig): Promise<void> {
     const wanted = await made(config.name, () => create(config));
     const command = natsStreamAdd(config);
@@ -113,17 +113,17 @@ describeLines('2.10')('streams on %s', (line) => {
     await expectSameEdit(config, { ...config, description: 'changed' });
   });
 
-  // 2.10 keeps limits below -1 as they are written, which newer servers do not.
+  // Unlike newer servers, 2.10 keeps limits below -1 as written.
   const tooled = (config: StreamConfig) => (supportsRelease(known, '2.11') ? config : normalizeForTools(config));
 
-  it.each(seeds)('any, by seed %i', async (seed) => {
+  it.each(seeds)('a random configuration, seed %i', async (seed) => {
     const random = new Random(seed);
     const description = random.pick(hostileTexts);
     const metadata = hostileMetadata(random);
     for (;;) {
       const tried: StreamCase = { ...anyStream(random), account: 'APP', before: null };
       const config = { ...tooled(tried.config), description, ...(supportsRelease(known, '2.10') ? { metadata } : {}) };
-      // An older server drops what it does not know, and the tool refuses to ask it for that.
+      // An older server ignores fields it does not know, and the CLI refuses to send them.
       if (unsupportedFields(streamFields, config, known).length > 0) continue;
       if (
         isRefused(validateStream(config, contextOf({ ...tried, config }, testbedLimits, null, world.cluster.version)))
@@ -137,7 +137,7 @@ describeLines('2.10')('streams on %s', (line) => {
     }
   });
 
-  it('the editing of a stream is refused by the tool where the server refuses it', async () => {
+  it('the CLI fails on a stream edit that the server rejects', async () => {
     const config = streamConfig({ name: 'RT', subjects: ['RT.>'] });
     await create(config);
     await expect(cli.run(natsStreamEdit({ ...config, storage: 'memory' }))).rejects.toThrow(/storage/);

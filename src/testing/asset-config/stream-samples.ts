@@ -3,7 +3,10 @@ import type { SinceRelease } from '../../domain/config/schema/field';
 import type { StreamConfig, StreamField } from '../../domain/config/stream/fields';
 import { source } from './sources';
 
-/** A value for each field, with what goes with it, and another one to change it to; `null`: it cannot be changed. */
+/**
+ * A value for a field, with any settings it depends on, and a second value to edit it to. `null`: the field is
+ * immutable.
+ */
 export interface StreamSample {
   readonly set: Partial<StreamConfig>;
   readonly edit: Partial<StreamConfig> | null;
@@ -82,7 +85,10 @@ export const streamSamples: Readonly<Record<StreamField, StreamSample>> = {
   metadata: { set: { metadata: { team: 'orders', 'with space': 'ü' } }, edit: { metadata: {} } },
 };
 
-/** What one sample of each field leaves out: every word of every choice, every part within a part, and what is turned on later. */
+/**
+ * Covers what one sample per field misses: every option of every choice, every nested field, and settings enabled by a
+ * later edit.
+ */
 export const moreStreamSamples: Readonly<Record<string, StreamSample & { readonly since: SinceRelease }>> = {
   'work queue': { since: '2.9', set: { retention: 'workqueue' }, edit: { maxMsgs: 10 } },
   'retention that becomes interest': { since: '2.10', set: {}, edit: { retention: 'interest' } },

@@ -5,7 +5,7 @@ import { effectiveStream } from '../../domain/config/stream/effective';
 import { streamConfig, type StreamConfig } from '../../domain/config/stream/fields';
 import { source } from './sources';
 
-/** The accounts that the configurations are tried in, and the streams that each has from the start. */
+/** The accounts in which configurations are tested, each with its initial streams. */
 export const testbedStreams: Readonly<Record<TestbedAccount, readonly StreamConfig[]>> = {
   APP: [
     streamConfig({ name: 'TAKEN', subjects: ['taken.>', 'also.*.taken'] }),
@@ -38,7 +38,7 @@ const unlimited: AccountLimits = {
   maxBytesRequired: false,
 };
 
-/** What the servers' configuration gives each account; read from the servers where there are some. */
+/** Each account's limits in the server configuration. Tests with real servers read them from the servers instead. */
 export const testbedLimits: Readonly<Record<TestbedAccount, Limits>> = {
   APP: { kind: 'flat', limits: unlimited },
   BARE: { kind: 'flat', limits: unlimited },
@@ -58,16 +58,16 @@ export const testbedLimits: Readonly<Record<TestbedAccount, Limits>> = {
   FULL: { kind: 'flat', limits: { ...unlimited, maxStreams: 1 } },
 };
 
-/** One try: a configuration to create, or to give to a stream that was created with `before`. */
+/** One test case: a configuration to create, or to apply to a stream created with `before`. */
 export interface StreamCase {
   readonly account: TestbedAccount;
   readonly config: StreamConfig;
   readonly before: StreamConfig | null;
-  /** A consumer that the stream has by then. */
+  /** A consumer that exists on the stream by then. */
   readonly consumer: { readonly name: string; readonly maxAckPending: number } | null;
 }
 
-/** What is known when it is sent. */
+/** The validation context at the time the request is sent. */
 export function contextOf(
   tried: StreamCase,
   limits: Readonly<Record<TestbedAccount, Limits>>,

@@ -10,7 +10,7 @@ import { consumerSamples, moreConsumerSamples } from './consumer-samples';
 import { moreStreamSamples, streamSamples } from './stream-samples';
 import { nackConsumerNames, nackStreamNames, terraformConsumerNames, terraformStreamNames } from './tool-schemas';
 
-/** The names in an exported text, each with those that it stands in. `name`: one line's blanks and name. */
+/** The keys in an export, each with its full path. `name` matches a line's indentation and key. */
 function namesIn(text: string, name: RegExp): readonly string[] {
   const open: { readonly indent: number; readonly path: string }[] = [];
   return text.split('\n').flatMap((line) => {
@@ -23,7 +23,7 @@ function namesIn(text: string, name: RegExp): readonly string[] {
   });
 }
 
-/** Below `spec`; what stands below `metadata` are the user's own names. */
+/** The keys under `spec`, except those under `metadata`, which are user-defined. */
 function yamlNames(text: string): readonly string[] {
   return namesIn(text, /^((?: |- )*)([A-Za-z]+):/)
     .filter((path) => path.startsWith('spec.') && !/^spec\.metadata\./.test(path))
@@ -43,7 +43,7 @@ const consumers = [...Object.values(consumerSamples), ...Object.values(moreConsu
   ],
 );
 
-describe('every name in an export is one of its schema', () => {
+describe('every key in an export is in its schema', () => {
   it.each([
     ['a Stream of Kubernetes', streams.map((one) => yamlNames(kubernetesStream(one).text)), nackStreamNames, []],
     [
@@ -67,12 +67,12 @@ describe('every name in an export is one of its schema', () => {
   ])('%s', (_, written, schema, unwritten) => {
     const names = new Set(written.flat());
     expect([...names].filter((name) => !schema.has(name))).toEqual([]);
-    // 2.15.1 refuses a preferred server wherever it is set.
+    // 2.15.1 always rejects a preferred server.
     expect([...schema].filter((name) => !names.has(name))).toEqual(unwritten);
   });
 });
 
-describe('a field that is set is in an export, or is said to be missing from it', () => {
+describe('a field that is set is either exported or reported as missing from the export', () => {
   const said = ({ text, missing }: ExportedConfig<string>, standard: ExportedConfig<string>, field: string) =>
     text !== standard.text || missing.includes(field);
 

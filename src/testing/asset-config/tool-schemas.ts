@@ -1,12 +1,11 @@
 /*
- * The names that the schemas of other tools have, for what the exports write to be held against: nats-io/nack, deploy/crds.yml
- * of 2026-04-29 (v1beta2, without what concerns the connection), and nats-io/terraform-provider-jetstream, jetstream/resource_*.go
- * of 2026-07-03.
+ * The keys in other tools' schemas, for checking the exports: nats-io/nack, deploy/crds.yml of 2026-04-29 (v1beta2,
+ * without the connection settings), and nats-io/terraform-provider-jetstream, jetstream/resource_*.go of 2026-07-03.
  */
 
 const words = (text: string) => text.trim().split(/\s+/);
 
-/** `spec` of a `Stream` of NACK. */
+/** The `spec` of a NACK `Stream`. */
 export const nackStreamNames: ReadonlySet<string> = new Set(
   words(`
   allowAtomicPublish allowDirect allowMsgCounter allowMsgSchedules allowMsgTtl allowRollup compression
@@ -21,7 +20,7 @@ export const nackStreamNames: ReadonlySet<string> = new Set(
 `),
 );
 
-/** `spec` of a `Consumer` of NACK. */
+/** The `spec` of a NACK `Consumer`. */
 export const nackConsumerNames: ReadonlySet<string> = new Set(
   words(`
   ackPolicy ackWait backoff deliverGroup deliverPolicy deliverSubject description
@@ -32,7 +31,7 @@ export const nackConsumerNames: ReadonlySet<string> = new Set(
 `),
 );
 
-/** A `jetstream_stream` of Terraform. */
+/** Terraform's `jetstream_stream`. */
 export const terraformStreamNames: ReadonlySet<string> = new Set(
   words(`
   ack allow_atomic allow_batched allow_direct allow_msg_counter allow_msg_schedules allow_msg_ttl
@@ -48,7 +47,7 @@ export const terraformStreamNames: ReadonlySet<string> = new Set(
 `),
 );
 
-/** A `jetstream_consumer` of Terraform. */
+/** Terraform's `jetstream_consumer`. */
 export const terraformConsumerNames: ReadonlySet<string> = new Set(
   words(`
   ack_policy ack_wait backoff deliver_all deliver_last deliver_last_per_subject deliver_new

@@ -1,8 +1,9 @@
 import type { Json } from '../../domain/config/schema/write';
 
 /*
- * Reads the YAML that the console writes: blocks of objects and lists, plain words, and texts in double quotation marks. By the
- * rules of YAML 1.1, as `kubectl` reads it, and throws at what it would refuse. Written down independently of the writer.
+ * Parses the subset of YAML that the console writes: block mappings and lists, plain scalars and double-quoted strings.
+ * Follows YAML 1.1, as `kubectl` does, and throws on anything that it would reject. Implemented independently of the
+ * writer.
  */
 
 export function readYaml(text: string): Json {
@@ -30,7 +31,7 @@ class YamlParser {
     return this.#at === this.#lines.length;
   }
 
-  /** The value whose lines stand `indent` blanks in. */
+  /** The value whose lines are indented by `indent` spaces. */
   block(indent: number): Json {
     const line = this.#line(indent);
     if (line === null) throw new Error('nothing there');
@@ -41,7 +42,7 @@ class YamlParser {
     return scalar(line);
   }
 
-  /** The present line from `indent` on; `null`: it stands further out. */
+  /** The current line without its `indent`. `null`: the line is at another level. */
   #line(indent: number): string | null {
     const line = this.#lines[this.#at];
     return line?.startsWith(' '.repeat(indent)) && !line.slice(indent).startsWith(' ') ? line.slice(indent) : null;
@@ -83,7 +84,7 @@ function keyOf(line: string): readonly [string, string] | null {
   return [text, rest];
 }
 
-/** By the words of YAML 1.1 (https://yaml.org/type), of which readers take some or all for something else than texts. */
+/** Plain scalars of YAML 1.1 (https://yaml.org/type), some or all of which parsers read as non-string types. */
 const words: readonly (readonly [RegExp, (text: string) => Json])[] = [
   [/^(?:~|null|Null|NULL|)$/, () => null],
   [/^(?:y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/, () => true],

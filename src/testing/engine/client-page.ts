@@ -14,14 +14,14 @@ type Value = <Name extends AccountQueryName>(
   args: AccountQueries[Name]['args'],
 ) => Promise<AccountQueries[Name]['value']>;
 
-/** A page with a connection of an account, which asks about the inside of it. */
+/** A page with an account connection, for running account queries. */
 export interface ClientPage {
   readonly page: TestPage;
-  /** The answer over a connection that is live: while it is not, nothing is sent. */
+  /** The response over a live connection. Nothing is sent while the connection is not live. */
   readonly ask: Ask;
-  /** The first answer, whatever it is. */
+  /** The first response, whatever it is. */
   readonly askOnce: Ask;
-  /** Rejects when there is no answer. */
+  /** Rejects if the query fails. */
   readonly value: Value;
 }
 
@@ -42,7 +42,7 @@ export async function clientPage(
     if (!answer.ok) throw new Error(JSON.stringify(answer.error));
     return answer.value as never;
   };
-  // A PING that is late by 2 s makes it doubtful for a moment.
+  // A PING that is 2 s late briefly marks the connection as not live.
   const ask: Ask = (name, args) =>
     waitFor(
       async () => {
@@ -59,7 +59,7 @@ export async function clientPage(
   return { page, ask, askOnce, value };
 }
 
-/** Reads a job until its news are what is waited for. */
+/** Polls a job until its progress meets the condition. */
 export async function follow(value: Value, job: JobId, until: (news: JobUpdate) => boolean): Promise<JobUpdate> {
   for (let after = 0; ;) {
     const news = await value('readJob', { job, after });

@@ -1,4 +1,4 @@
-/** Locks as all pages of one browser share them; `ifAvailable` only. */
+/** Web Locks as shared by all pages of one browser. Supports `ifAvailable` only. */
 export function memoryLocks(): Pick<LockManager, 'request'> {
   const held = new Set<string>();
   const request = async (name: string, _options: LockOptions, run: LockGrantedCallback<unknown>): Promise<unknown> => {

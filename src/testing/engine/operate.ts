@@ -14,7 +14,7 @@ import { connectTransport } from '../../transport/connect';
 import { prove, summarizeOutcome } from '../proofs';
 import { startTestPage, type TestPage } from './test-page';
 
-/** What a server's own monitoring port says of a stream: outside of all that is tested. */
+/** A stream replica as reported by its server's monitoring port, independent of the code under test. */
 export interface MonitoredReplica {
   readonly server: ServerName;
   readonly leads: boolean;
@@ -33,16 +33,21 @@ interface Jsz {
 
 type Streams = readonly StreamModel[];
 
-/** An operator of real servers with the account `APP`: what actions come to is written into the test's report. */
+/**
+ * Drives real servers as an operator with the account `APP`, and records the outcomes of actions in the test report.
+ */
 export function operate(line: Line, cluster: () => Cluster, commands: NonNullable<EngineDeps['commands']>) {
   const pages: TestPage[] = [];
-  /** One request of a client of the account: outside of all that is tested. */
+  /** Sends one request as a client of the account, independent of the code under test. */
   const ask = async (what: string, body?: unknown): Promise<unknown> => {
     const port = cluster().server(await cluster().waitForMetaLeader()).clientPort;
     return request(port, cluster().logins.app, what, body);
   };
 
-  /** A young or loaded cluster is asked again: what is deleted may be gone by the time that its reply was too late. */
+  /**
+   * Retries, because a new or busy cluster may not respond in time. A retried deletion may find that the first attempt
+   * succeeded.
+   */
   async function api(what: string, body?: unknown): Promise<void> {
     const accepted = async () => {
       const reply = (await ask(`$JS.API.${what}`, body)) as { readonly error?: { readonly code: number } } | null;
@@ -51,7 +56,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     await waitFor(accepted, { what });
   }
 
-  /** A subject is known everywhere a moment after its stream stands. */
+  /** A subject reaches all servers shortly after its stream is created. */
   async function publish(name: string, count: number): Promise<void> {
     const acknowledged = async (sent: number) => {
       const reply = await ask(`${name}.x`, { sent });
@@ -60,7 +65,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     for (let sent = 0; sent < count; sent += 1) await waitFor(() => acknowledged(sent), { what: `message ${sent}` });
   }
 
-  /** From the monitoring ports of the servers that are up. */
+  /** The replicas reported by the monitoring ports of the running servers. */
   async function copies(name: string): Promise<readonly MonitoredReplica[]> {
     const found: MonitoredReplica[] = [];
     for (const { name: server, state } of cluster().servers) {
@@ -75,7 +80,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     return found;
   }
 
-  /** The same, once they are on these servers alone: who has lost its copy lists it for a moment more. */
+  /** Waits until the replicas are on exactly these servers. A server keeps listing a removed replica for a moment. */
   async function copiesOn(name: string, servers: readonly ServerName[]): Promise<readonly MonitoredReplica[]> {
     const wanted = [...servers].sort().join();
     const isThere = async () => {
@@ -86,7 +91,10 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     return waitFor(isThere, { what: `copies of ${name} on ${wanted} alone` });
   }
 
-  /** A page with the streams that are wanted. `before`: what happens when a change is on its way, and nobody looks any more. */
+  /**
+   * Opens a page and waits for the expected streams. `before` runs just before a mutating request is sent, after all
+   * checks.
+   */
   async function connected(
     ready: (streams: Streams) => boolean,
     before: () => Promise<void> = () => Promise.resolve(),
@@ -118,7 +126,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     if (!answer.ok) throw new Error(answer.error.code);
     const streams = page.watch('streams');
     await streams.until(ready, 'streams', 60_000);
-    // Streams are told before the account itself has answered: till then it is not reached.
+    // Streams are reported before the account itself responds, and the account is unreachable until then.
     const whole = page.watch('cluster');
     const isTried = ({ id, access }: ClusterRow['accounts'][number]) => id === accountId('APP') && access !== 'unknown';
     await whole.until(([one]) => one?.accounts.some(isTried) === true, 'access to the account', 60_000);
@@ -129,7 +137,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     return { page, row, until, streams };
   }
 
-  /** The plan as soon as it is permitted. */
+  /** Waits until the plan is allowed and returns it. */
   async function permitted(page: TestPage, command: Command): Promise<Plan> {
     return waitFor(
       async () => {
@@ -142,7 +150,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     );
   }
 
-  /** The reason, once it is one of those that are wanted; `allowed` at once. */
+  /** Waits for one of the expected refusal reasons. Returns `allowed` immediately. */
   async function refusalAmong(page: TestPage, wish: Command, isWanted: (reason: RefusalReason) => boolean) {
     let last = '';
     const isDecided = async () => {
@@ -159,17 +167,17 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     return last;
   }
 
-  /** A server that misses a round is waited for: what that makes of a plan passes by itself. */
+  /** Waits out transient refusals, such as those caused by a server missing a poll. */
   const refusalOf = (page: TestPage, wish: Command) =>
     refusalAmong(page, wish, (reason) => !isTransientRefusal(reason));
 
-  /** Sooner or later for one of these reasons, and never permitted. */
+  /** Expects the command to be refused eventually for one of these reasons, and never allowed. */
   async function refusedFor(page: TestPage, wish: Command, ...reasons: readonly RefusalReason[]): Promise<void> {
     const reason = await refusalAmong(page, wish, (one) => reasons.includes(one));
     if (reason === 'allowed') throw new Error(`permitted: ${JSON.stringify(wish)}`);
   }
 
-  /** On a busy machine something may have moved right before sending: then nothing was sent, and it is wished for again. */
+  /** On a busy machine the state may change just before sending. Nothing is sent then, so the command is retried. */
   async function run(page: TestPage, command: Command): Promise<Outcome> {
     const until = performance.now() + 60_000;
     for (;;) {
@@ -185,7 +193,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   return { ask, api, publish, copies, copiesOn, connected, permitted, refusalOf, refusedFor, run, closePages };
 }
 
-/** How a sequence of commands reaches the engine, as the page does it. */
+/** Connects a sequence of commands to the engine, as the page does. */
 export function sequencePort(page: TestPage): SequencePort {
   return {
     plan: (command) => page.call('planCommand', command),

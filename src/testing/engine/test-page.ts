@@ -20,7 +20,7 @@ import type { Result } from '../../lib/result';
 import { connectTransport } from '../../transport/connect';
 import { memoryKeyStore } from '../fakes/memory-key-store';
 
-/** A page at the other end of a real message channel: what cannot be cloned fails here as it would in a browser. */
+/** A page behind a real message channel, so that values that cannot be cloned fail here as they would in a browser. */
 export interface TestPage {
   readonly messages: readonly FromEngine[];
   readonly patches: readonly PatchMessage[];
@@ -34,16 +34,16 @@ export interface TestPage {
   close(): void;
 }
 
-/** Rows of one watch, kept as a page would. */
+/** The rows of one watch, maintained as a page would. */
 interface TestTopic<Row> {
   rows(): readonly Row[];
   readonly patches: readonly PatchMessage[];
-  /** Resolves once the rows, all batches applied, satisfy the condition. */
+  /** Resolves once the rows satisfy the condition with all batches applied. */
   until(condition: (rows: readonly Row[]) => boolean, what: string, timeoutMs?: number): Promise<readonly Row[]>;
   end(): void;
 }
 
-/** A command that copies reads, sends and looks for 30 s what came of it (ms). */
+/** In ms. A command that replicates data reads, sends and then verifies for up to 30 s. */
 const callTimeoutMs = 60_000;
 
 export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
@@ -154,7 +154,7 @@ export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
   };
 }
 
-/** The one row of the `cluster` topic; throws when it is not there yet. */
+/** The single row of the `cluster` topic. Throws if it has not arrived yet. */
 export function only(rows: readonly ClusterRow[]): ClusterRow {
   const [row] = rows;
   if (!row) throw new Error('no cluster row');

@@ -1,11 +1,11 @@
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 
-/** Writes to streams, one message after the other in each, and remembers what was acknowledged. */
+/** Publishes to streams, one message at a time per stream, and records which messages were acknowledged. */
 export interface Writers {
-  /** Acknowledged so far. */
+  /** Number of messages acknowledged so far. */
   readonly acknowledged: () => number;
-  /** Ends the writing; resolves with what was acknowledged and is not there, as `stream/sequence`. */
+  /** Stops publishing and resolves with the acknowledged messages that are missing, as `stream/sequence`. */
   readonly lost: () => Promise<readonly string[]>;
   readonly close: () => Promise<void>;
 }
@@ -33,7 +33,7 @@ export async function startWriters(cluster: Cluster, streams: readonly string[],
     for (let number = 0; state.writing; number += 1) {
       const text = `${name} ${String(number)} ${'x'.repeat(200)}`;
       const reply = await ask(`${name}.x`, text);
-      // Not acknowledged: whether it is kept is nobody's promise.
+      // There is no guarantee that an unacknowledged message is stored.
       if (reply?.seq !== undefined && reply.error === undefined) own.set(reply.seq, text);
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
     }
@@ -41,7 +41,7 @@ export async function startWriters(cluster: Cluster, streams: readonly string[],
 
   const writing = Promise.all([...acknowledged].map(([name, own]) => write(name, own)));
 
-  /** A leader may be elected while it is read: only an answer counts. */
+  /** A leader election may happen during the read, so retry until there is a response. */
   async function read(name: string, seq: number): Promise<string | null> {
     for (;;) {
       const reply = await ask(`$JS.API.STREAM.MSG.GET.${name}`, JSON.stringify({ seq }));

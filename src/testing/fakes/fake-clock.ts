@@ -1,11 +1,11 @@
 import type { Clock } from '../../domain/base/clock';
 import { localMs, type LocalMs } from '../../domain/base/time';
 
-/** A clock that stands still until told. */
+/** A clock that moves only when the test advances it. */
 export interface FakeClock extends Clock {
-  /** Lets that many milliseconds pass, with everything that falls due, in order. */
+  /** Advances by this many milliseconds, running due timers in order. */
   advance(ms: number): Promise<void>;
-  /** Jumps ahead without letting anything run in between, as a frozen program sees it. */
+  /** Jumps ahead without running any timers, as a suspended program would see it. */
   jump(ms: number): void;
 }
 
@@ -43,7 +43,7 @@ export function fakeClock(start = 1_000_000): FakeClock {
   };
 }
 
-/** Lets everything run that waits for promises only. */
+/** Lets pending promise callbacks run. */
 function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

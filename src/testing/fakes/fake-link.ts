@@ -4,11 +4,11 @@ import { err, ok, type Result } from '../../lib/result';
 import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from '../../transport/link';
 import type { LinkProblem } from '../../transport/transport';
 
-/** A clock for tests: stands still until it is told to go on. */
+/** A clock that moves only when the test advances it. */
 export class FakeLinkClock implements Clock {
   #now = 1_000_000;
   #timers: { at: number; run: () => void }[] = [];
-  /** What `random` says; 0.5 leaves delays as they are. */
+  /** The value that `random` returns. 0.5 leaves delays unchanged. */
   chance = 0.5;
 
   now() {
@@ -25,7 +25,7 @@ export class FakeLinkClock implements Clock {
     return this.chance;
   }
 
-  /** Lets time pass, timer by timer, and everything between them settle. */
+  /** Advances time one timer at a time, letting promises settle in between. */
   async pass(ms: DurationMs): Promise<void> {
     const until = this.#now + ms;
     await settle();
@@ -45,12 +45,12 @@ export class FakeLinkClock implements Clock {
   }
 }
 
-/** Lets promises that are due run. */
+/** Lets pending promise callbacks run. */
 export async function settle(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-/** A link that a test plays the server of. */
+/** A connection whose server side is played by the test. */
 export class FakeLink implements ServerLink {
   readonly server;
   readonly maxPayload = 1000;
@@ -83,7 +83,7 @@ export class FakeLink implements ServerLink {
     return new Promise((resolve, reject) => this.#pings.push({ resolve, reject }));
   }
 
-  /** Answers all PINGs that were left open. */
+  /** Responds to all outstanding PINGs. */
   pong(): void {
     this.#pings.splice(0).forEach(({ resolve }) => resolve());
   }
@@ -102,7 +102,7 @@ export class FakeLink implements ServerLink {
     return () => void this.#endListeners.delete(listener);
   }
 
-  /** Who wants to know of its end. */
+  /** Number of registered listeners. */
   get listeners(): number {
     return this.#endListeners.size + this.#denied.size;
   }
@@ -136,7 +136,7 @@ export class FakeLink implements ServerLink {
   }
 }
 
-/** Dials as a test has laid out, outcome by outcome; fails when there is none left. */
+/** Returns the dial outcomes that the test has queued, in order. Throws when none is left. */
 export class FakeDial {
   readonly dialled: string[] = [];
   readonly outcomes: (FakeLink | LinkProblem['code'])[] = [];

@@ -14,15 +14,15 @@ import type { ScriptedCluster } from '../scripted-server/cluster';
 import { matches } from '../scripted-server/match';
 import type { FakeClock } from './fake-clock';
 
-/** A transport without a network: a made-up cluster answers at once, and what it does not answer runs into the deadline. */
+/** A transport without a network: a simulated cluster responds immediately, and requests that it ignores time out. */
 export interface FakeTransport extends Transport {
   readonly requests: { readonly at: number; readonly subject: string; readonly body: string; readonly gzip: boolean }[];
-  /** Heavy requests that were under way at the same time, at most. */
+  /** The peak number of concurrent heavy requests. */
   readonly mostHeavy: () => number;
   readonly redials: () => number;
-  /** Nobody answers any more; the socket stays open. */
+  /** No server responds, but the socket stays open. */
   silent: boolean;
-  /** Milliseconds until replies to heavy requests come. */
+  /** Delay of the replies to heavy requests (ms). */
   heavyMs: number;
   setState(state: ConnectionState): void;
   readonly emit: (event: ScriptedEvent) => void;

@@ -5,7 +5,7 @@ import { raftz } from './raft-replies';
 import { accountJsz, accountz, idz, jsz, statsz, time, userInfo, type ScriptedJszOptions } from './replies';
 import { connz, healthz, varz } from './server-replies';
 
-/** What a request brings: replies by server (`null`: of the cluster), or the server's word that nobody listens. */
+/** The result of a request: replies by server (`null`: from the cluster as a whole), or "no responders". */
 export type ScriptedResponse =
   | {
       readonly kind: 'replies';
@@ -13,7 +13,7 @@ export type ScriptedResponse =
     }
   | { readonly kind: 'noResponders' };
 
-/** An event that a change of the cluster brings with it. */
+/** An event caused by a change to the cluster. */
 export interface ScriptedEvent {
   readonly subject: string;
   readonly json: unknown;
@@ -22,13 +22,13 @@ export interface ScriptedEvent {
 export interface ScriptedRequester {
   readonly user: string;
   readonly account: string;
-  /** The server that it is connected with. */
+  /** The server that the client is connected to. */
   readonly server: string | undefined;
 }
 
 const noRespondersResponse: ScriptedResponse = { kind: 'noResponders' };
 
-/** Answers a request as the servers of the cluster would, and changes the cluster where the request does. */
+/** Responds to a request as the cluster's servers would, and applies any change that it makes. */
 export function answer(
   cluster: ScriptedCluster,
   subject: string,
@@ -58,7 +58,7 @@ export function answer(
   return noRespondersResponse;
 }
 
-/** Moves the leadership of the meta group, as after a crash or a step-down. */
+/** Changes the meta leader, as after a crash or a step-down. */
 export function electMetaLeader(
   cluster: ScriptedCluster,
   leader: string | null,
@@ -77,7 +77,7 @@ export function electMetaLeader(
   });
 }
 
-/** Moves the leadership of a stream and tells so. */
+/** Changes a stream's leader and publishes the advisory. */
 export function electStreamLeader(
   cluster: ScriptedCluster,
   key: string,
@@ -131,7 +131,7 @@ function info(cluster: ScriptedCluster, up: readonly ScriptedNode[], asker: Scri
   return { kind: 'replies', replies: [{ server: null, json: userInfo(cluster, own, asker.user, asker.account) }] };
 }
 
-/** Without a leader nobody handles the request: silence, not an error. */
+/** Without a leader the request gets no response, not even an error. */
 function metaStepDown(cluster: ScriptedCluster, emit: (event: ScriptedEvent) => void): ScriptedResponse {
   if (cluster.metaLeader === null || !cluster.nodes.get(cluster.metaLeader)?.up) {
     return { kind: 'replies', replies: [] };
@@ -141,7 +141,7 @@ function metaStepDown(cluster: ScriptedCluster, emit: (event: ScriptedEvent) => 
   return api('meta_leader_stepdown', { success: true });
 }
 
-/** Streams that the account knows; a dead server's are among them. */
+/** The account knows all its streams, including those on dead servers. */
 function accountApi(cluster: ScriptedCluster, account: string, what: string, body: string): ScriptedResponse {
   const streams = [...cluster.streams.values()]
     .filter((stream) => stream.account === account)
@@ -202,7 +202,7 @@ const withoutLimits = {
   max_bytes_required: false,
 };
 
-/** A page of a list, which is `null` where nothing is on it. */
+/** One page of a list. An empty page is `null`. */
 function page(field: string, all: readonly unknown[], limit: number, body: string) {
   const offset = offsetOf(body);
   const items = all.slice(offset, offset + limit);

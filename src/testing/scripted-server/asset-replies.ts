@@ -1,12 +1,12 @@
 import type { ScriptedCluster, ScriptedConsumer, ScriptedStream } from './cluster';
 import { streamConfig, time } from './replies';
 
-/** When everything of a made-up cluster was created, unless told. */
+/** The default creation time of everything in a simulated cluster. */
 const created = 1_700_000_000_000;
 
 const notFound = (code: number, description: string) => ({ error: { code: 404, err_code: code, description } });
 
-/** `STREAM.INFO`, with the counts of subjects where a filter asks for them: every message is of one subject. */
+/** `STREAM.INFO`, with per-subject counts if a filter requests them. All messages have the same subject. */
 export function streamInfo(stream: ScriptedStream, body: string, now: number) {
   const messages = sequences(stream).length;
   return {
@@ -28,12 +28,12 @@ export function streamInfo(stream: ScriptedStream, body: string, now: number) {
   };
 }
 
-/** When a message came: one each second, where it is told when the last one did. */
+/** A message's timestamp. If the last message's time is set, messages are one second apart. */
 function timeOf({ lastSeq, lastTime }: ScriptedStream, sequence: number): number {
   return lastTime === undefined ? created + sequence : lastTime - (lastSeq - sequence) * 1000;
 }
 
-/** `STREAM.MSG.GET`, by sequence, the first of a subject, or the first from a time on. */
+/** `STREAM.MSG.GET`: by sequence, the first on a subject, or the first at or after a time. */
 export function message(stream: ScriptedStream, body: string) {
   const asked = JSON.parse(body) as {
     readonly seq?: number;
@@ -48,7 +48,7 @@ export function message(stream: ScriptedStream, body: string) {
   return { message: { subject: subjectOf(stream), seq, time: time(timeOf(stream, seq)), data: 'aGVsbG8=' } };
 }
 
-/** One that the stream takes; what copies from others has none of its own. */
+/** A subject that the stream accepts. A stream that replicates others has none of its own. */
 function subjectOf(stream: ScriptedStream): string {
   const [taken = `${stream.name}.>`] = streamConfig(stream).subjects;
   return taken.replace(/>$/, 'x');

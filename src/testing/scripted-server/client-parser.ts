@@ -1,4 +1,4 @@
-/** What a client sends, of the NATS protocol. */
+/** The client-to-server operations of the NATS protocol. */
 export type ClientCommand =
   | { readonly kind: 'connect'; readonly options: ConnectFields }
   | { readonly kind: 'ping' }
@@ -13,7 +13,7 @@ export type ClientCommand =
       readonly body: string;
     };
 
-/** Of the CONNECT options, those that a scripted server looks at. */
+/** The CONNECT options that a scripted server reads. */
 export interface ConnectFields {
   readonly user?: string;
   readonly pass?: string;
@@ -22,7 +22,7 @@ export interface ConnectFields {
   readonly jwt?: string;
 }
 
-/** Reads the stream of one client; messages may be cut anywhere. */
+/** Parses one client's byte stream. Messages may be split anywhere. */
 export class ClientParser {
   #rest = Buffer.alloc(0);
 

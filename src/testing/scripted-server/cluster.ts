@@ -1,31 +1,31 @@
 import { createHash } from 'node:crypto';
 import { fullyConnectedLinks, type ScriptedLinks } from './links';
 
-/** A server of a made-up cluster. Mutable: a test lets it fall silent, restart and return. */
+/** A server of a simulated cluster. Mutable, so that a test can make it stop responding, restart and come back. */
 export interface ScriptedNode {
   readonly name: string;
   id: string;
   readonly peer: string;
-  /** Whether it answers requests. A server that does not is still named by the others, as after a crash. */
+  /** Whether it responds to requests. The other servers still list one that does not, as after a crash. */
   up: boolean;
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   started: number;
   seq: number;
-  /** `server_tags`; none unless set. */
+  /** `server_tags`. Default: none. */
   tags?: readonly string[];
-  /** Where it is of another cluster than the rest. */
+  /** Set if the server is in a different cluster from the rest. */
   cluster?: string;
-  /** When its configuration was loaded, milliseconds since 1970; at the start unless told. */
+  /** When its configuration was loaded, as Unix time in milliseconds. Default: its start time. */
   loaded?: number;
-  /** Its clients: `cid` to the time they connected. */
+  /** Its clients' connection times by `cid`. */
   clients?: Map<number, number>;
-  /** Its JetStream is off, as after a full disk. */
+  /** JetStream is disabled, as after a full disk. */
   disabled?: boolean;
-  /** What it gives as reasons for not being healthy, as HEALTHZ has them. */
+  /** The errors that it reports in HEALTHZ. */
   unwell?: readonly Readonly<Record<string, string>>[];
 }
 
-/** A stream of a made-up cluster, with the servers that hold a copy. */
+/** A stream of a simulated cluster, with the servers that hold a replica. */
 export interface ScriptedStream {
   readonly account: string;
   readonly name: string;
@@ -33,54 +33,54 @@ export interface ScriptedStream {
   leader: string | null;
   leaderSince: number;
   lastSeq: number;
-  /** Messages that a copy lacks, by server name. */
+  /** Each replica's lag in messages, by server name. */
   readonly behind: Map<string, number>;
   consumers: readonly string[];
-  /** What differs from an ordinary consumer, by name. */
+  /** Overrides of the default consumer state, by consumer name. */
   readonly consumerStates?: Map<string, ScriptedConsumer>;
-  /** What differs from an ordinary configuration, by the servers' names. */
+  /** Overrides of the default configuration, using the API's field names. */
   config?: Readonly<Record<string, unknown>>;
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   created?: number;
   firstSeq?: number;
-  /** When the last message came, milliseconds since 1970; not told unless set. */
+  /** The time of the last message, as Unix time in milliseconds. Not reported unless set. */
   lastTime?: number;
   /** Sequences whose messages were deleted. */
   readonly gone?: Set<number>;
-  /** Configured; as many as there are copies unless told. */
+  /** The configured replica count. Default: the actual number of replicas. */
   replicas?: number;
   readonly description?: string;
-  /** Why its servers do not run it: they tell of it by name only. */
+  /** The reason the stream is offline. Its servers then report only its name. */
   offline?: string;
 }
 
-/** A consumer that is not at its beginning, or not configured as usual. */
+/** A consumer that has made progress or has a non-default configuration. */
 export interface ScriptedConsumer {
   readonly config?: Readonly<Record<string, unknown>>;
   readonly created?: number;
   readonly delivered?: number;
   readonly floor?: number;
-  /** Further fields of the reply. */
+  /** Additional fields of the reply. */
   readonly more?: Readonly<Record<string, unknown>>;
 }
 
 export interface ClusterShape {
-  /** A number (`n1`, `n2`, ...) or names. */
+  /** A count (giving `n1`, `n2`, ...) or a list of names. */
   readonly servers: number | readonly string[];
   readonly streams: number;
   readonly accounts: number | readonly string[];
-  /** Share of streams with three copies, 0 to 1. */
+  /** Fraction of streams that are R3, from 0 to 1. */
   readonly r3Share?: number;
   readonly consumersPerStream?: number;
   readonly version?: string;
   readonly name?: string;
-  /** Accounts whose `$JS.API` the system account imports as `<account>.$JS.API`. None unless told. */
+  /** Accounts whose `$JS.API` the system account imports as `<account>.$JS.API`. Default: none. */
   readonly imports?: readonly string[];
-  /** Clock of the servers, milliseconds since 1970. */
+  /** The servers' clock, as Unix time in milliseconds. */
   readonly now?: () => number;
 }
 
-/** The state that all replies of a scripted server are made from. */
+/** The state from which a scripted server generates all its replies. */
 export interface ScriptedCluster {
   readonly name: string;
   version: string;
@@ -91,7 +91,7 @@ export interface ScriptedCluster {
   readonly streams: Map<string, ScriptedStream>;
   metaLeader: string | null;
   metaMembers: string[];
-  /** Votes that a rescue left necessary. */
+  /** The reduced quorum after a rescue. */
   rescuedTo?: number;
   readonly now: () => number;
   jetstream: boolean;
@@ -164,14 +164,14 @@ export function restart(cluster: ScriptedCluster, name: string): void {
   known.up = true;
 }
 
-/** The server of that name; throws for a name the cluster does not have. */
+/** The server with that name. Throws if there is none. */
 export function nodeOf(cluster: ScriptedCluster, name: string): ScriptedNode {
   const known = cluster.nodes.get(name);
   if (!known) throw new Error(`no server ${name}`);
   return known;
 }
 
-/** The next member that answers, after the present leader, in the order of the list. */
+/** The next responding peer after the current leader, in list order. */
 export function nextLeader(cluster: ScriptedCluster, members: readonly string[], leader: string | null): string | null {
   const start = leader === null ? -1 : members.indexOf(leader);
   for (let i = 1; i <= members.length; i += 1) {

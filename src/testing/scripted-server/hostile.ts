@@ -1,12 +1,12 @@
 /** A change to the JSON text of a reply before it is sent. */
 export type ReplyCorrupter = (text: string) => string;
 
-/** Replies as a broken or malicious server might send them; whoever reads them must neither crash nor believe them. */
+/** Replies that a broken or malicious server might send. The console must neither crash on them nor trust them. */
 export const hostile = {
   notJson: () => '{"server":{"name":"n1"',
   wrongShape: () => '[1,2,3]',
   emptyBody: () => '',
-  /** The server says who it is; the rest is of the wrong type. */
+  /** The server identifies itself correctly, but everything else has the wrong type. */
   wrongTypes: (text) => changed(text, (reply) => ({ ...reply, data: 'yes', statsz: 7 })),
   markup: (text) => renamed(text, '<img src=x onerror=alert(1)>'),
   bidi: (text) => renamed(text, 'safe\u202Egnp.exe\u2066'),

@@ -1,7 +1,7 @@
 import type { ScriptedCluster, ScriptedNode } from './cluster';
 import { serverInfo } from './replies';
 
-/** A pool of three connections and one of the system account, as by default since 2.10. */
+/** A pool of three connections plus one for the system account, the default since 2.10. */
 export function routez(cluster: ScriptedCluster, node: ScriptedNode) {
   const home = clusterOf(cluster, node);
   const peers = [...cluster.nodes.values()].filter(
@@ -25,7 +25,7 @@ export function routez(cluster: ScriptedCluster, node: ScriptedNode) {
   return { server: serverInfo(cluster, node), data: { server_id: node.id, num_routes: routes.length, routes } };
 }
 
-/** Every server dials the first one of each other cluster that answers. */
+/** Every server dials the first responding server of each other cluster. */
 export function gatewayz(cluster: ScriptedCluster, node: ScriptedNode) {
   const dialled = [...cluster.nodes.values()].filter((other) => other.up).flatMap((from) => dials(cluster, from));
   const row = (other: ScriptedNode) => ({

@@ -1,8 +1,8 @@
-/** How the servers of a made-up cluster are joined: all of them, but for what is told here. */
+/** The connections of a simulated cluster: fully connected, except as specified here. */
 export interface ScriptedLinks {
-  /** Pairs without a route, as `n1 n2`. In one order only: the second still lists the first. */
+  /** Pairs without a route, as `n1 n2`. Directional: the second server still lists the first. */
   readonly cut: Set<string>;
-  /** Round trip of a route (ms). */
+  /** Round-trip time of a route (ms). */
   rtt: (from: string, to: string) => number;
   /** Leaf connections, as `leaf hub`. */
   readonly leafs: Set<string>;

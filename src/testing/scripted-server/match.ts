@@ -1,4 +1,4 @@
-/** Whether a subject falls under a pattern with the wildcards `*` and `>`. */
+/** Whether a subject matches a pattern with the wildcards `*` and `>`. */
 export function matches(pattern: string, subject: string): boolean {
   const wanted = pattern.split('.');
   const given = subject.split('.');

@@ -1,7 +1,7 @@
 import type { ScriptedCluster, ScriptedNode, ScriptedStream } from './cluster';
 import { groupName, serverInfo, time } from './replies';
 
-/** RAFTZ of one server about the group of a stream: its log has one entry for each message. */
+/** One server's RAFTZ for a stream's group. The log has one entry per message. */
 export function raftz(cluster: ScriptedCluster, node: ScriptedNode, body: string) {
   const { account, group } = JSON.parse(body) as { readonly account: string; readonly group: string };
   const stream = [...cluster.streams.values()].find(

@@ -1,6 +1,6 @@
 import { nodeOf, type ScriptedCluster, type ScriptedNode, type ScriptedStream } from './cluster';
 
-/** Options of JSZ that a scripted server knows. */
+/** The JSZ options that a scripted server supports. */
 export interface ScriptedJszOptions {
   readonly accounts?: boolean;
   readonly streams?: boolean;
@@ -10,7 +10,10 @@ export interface ScriptedJszOptions {
   readonly account?: string;
 }
 
-/** `-1` as unsigned, as servers write "no limit" of an account. Rounded, like every JSON number beyond 2^53 in JavaScript. */
+/**
+ * `-1` as an unsigned integer, which is how servers report an unlimited account. Rounded, like every JSON number above
+ * 2^53 in JavaScript.
+ */
 const unlimited = 18446744073709552000;
 
 /** The `server` part of a reply. */
@@ -117,7 +120,10 @@ function metaOf(cluster: ScriptedCluster, node: ScriptedNode, withPeers: boolean
   };
 }
 
-/** Only the leader's rows mean anything: others are shown as not current and never heard, as by real followers. */
+/**
+ * Only the leader's view of its peers is meaningful. Followers report the others as not current and never seen, as real
+ * ones do.
+ */
 function peerRow(cluster: ScriptedCluster, name: string, byLeader: boolean, lag = 0) {
   const { peer, up } = nodeOf(cluster, name);
   const current = byLeader && up && lag === 0;
@@ -207,7 +213,7 @@ function groupOf(stream: ScriptedStream, cluster: ScriptedCluster, node: Scripte
   };
 }
 
-/** Of the Raft group of a stream, or with `C` of its consumers. */
+/** The name of a stream's Raft group or, with the prefix `C`, of its consumers' groups. */
 export function groupName(stream: ScriptedStream, prefix = 'S'): string {
   return `${prefix}-R${stream.copies.length}F-${stream.name.slice(-5)}`;
 }

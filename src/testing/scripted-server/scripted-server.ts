@@ -10,17 +10,17 @@ import { serverInfo, statsz } from './replies';
 
 export interface ScriptedServerOptions {
   readonly cluster: ScriptedCluster;
-  /** WebSocket listeners, each with a URL of its own; server n1 is behind the first, and so on. 1 unless told. */
+  /** Number of WebSocket listeners, each with its own URL. The first belongs to n1, and so on. Default: 1. */
   readonly listeners?: number;
-  /** Login that is let in; everybody unless told. */
+  /** The credentials to accept. Default: any. */
   readonly login?: { readonly user: string; readonly password: string };
-  /** Account of the login; the system account unless told. */
+  /** The user's account. Default: the system account. */
   readonly account?: string;
-  /** Cut what is sent into messages of that many bytes, as real servers do for browsers (4,096). */
+  /** Splits outgoing data into frames of this many bytes, as real servers do for browsers (4,096). */
   readonly frameBytes?: number;
 }
 
-/** Speaks the NATS protocol over WebSocket on the loopback interface and answers for a made-up cluster. */
+/** Speaks the NATS protocol over WebSocket on the loopback interface and responds on behalf of a simulated cluster. */
 export interface ScriptedServer {
   readonly urls: readonly string[];
   readonly cluster: ScriptedCluster;
@@ -30,16 +30,16 @@ export interface ScriptedServer {
   bytesOut(): number;
   /** Mutable switches, read at each request. */
   readonly switches: Switches;
-  /** The listener takes connections and bytes and says nothing any more; also to those already connected. */
+  /** The listener keeps accepting connections and data but stops responding, also to existing clients. */
   freeze(listener: number): void;
   thaw(listener: number): void;
-  /** Ends every connection of a listener, without a word. */
+  /** Closes all of a listener's connections without notice. */
   drop(listener: number): void;
   publish(event: ScriptedEvent): void;
-  /** The meta leader steps down: a new one leads and the advisory goes out. */
+  /** The meta leader steps down: a new one is elected and the advisory is published. */
   stepDownMeta(): void;
   moveStreamLeader(account: string, stream: string, leader: string): void;
-  /** The server announces its end, then no longer answers. */
+  /** The server announces its shutdown and stops responding. */
   shutDown(server: string): void;
   broadcastStatsz(): void;
   close(): Promise<void>;
@@ -48,14 +48,14 @@ export interface ScriptedServer {
 interface Switches {
   /** Milliseconds between a request and its replies. */
   delayMs: number;
-  /** Subject patterns that may not be published to or subscribed. */
+  /** Subject patterns that clients may not publish or subscribe to. */
   denyPublish: string[];
   denySubscribe: string[];
-  /** Subject patterns that nobody listens on. */
+  /** Subject patterns that have no responders. */
   noResponders: string[];
-  /** Subject patterns that are never answered. */
+  /** Subject patterns that never get a response. */
   silent: string[];
-  /** Spoils the replies to these subject patterns; of one server, or of all. */
+  /** Corrupts the replies to these subject patterns, from one server or from all. */
   spoil: { readonly pattern: string; readonly server?: string; readonly spoiler: ReplyCorrupter }[];
 }
 
@@ -139,7 +139,7 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
         client.subscriptions.set(command.sid, command.subject);
         return;
       case 'unsub':
-        // With a maximum the client counts for itself; without one it is the end.
+        // With a maximum, the client counts messages itself. Without one, the subscription ends now.
         if (command.max === null) client.subscriptions.delete(command.sid);
         return;
       case 'pub': {

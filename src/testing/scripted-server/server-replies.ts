@@ -21,7 +21,7 @@ export function healthz(cluster: ScriptedCluster, node: ScriptedNode) {
   return { server: serverInfo(cluster, node), data: { ...data, errors: unwell } };
 }
 
-/** CONNZ of one server; with a `cid` of that connection alone. */
+/** CONNZ of one server, limited to one connection if `cid` is given. */
 export function connz(cluster: ScriptedCluster, node: ScriptedNode, body: string) {
   const { cid } = (body === '' ? {} : JSON.parse(body)) as { readonly cid?: number };
   const clients = [...(node.clients ?? [])].filter(([known]) => cid === undefined || cid === known);

@@ -34,23 +34,23 @@ const rows: readonly Row[] = [
 const names = (list: readonly Row[]) => list.map((row) => row.name).join('');
 
 describe('sorting', () => {
-  it('keeps the order of rows that compare equal, in both directions', () => {
+  it('is stable in both directions', () => {
     expect(names(sortRows(rows, columns, { column: 'size', direction: 'ascending' }))).toBe('bca');
     expect(names(sortRows(rows, columns, { column: 'size', direction: 'descending' }))).toBe('abc');
   });
 
-  it('leaves the rows alone for a column that is not known or cannot be sorted', () => {
+  it('leaves the rows unchanged for an unknown or unsortable column', () => {
     expect(sortRows(rows, columns, { column: 'gone', direction: 'ascending' })).toBe(rows);
     expect(sortRows(rows, columns, { column: 'note', direction: 'ascending' })).toBe(rows);
   });
 
-  it('starts in the direction a column wants and turns on the next click', () => {
+  it("starts in the column's preferred direction and reverses on the next click", () => {
     const first = nextSort(columns[1]!, { column: 'name', direction: 'ascending' });
     expect(first).toEqual({ column: 'size', direction: 'descending' });
     expect(nextSort(columns[1]!, first)).toEqual({ column: 'size', direction: 'ascending' });
   });
 
-  it('is written into an address and read back', () => {
+  it('round-trips through the URL', () => {
     for (const direction of ['ascending', 'descending'] as const) {
       expect(sortOf(sortText({ column: 'size', direction }))).toEqual({ column: 'size', direction });
     }
@@ -60,24 +60,24 @@ describe('sorting', () => {
 
 describe('filtering', () => {
   const text = (row: Row) => `${row.name} size${String(row.size)}`;
-  it('wants every word, in any order and case', () => {
+  it('requires every word, in any order and case', () => {
     expect(names(filterRows(rows, text, ' SIZE1  c '))).toBe('c');
   });
-  it('keeps the very list while nothing is asked for', () => {
+  it('returns the same array for an empty filter', () => {
     expect(filterRows(rows, text, '  ')).toBe(rows);
   });
 });
 
 describe('layout', () => {
   const ids = (list: readonly Column<Row>[]) => list.map((column) => column.id);
-  it('shows every column where there is room, and before the first measurement', () => {
+  it('shows every column if there is room, and before the first measurement', () => {
     expect(ids(arrange(columns, 1200).line1)).toEqual(['name', 'size', 'note']);
     expect(ids(arrange(columns, 0).line1)).toEqual(['name', 'size', 'note']);
   });
-  it('leaves out the third rank on a narrow window', () => {
+  it('hides priority 3 columns in a narrow window', () => {
     expect(ids(arrange(columns, 700).line1)).toEqual(['name', 'size']);
   });
-  it('takes two lines on a phone', () => {
+  it('uses two lines on a phone', () => {
     const phone = arrange(columns, 390);
     expect([ids(phone.line1), ids(phone.line2), phone.rowHeight]).toEqual([['name'], ['size'], 56]);
   });

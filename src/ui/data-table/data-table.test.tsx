@@ -49,7 +49,7 @@ function table(rows: readonly Row[], sort: Sort | null = null, onSort: (sort: So
 }
 
 describe('the table', () => {
-  it('draws only what fits of 10,000 rows, and tells how many there are', () => {
+  it('renders only the visible rows out of 10,000 and exposes the total count', () => {
     render(table(many));
     const rows = screen.getAllByRole('row').length;
     expect(rows).toBeGreaterThan(20);
@@ -57,14 +57,14 @@ describe('the table', () => {
     expect(screen.getByRole('grid', { name: 'Streams' }).getAttribute('aria-rowcount')).toBe('10001');
   });
 
-  it('draws again only the row that changed', () => {
+  it('re-renders only the row that changed', () => {
     const { rerender } = render(table(many));
     drawn.mockClear();
     rerender(table(many.map((row) => (row.name === 's00003' ? { ...row, size: -1 } : row))));
     expect(drawn.mock.calls).toEqual([['s00003']]);
   });
 
-  it('says how it is sorted and asks for the other direction', async () => {
+  it('exposes its sort order and requests the opposite direction on click', async () => {
     const onSort = vi.fn();
     render(table(many, { column: 'name', direction: 'ascending' }, onSort));
     const header = screen.getByRole('columnheader', { name: 'Name' });
@@ -73,7 +73,7 @@ describe('the table', () => {
     expect(onSort).toHaveBeenCalledWith({ column: 'name', direction: 'descending' });
   });
 
-  it('begins at the top again when it is sorted in another way, and stays where it is when rows come', () => {
+  it('scrolls to the top when the sort changes, but not when rows are added', () => {
     const { rerender } = render(table(many));
     const grid = screen.getByRole('grid');
     grid.scrollTop = 4_000;
@@ -99,7 +99,7 @@ describe('the table', () => {
     document.removeEventListener('click', opened);
   });
 
-  it('follows the link of a row that is clicked anywhere', () => {
+  it("follows a row's link when the row is clicked anywhere", () => {
     render(table(many.slice(0, 2)));
     const opened = vi.fn((event: Event) => {
       event.preventDefault();
@@ -110,7 +110,7 @@ describe('the table', () => {
     expect(opened).toHaveBeenCalledTimes(1);
   });
 
-  it('says why it is empty', () => {
+  it('shows its empty state', () => {
     render(table([]));
     expect(screen.getByText('none')).toBeDefined();
   });

@@ -15,7 +15,7 @@ function readTheme(selector: string): Theme {
   return Object.fromEntries(tokens.map(([, name, l, c, h]) => [name!, [Number(l), Number(c), Number(h)]]));
 }
 
-/** Linear sRGB, cut to what a screen shows (Ottosson's OKLab matrices). */
+/** Linear sRGB, clipped to the displayable range (Ottosson's OKLab matrices). */
 function linear([l, c, h]: Colour): readonly number[] {
   const a = c * Math.cos((h * Math.PI) / 180);
   const b = c * Math.sin((h * Math.PI) / 180);
@@ -74,31 +74,31 @@ describe.each(Object.entries(themes))('the %s theme', (_name, theme) => {
   });
 
   it.each(['text', 'text-2', 'text-3', 'accent', ...tones.map((tone) => `${tone}-ink`)])(
-    'draws %s readably (4.5:1) on every ground',
+    'gives %s readable contrast (4.5:1) on every background',
     (token) => {
       for (const ground of grounds) expect(contrast(theme[token]!, theme[ground]!), ground).toBeGreaterThanOrEqual(4.5);
     },
   );
 
-  it.each(tones)('draws the mark and text of %s visibly, on its own tint too', (tone) => {
+  it.each(tones)('gives the mark and text of %s enough contrast, including on its own tint', (tone) => {
     for (const ground of grounds) expect(contrast(theme[tone]!, theme[ground]!)).toBeGreaterThanOrEqual(3);
     expect(contrast(theme[`${tone}-ink`]!, theme[`${tone}-tint`]!)).toBeGreaterThanOrEqual(4.5);
     expect(contrast(theme['text-2']!, theme[`${tone}-tint`]!)).toBeGreaterThanOrEqual(4.5);
   });
 
-  it('draws the edge of a control visibly (3:1) and text on a filled one readably', () => {
+  it('gives control borders 3:1 contrast and keeps text on filled controls readable', () => {
     for (const ground of grounds) expect(contrast(theme['line-strong']!, theme[ground]!)).toBeGreaterThanOrEqual(3);
     expect(contrast(theme['on-accent']!, theme['accent']!)).toBeGreaterThanOrEqual(4.5);
     expect(contrast(theme['on-crit']!, theme['crit']!)).toBeGreaterThanOrEqual(4.5);
     expect(contrast(theme['text']!, theme['accent-tint']!)).toBeGreaterThanOrEqual(4.5);
   });
 
-  it.each(Object.entries(sight))('keeps any two marks apart for %s sight', (_sight, matrix) => {
+  it.each(Object.entries(sight))('keeps all marks distinguishable with %s vision', (_sight, matrix) => {
     const colours = tones.map((tone) => seen(theme[tone]!, matrix));
     const distances = colours.flatMap((one, i) =>
       colours.slice(i + 1).map((other) => Math.hypot(...one.map((value, k) => value - other[k]!))),
     );
-    // The shape carries the rest; below this two marks would look alike (the measured minimum is .078, tritan, dark).
+    // Shape does the rest. Below this distance two marks would look alike (the measured minimum is .078: tritan, dark).
     expect(Math.min(...distances)).toBeGreaterThanOrEqual(0.07);
   });
 });

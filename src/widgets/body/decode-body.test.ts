@@ -10,23 +10,23 @@ const values = (lines: readonly BodyLine[] | null) =>
   lines?.flatMap(({ name, content }) => (content.kind === 'value' ? [`${name ?? ''}=${content.text}`] : [])).sort() ??
   null;
 
-describe('a structured body', () => {
-  it('is read as MessagePack and as CBOR, with every digit', async () => {
+describe('a structured payload', () => {
+  it('is decoded from MessagePack and CBOR without losing digits', async () => {
     const value = { name: 'Ada', id: 9007199254740993n, list: [1, true, null] };
     const expected = ['=1', '=null', '=true', 'id=9007199254740993', 'name=Ada'];
     expect(values(await decodeBodyLines('msgpack', encodePack(value, { useBigInt64: true })))).toEqual(expected);
     expect(values(await decodeBodyLines('cbor', encodeCbor(value)))).toEqual(expected);
   });
 
-  it('of CBOR is shown with tags of any kind', async () => {
-    // Tag 1, a time; tag 55799, "this is CBOR".
+  it('in CBOR is shown with any tag', async () => {
+    // Tag 1 is a timestamp; tag 55799 is the self-described CBOR marker.
     expect(values(await decodeBodyLines('cbor', new Uint8Array([0xc1, 0x1a, 0, 0, 0, 7])))).toEqual(['=7']);
     expect(values(await decodeBodyLines('cbor', new Uint8Array([0xd9, 0xd9, 0xf7, 0x81, 0x01])))).toEqual(['=1']);
   });
 
-  it('that claims to be larger than it is, or nests without end, is none', async () => {
+  it('is rejected if it overstates its length or nests too deeply', async () => {
     for (const form of ['msgpack', 'cbor'] as const) {
-      // A list of 2^32 - 1 items, and one of lists in lists.
+      // An array of 2^32 - 1 items, then deeply nested arrays.
       expect(
         await decodeBodyLines(form, new Uint8Array([form === 'cbor' ? 0x9a : 0xdd, 0xff, 0xff, 0xff, 0xff])),
       ).toBeNull();
@@ -36,7 +36,7 @@ describe('a structured body', () => {
     }
   });
 
-  it('of lists within lists that each say they are large is none, before room is set aside for them', async () => {
+  it('of nested arrays that each declare a huge length is rejected before memory is allocated', async () => {
     const head = [0xdd, 0x00, 0x0f, 0xff, 0xff];
     const body = Uint8Array.from({ length: 200 }, (_, index) => head[index % head.length] ?? 0);
     const before = process.memoryUsage().heapUsed;
@@ -44,7 +44,7 @@ describe('a structured body', () => {
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(100_000_000);
   });
 
-  it('of MessagePack is taken for one, whatever is in it', async () => {
+  it('in MessagePack is recognised whatever it contains', async () => {
     const anything = fc.anything({ withDate: true, withTypedArray: false, withNullPrototype: false });
     await fc.assert(
       fc.asyncProperty(anything, async (value) => {
@@ -60,7 +60,7 @@ describe('a structured body', () => {
     );
   });
 
-  it('of any bytes is read or not, without an error', async () => {
+  it('of arbitrary bytes never throws', async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), async (body) => {
         for (const form of ['json', 'msgpack', 'cbor'] as const) await decodeBodyLines(form, body);

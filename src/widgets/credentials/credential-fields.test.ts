@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { credentialsOf, emptyCredentialFields, credentialKinds, extractUrlCredentials } from './credential-fields';
 
-describe('a login', () => {
-  it('is incomplete until its own fields are filled, except without one', () => {
+describe('credentials', () => {
+  it('are incomplete until their fields are filled in, unless anonymous', () => {
     const complete = credentialKinds.filter((kind) => credentialsOf({ ...emptyCredentialFields, kind }) !== null);
     expect(complete).toEqual(['anonymous']);
   });
 
-  it('takes a password as it is and a pasted key without the spaces around it', () => {
+  it('keep a password verbatim and trim a pasted key', () => {
     expect(credentialsOf({ ...emptyCredentialFields, user: 'a', password: ' p ' })).toEqual({
       kind: 'password',
       user: 'a',
@@ -19,12 +19,12 @@ describe('a login', () => {
     });
   });
 
-  it('sends nothing of the kinds that were not chosen', () => {
+  it('include only the fields of the selected kind', () => {
     const typed = { ...emptyCredentialFields, user: 'a', password: 'p', token: 't', seed: 'SU' };
     expect(credentialsOf({ ...typed, kind: 'token' })).toEqual({ kind: 'token', token: 't' });
   });
 
-  it('in an address is taken out of it', () => {
+  it('are extracted from a URL', () => {
     expect(extractUrlCredentials('wss://n1:443, wss://n2')).toEqual({ addresses: 'wss://n1:443, wss://n2', login: {} });
     for (const [pasted, addresses, login] of [
       ['wss://ada:p%40ss:word@n1:443', 'wss://n1:443', { kind: 'password', user: 'ada', password: 'p@ss:word' }],

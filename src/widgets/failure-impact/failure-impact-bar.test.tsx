@@ -31,8 +31,8 @@ function show(fixture: FixtureName, names: readonly string[], loaded = true) {
 
 const bar = () => screen.getByTestId('consequence-bar');
 
-describe('the line below a drawing', () => {
-  it('counts the streams that would stop, as the model does', () => {
+describe('the impact summary below a diagram', () => {
+  it('counts the streams that would stop, matching the model', () => {
     const { expected } = show('healthy', ['n2', 'n3']);
     expect(expected.streams.stops.length).toBeGreaterThan(1);
     expect(bar().textContent).toContain(
@@ -47,31 +47,31 @@ describe('the line below a drawing', () => {
     expect(bar().textContent).toMatch(/^.*3 servers selected · the meta group would lose quorum/);
   });
 
-  it('says how many leaders move where nothing stops', () => {
+  it('says how many leaders would move if nothing would stop', () => {
     const { expected } = show('healthy', ['n5']);
     expect(expected.streams.stops).toEqual([]);
     expect(bar().textContent).toMatch(/1 server selected · no streams would stop/);
   });
 
-  it('says which of the chosen are silent already', () => {
+  it('counts the selected servers that are already not responding', () => {
     show('oneSilent', ['n3']);
     expect(bar().textContent).toContain('1 server is already not responding');
   });
 
-  it('does not call anything fine while the streams are not read', () => {
+  it('shows nothing as healthy until the streams have loaded', () => {
     show('healthy', ['n5'], false);
     expect(bar().getAttribute('data-state')).toBe('unknown');
     expect(bar().getAttribute('data-stops')).toBe('');
     expect(bar().textContent).not.toContain('would stop');
   });
 
-  it('does not know what a server means that nobody knows', () => {
+  it('reports an unknown impact for an unknown server', () => {
     show('healthy', ['n9']);
     expect(bar().textContent).toContain('1 server is in an unknown state');
     expect(bar().getAttribute('data-state')).not.toBe('ok');
   });
 
-  it('leads to the whole consequence, and is cleared', async () => {
+  it('links to the full failure impact and can be cleared', async () => {
     const { onClear } = show('healthy', ['n5']);
     expect(screen.getByRole('link', { name: 'Open failure impact' }).getAttribute('href')).toBe('#/what-if');
     await userEvent.click(screen.getByRole('button', { name: 'Clear' }));

@@ -20,14 +20,14 @@ const healthy: Known = {
 const said = (change: Partial<Known>, resilience: Partial<Known['resilience']> = {}) =>
   describeFaultTolerance(t, { ...healthy, ...change, resilience: { ...healthy.resilience, ...resilience } }).join('; ');
 
-describe('the line of the whole cluster', () => {
-  it('says how many servers may be lost, and which zone may not', () => {
+describe("the cluster's fault tolerance summary", () => {
+  it('says how many servers can fail and which zone must not', () => {
     const zones = [{ kind: 'az', of: 3, stopping: [{ name: 'az:a', streams: 3, metas: 0 }] }];
     expect(said({}, { zones })).toBe('Fault tolerance: any 1 of 5 servers; Does not tolerate losing zone az:a');
     expect(said({}, { zones: [{ kind: 'az', of: 3, stopping: [] }] })).toContain('Tolerates losing any one zone (az)');
   });
 
-  it('does not promise what streams with one copy do not survive', () => {
+  it('excludes R1 streams from what it promises', () => {
     expect(said({}, { single: 4 })).toBe('Fault tolerance: any 1 of 5 servers (excluding 4 R1 streams)');
     const zones = [{ kind: 'az', of: 3, stopping: [] }];
     expect(said({}, { answering: 4, single: 1, zones })).toBe(
@@ -35,7 +35,7 @@ describe('the line of the whole cluster', () => {
     );
   });
 
-  it('names the servers of which not even one may be lost, and what the meta group survives', () => {
+  it('names the servers that must not fail, and the fault tolerance of the meta group', () => {
     const nextLoss = [{ server: serverName('n2'), stops: 1 }];
     const metas = [{ domain: domainName(''), survives: 2, of: 5 }];
     expect(said({ nextLoss }, { survives: 0, metas })).toBe(
@@ -53,11 +53,11 @@ describe('the line of the whole cluster', () => {
     expect(said({}, { survives: 0 })).toBe('Fault tolerance: none');
   });
 
-  it('counts from now on while a server is silent', () => {
+  it('counts only further failures while a server is not responding', () => {
     expect(said({}, { answering: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
   });
 
-  it('says where quorums are not known, and nothing while nobody answers', () => {
+  it('notes unknown quorums, and is empty while no server responds', () => {
     expect(said({ uncertain: 2 })).toContain('Groups with unknown quorum are not counted');
     expect(said({}, { answering: 0, survives: 0 })).toBe('');
   });

@@ -23,8 +23,8 @@ function Picker() {
 const boxes = () => screen.getAllByRole<HTMLInputElement>('checkbox');
 const checked = () => boxes().flatMap((box, index) => (box.checked ? [`n${String(index + 1)}`] : []));
 
-describe('the list of servers to lose', () => {
-  it('is worked by keyboard: zones first, then each server', async () => {
+describe('the list of servers to fail', () => {
+  it('is operable by keyboard: zones first, then each server', async () => {
     render(<Picker />);
     await userEvent.tab();
     await userEvent.keyboard('{Enter}');
@@ -41,7 +41,7 @@ describe('the list of servers to lose', () => {
     expect(checked()).toEqual(['n2', 'n3']);
   });
 
-  it('takes a zone whole, and back where it was whole', async () => {
+  it('selects a whole zone, and deselects it if it was fully selected', async () => {
     render(<Picker />);
     const zone = screen.getByRole('button', { name: /az:b/ });
     await userEvent.click(boxes()[2]!);
@@ -53,7 +53,7 @@ describe('the list of servers to lose', () => {
   });
 });
 
-describe('the lines of what follows', () => {
+describe('the failure impact lines', () => {
   function lines(fixture: FixtureName, names: readonly string[], streamsKnown = true) {
     const { servers, metas, streams } = rowsOf(modelFixture(fixture));
     const consequence = failureImpactOf({ servers, metas, streams }, names.map(serverName));
@@ -62,7 +62,7 @@ describe('the lines of what follows', () => {
     return { consequence, of: (id: string) => found.find(({ dataset }) => dataset['line']?.startsWith(id)) };
   }
 
-  it('has a line for each thing that can suffer', () => {
+  it('cover everything that can be affected', () => {
     const { of } = lines('healthy', ['n3']);
     for (const id of ['meta', 'streams', 'data', 'consumers', 'leaders', 'connections']) expect(of(id)).toBeDefined();
     expect(of('meta')?.dataset['state']).toBe('ok');
@@ -71,19 +71,19 @@ describe('the lines of what follows', () => {
     expect(of('data')?.dataset['state']).toBe('crit');
   });
 
-  it('says that the meta group stops, and that another leader is elected where it goes on', () => {
+  it('say that the meta group would stop, or would elect a new leader if it survives', () => {
     expect(lines('healthy', ['n1', 'n2', 'n3']).of('meta')?.dataset['state']).toBe('crit');
     cleanup();
     expect(lines('healthy', ['n1']).of('meta')?.textContent).toContain('a new leader replaces n1');
   });
 
-  it('says nothing of streams that were not read', () => {
+  it('make no claims about streams that have not loaded', () => {
     const { of } = lines('healthy', ['n3'], false);
     expect(of('streams')?.dataset['state']).toBe('unknown');
     expect(of('data')).toBeUndefined();
   });
 
-  it('knows nothing while the connection is down', () => {
+  it('are unknown while disconnected', () => {
     const { of } = lines('connectionLost', ['n3']);
     expect(of('meta')?.dataset['state']).toBe('unknown');
     expect(of('streams')?.dataset['state']).not.toBe('ok');

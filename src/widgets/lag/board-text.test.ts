@@ -28,17 +28,17 @@ function boardAfter(...clusters: readonly TestCluster[]): LagBoard {
   return lagBoard(replay.model, history);
 }
 
-describe('the sentence of the board', () => {
-  it('says that all copies are complete, of how many', () => {
+describe('the lag summary', () => {
+  it('reports that all replicas are in sync, with their count', () => {
     expect(describeLagBoard(t, boardAfter(healthy))).toEqual({ mark: 'ok', text: 'All 3 replicas are in sync.' });
   });
 
-  it('names the copy that is furthest behind', () => {
+  it('names the replica that is furthest behind', () => {
     const { mark, text } = describeLagBoard(t, boardAfter(healthy, behind));
     expect([mark, text]).toEqual(['busy', '1 of 3 replicas is behind: S on n2.']);
   });
 
-  it('is not well while nothing is known of a copy, and says of how many', () => {
+  it("is not healthy while any replica's state is unknown, and counts those replicas", () => {
     const silent = healthy.kill('n3');
     expect(describeLagBoard(t, boardAfter(healthy, silent, silent))).toEqual({
       mark: 'unknown',
@@ -50,14 +50,14 @@ describe('the sentence of the board', () => {
     );
   });
 
-  it('has nothing to say where no stream has copies', () => {
+  it('is unknown if no stream is replicated', () => {
     const single = aCluster().withServers('n1').withStream('S', ['n1']);
     expect(describeLagBoard(t, boardAfter(single)).mark).toBe('unknown');
   });
 });
 
-describe('the note under a history', () => {
-  it('says since when, how much is kept, and what was dropped', () => {
+describe('the note below the lag history', () => {
+  it('gives the start time, the size and what was dropped', () => {
     const board = boardAfter(healthy, behind);
     expect(historyNote(t, board)).toBe(
       `Recording since ${formatClock(at(100))}. The history of 1 replica uses 624 B of 24.0 MiB.`,
@@ -67,7 +67,7 @@ describe('the note under a history', () => {
   });
 });
 
-it('a row can be read by a program: what is not known is missing, never 0', () => {
+it('rows are machine-readable: unknown values are absent, never 0', () => {
   const [row] = boardAfter(healthy, behind).rows;
   expect(lagRowAttributes(row!)).toMatchObject({
     'data-stream': 'S',

@@ -7,8 +7,8 @@ import { seriesStyles } from './series-style';
 
 const sample = (from: number, to: number, ...values: (number | null)[]) => ({ from, to, values });
 
-describe('the points of a chart', () => {
-  it('end a line where what is known ends, not where its last step begins', () => {
+describe('chart points', () => {
+  it('end a line where the known data ends, not where its last step starts', () => {
     const rows = chartRows([sample(0, 10, 4), sample(10, 20, 5), sample(20, 30, null), sample(30, 40, 1)], 40);
     expect(rows.map(({ at, values }) => [at, values[0]])).toEqual([
       [0, 4],
@@ -20,19 +20,19 @@ describe('the points of a chart', () => {
     ]);
   });
 
-  it('say nothing of what is to come', () => {
+  it('do not extend into the future', () => {
     expect(chartRows([sample(0, 10, 4), sample(10, 20, 5)], 13).at(-1)).toEqual({ at: 12, values: [5] });
     expect(chartRows([sample(0, 10, 4), sample(10, 20, 5)], 10).at(-1)).toEqual({ at: 9, values: [4] });
   });
 });
 
-it('the top of a chart is round, at or above the highest value, and begins at ten', () => {
+it('the chart maximum is a round number, no less than the highest value and at least ten', () => {
   expect([0, 10, 11, 783, 1_000, 9_703].map(axisMax)).toEqual([10, 10, 20, 1_000, 1_000, 10_000]);
 });
 
 describe('labels', () => {
   test.prop([fc.array(fc.integer({ min: 0, max: 190 }), { maxLength: 5 })])(
-    'do not cover each other, nor leave the chart',
+    'neither overlap nor leave the chart',
     (wanted) => {
       const places = spread(wanted, 36, 190).toSorted((a, b) => a - b);
       for (const [index, place] of places.entries()) {
@@ -42,23 +42,23 @@ describe('labels', () => {
     },
   );
 
-  it('stay where they belong if there is room, and keep their order', () => {
+  it('stay in place if there is room, and keep their order', () => {
     expect(spread([10, 100], 36, 190)).toEqual([10, 100]);
     expect(spread([100, 90], 36, 190)).toEqual([126, 90]);
     expect(spread([190, 190], 36, 190)).toEqual([154, 190]);
   });
 });
 
-describe('the look of a line', () => {
+describe('a line style', () => {
   const servers = ['n1', 'n2', 'n10'].map(serverName);
 
-  it('has the colour of its server, whatever else is drawn', () => {
+  it("uses its server's colour regardless of the other lines", () => {
     const [n2] = seriesStyles([serverName('n2')], servers);
     expect(seriesStyles([serverName('n10'), serverName('n2')], servers)[1]?.colour).toBe(n2?.colour);
     expect(new Set(seriesStyles(servers, servers).map(({ colour }) => colour)).size).toBe(3);
   });
 
-  it('differs by dash on the same server, and wherever there are more than three', () => {
+  it('varies the dash pattern for lines of the same server and for more than three lines', () => {
     const n1 = serverName('n1');
     expect(seriesStyles([n1, n1], servers).map(({ dash }) => dash)).toEqual([undefined, '7 3']);
     expect(new Set(seriesStyles([n1, n1, n1, n1, n1], servers).map(({ dash }) => dash)).size).toBe(5);
@@ -67,8 +67,8 @@ describe('the look of a line', () => {
   });
 });
 
-describe('the window of a span', () => {
-  it.each(spans)('of %s holds now, and its steps stay where they are', (span) => {
+describe('the time window', () => {
+  it.each(spans)('for %s includes the current time and has stable steps', (span) => {
     for (const steps of ['drawn', 'listed'] as const) {
       const now = 1_700_000_123_456;
       const window = windowOf(span, now, steps);
@@ -80,7 +80,7 @@ describe('the window of a span', () => {
     }
   });
 
-  it.each(spans)('of %s has some marks of time, all within', (span) => {
+  it.each(spans)('for %s has several ticks, all inside the window', (span) => {
     const window = windowOf(span, 1_700_000_123_456, 'drawn');
     const ticks = ticksOf(span, window);
     expect(ticks.length).toBeGreaterThanOrEqual(5);

@@ -34,10 +34,10 @@ const line: readonly LeaderSpan[] = [
   led('n3', 65_000, null, 'seen'),
 ];
 
-describe('the list of leaderships', () => {
+describe('the leader history list', () => {
   const rows = () => screen.getAllByTestId('leadership').map(({ textContent }) => textContent.replace(/^[\d:]+/, ''));
 
-  it('tells the latest first: who led, how it began, and for how long', () => {
+  it('shows the leader, how its term began and its duration, newest first', () => {
     render(<MetaLeaderHistory spans={line} maxRows={10} />);
     expect(rows()).toEqual([
       'n3 was observed as leader35 s',
@@ -48,7 +48,7 @@ describe('the list of leaderships', () => {
     ]);
   });
 
-  it('names a leader by its peer while nobody has told its name', () => {
+  it("shows a leader's peer ID until its name is reported", () => {
     render(
       <MetaLeaderHistory
         spans={[{ ...led('n9', 0, null), leader: { server: null, peer: peerOf('n9') } } as LeaderSpan]}
@@ -58,7 +58,7 @@ describe('the list of leaderships', () => {
     expect(rows()).toEqual([`peer ${peerOf('n9')} was elected2 min`]);
   });
 
-  it('shows no more than it may, and says when there is nothing', () => {
+  it('respects its row limit and shows an empty state', () => {
     render(<MetaLeaderHistory spans={line} maxRows={2} />);
     expect(rows()).toHaveLength(2);
     cleanup();
@@ -67,10 +67,10 @@ describe('the list of leaderships', () => {
   });
 });
 
-describe('the drawing of leaderships', () => {
+describe('the leader history timeline', () => {
   const bars = () => [...screen.getByTestId('meta-timeline').querySelectorAll<HTMLElement>('[style]')];
 
-  it('is to scale, from the first look until now', () => {
+  it('is to scale, from the start of monitoring until now', () => {
     render(<MetaTimeline spans={line} />);
     expect(bars().map(({ style }) => [style.left, style.width].map((text) => Math.round(parseFloat(text))))).toEqual([
       [0, 20],
@@ -81,7 +81,7 @@ describe('the drawing of leaderships', () => {
     ]);
   });
 
-  it('writes names and words where there is room for them', () => {
+  it('shows names and labels where they fit', () => {
     render(<MetaTimeline spans={line} />);
     expect(bars().map(({ textContent }) => textContent)).toEqual(['n1', '', 'n2', '', 'n3']);
     cleanup();
@@ -89,7 +89,7 @@ describe('the drawing of leaderships', () => {
     expect(bars().map(({ textContent }) => textContent)).toEqual(['n1', 'no leader']);
   });
 
-  it('is nothing while nothing is known', () => {
+  it('renders nothing without data', () => {
     const { container } = render(<MetaTimeline spans={[]} />);
     expect(container.textContent).toBe('');
   });

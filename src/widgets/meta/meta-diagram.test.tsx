@@ -24,14 +24,14 @@ beforeAll(async () => {
 });
 afterEach(cleanup);
 
-/** What is chosen, by the marks of the drawing itself. */
+/** The selected servers, read from the diagram's own checkboxes. */
 const chosen = () =>
   screen
     .queryAllByRole('checkbox')
     .filter((node) => node.getAttribute('aria-checked') === 'true')
     .map((node) => node.dataset['server']);
 
-/** The drawing of the first group, as the page of the meta group has it: what is chosen is held outside. */
+/** Renders the first group's diagram as the meta group page does, with the selection held by the parent. */
 function Page({ model, picks, compact }: { model: ClusterModel; picks: boolean; compact: boolean }) {
   const [servers, choose] = useState<readonly ServerName[]>([]);
   const metas = [...model.metas.values()];
@@ -59,8 +59,8 @@ const member = (name: RegExp) => screen.getByRole('checkbox', { name });
 const many = (count: number) =>
   aCluster().withServers(...Array.from({ length: count }, (_, index) => `nats-server-${String(index)}`));
 
-describe('the drawing of the meta group', () => {
-  it('says of each member whether it answers, when it was heard and how far it is behind', () => {
+describe('the meta group diagram', () => {
+  it('shows whether each peer responds, when it was last seen and its lag', () => {
     show(modelFixture('oneSilent'));
     expect(member(/^n1: leader, responding/).textContent).toContain('leader');
     expect(nameOf(member(/^n3/))).toBe('n3: follower, not responding (15 s)');
@@ -68,25 +68,25 @@ describe('the drawing of the meta group', () => {
     expect(nameOf(member(/^n2/))).toBe('n2: follower, seen 0.4 s ago, in sync');
   });
 
-  it('leaves the place of the leader empty while nobody leads', () => {
+  it("leaves the leader's position empty while there is no leader", () => {
     show(modelFixture('noQuorum'));
     expect(screen.getByTestId('meta-vacant').textContent).toContain('no quorum');
     expect(screen.queryByRole('checkbox', { name: /leader/ })).toBeNull();
   });
 
-  it('knows nothing while the connection is down, and shows nobody as answering', () => {
+  it('shows every peer as unknown while disconnected', () => {
     show(modelFixture('connectionLost'));
     expect(screen.getByTestId('meta-vacant').textContent).toContain('leader unknown');
     for (const node of screen.getAllByTestId('meta-peer')) expect(node.getAttribute('data-state')).toBe('unknown');
   });
 
-  it('shows votes of servers that nobody has heard as such', () => {
+  it('marks peers whose servers have never been seen', () => {
     show(drawn(aCluster().withServers('n1', 'n2', 'n3').withMembers(['n1', 'n2', 'n3', 'old-server'])));
     expect(member(/^old-server/).textContent).toContain('no server responds as this peer');
     expect(member(/^old-server/).getAttribute('data-ghost')).toBe('true');
   });
 
-  it('has every name whole, however long and however many there are', () => {
+  it('shows every name in full, regardless of length and number of peers', () => {
     const long = 'a-very-long-name-of-a-server.with.a.domain.example';
     show(drawn(aCluster().withServers('n1', long)));
     expect(member(/^a-very-long/).textContent).toContain(long);
@@ -95,14 +95,14 @@ describe('the drawing of the meta group', () => {
     expect(member(/^nats-server-39/).textContent).toContain('nats-server-39');
   });
 
-  it('draws a crowd as marks on the overview, each a link that says what it stands for', () => {
+  it('shows a large group as compact marks on the overview, each a labelled link', () => {
     show(drawn(many(40)), { picks: false, compact: true });
     const link = screen.getByRole('link', { name: /^nats-server-39: follower/ });
     expect(link.textContent).toBe('');
     expect(link.getAttribute('href')).toBe('#/servers/nats-server-39');
   });
 
-  it('keeps the zone of a leader that stands alone in it where it can be chosen, and only there', () => {
+  it('shows a zone that contains only the leader only where zones are selectable', () => {
     const cluster = aCluster().withServers('n1', 'n2', 'n3').withServer('w1', { cluster: 'WEST' }).withMetaLeader('w1');
     show(drawn(cluster));
     expect(screen.getByRole('button', { name: /WEST/ })).toBeDefined();
@@ -112,14 +112,14 @@ describe('the drawing of the meta group', () => {
     expect(screen.getByRole('link', { name: /^w1: leader/ }).textContent).toContain('WEST');
   });
 
-  it('lists servers that run JetStream without a vote', () => {
+  it('lists JetStream servers outside the meta group', () => {
     show(drawn(aCluster().withServers('n1', 'n2', 'n3', 'n4').withMembers(['n1', 'n2', 'n3'])));
     expect(screen.getByTestId('meta-outsider').textContent).toContain('n4not listed as a peer by the leader');
   });
 });
 
-describe('choosing in the drawing', () => {
-  it('takes members in and out by click', async () => {
+describe('selection in the diagram', () => {
+  it('toggles peers on click', async () => {
     show(modelFixture('healthy'));
     await userEvent.click(member(/^n2/));
     await userEvent.click(member(/^n5/));
@@ -129,7 +129,7 @@ describe('choosing in the drawing', () => {
     expect(chosen()).toEqual(['n5']);
   });
 
-  it('takes a whole zone, and out again; the leader belongs to its own', async () => {
+  it('toggles a whole zone, including the leader if it is in that zone', async () => {
     show(modelFixture('healthy'));
     await userEvent.click(member(/^n5/));
     await userEvent.click(screen.getByRole('button', { name: /az:a/ }));
@@ -139,13 +139,13 @@ describe('choosing in the drawing', () => {
     expect(chosen()).toEqual(['n5']);
   });
 
-  it('takes a whole cluster', async () => {
+  it('selects a whole cluster', async () => {
     show(drawn(aCluster().withServers('n1', 'n2').withServer('w1', { cluster: 'WEST' })));
     await userEvent.click(screen.getByRole('button', { name: 'WEST' }));
     expect(chosen()).toEqual(['w1']);
   });
 
-  it('is one tab stop, whose members are reached by arrows, Home and End', async () => {
+  it('is a single tab stop, with arrow keys, Home and End moving between peers', async () => {
     show(modelFixture('healthy'));
     await userEvent.tab();
     expect(document.activeElement).toBe(member(/^n1/));
@@ -162,7 +162,7 @@ describe('choosing in the drawing', () => {
     ).toHaveLength(1);
   });
 
-  it('leaves out a vote whose server nobody knows', () => {
+  it('excludes a peer whose server is unknown', () => {
     const model = drawn(aCluster().withServers('n1', 'n2', 'n3'));
     const [meta] = [...model.metas.values()];
     const nameless = { ...meta!.peers[2]!, server: null, ghost: true };

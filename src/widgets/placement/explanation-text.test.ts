@@ -16,7 +16,7 @@ beforeAll(async () => {
 
 const model = oneStream(['n1', 'n2', 'n3']);
 
-/** What is said of a stream on n1, n2 and n3, at one of n1 to n5. */
+/** The explanation shown at one of n1 to n5 for a stream placed on n1, n2 and n3. */
 function said(
   server: string,
   config: Partial<ReportedStreamConfig> = {},
@@ -27,21 +27,21 @@ function said(
   return describePlacementCell(t, explain(row, serverName(server), context), context).join('\n');
 }
 
-describe('the sentence of a copy', () => {
-  it('says that nothing in particular was asked', () => {
+describe('the explanation of a replica', () => {
+  it('says that the stream has no placement constraints', () => {
     expect(said('n1')).toBe(
       'The stream has no placement constraints: any JetStream server in cluster C1 can hold a replica.\nOther eligible servers: n4 and n5.',
     );
   });
 
-  it('names the cluster and the tags that were asked for', () => {
+  it('names the required cluster and tags', () => {
     const tags = { tags: ['ssd', 'az:a'] };
     expect(said('n1', { placementCluster: 'C1', placementTags: ['ssd', '!hdd'] }, { n1: tags })).toBe(
       'Matches the stream’s placement: in cluster C1 · has tag ssd · does not have tag hdd\nNo other server is eligible to take over this replica.',
     );
   });
 
-  it('says when it would not be placed there now', () => {
+  it('says when the replica would not be placed there today', () => {
     expect(said('n1', { placementTags: ['gpu'] })).toContain('Would not be placed here now: missing tag gpu');
   });
 
@@ -65,8 +65,8 @@ describe('the sentence of a copy', () => {
   });
 });
 
-describe('the sentence of an empty cell', () => {
-  it('says that the server could hold a copy, and who would come first', () => {
+describe('the explanation of an empty cell', () => {
+  it('says that the server could hold a replica, and which server is preferred', () => {
     const totals = (haAssets: number) => ({
       totals: { haAssets, maxStorage: 2 ** 30, storage: 0, reservedStorage: 0 },
     });
@@ -100,7 +100,7 @@ describe('the sentence of an empty cell', () => {
       expect(text).toContain(words);
     });
 
-  it('says which copy has its zone', () => {
+  it('names the replica that already occupies its zone', () => {
     const zone = (name: string) => ({ tags: [name], totals: { uniqueTag: 'az:' } });
     const changes = { n1: zone('az:a'), n2: zone('az:b'), n3: zone('az:c'), n4: zone('az:a'), n5: zone('az:d') };
     expect(said('n4', {}, changes)).toContain(
@@ -108,12 +108,12 @@ describe('the sentence of an empty cell', () => {
     );
   });
 
-  it('of a server that nobody knows says so', () => {
+  it('says when the server is unknown', () => {
     expect(said('n9')).toBe('Server n9 is unknown.');
   });
 });
 
-it('names of a cluster are written as they are, and cannot pass for other words', () => {
+it('names from the cluster are shown literally and are not interpolated', () => {
   const text = said('n1', { placementCluster: '<b>C1</b>\u202e', placementTags: ['{{server}}', '$t(model:crown)'] });
   expect(text).toContain('<b>C1</b>\\u202e');
   expect(text).toContain('{{server}}');

@@ -32,8 +32,8 @@ function twin(name: FixtureName, server?: string) {
   return { container, rows };
 }
 
-describe('the matrix in words', () => {
-  it('says of each copy how it stands, under its server', () => {
+describe('the accessible text version of the matrix', () => {
+  it('gives the state of each replica under its server', () => {
     const { container, rows } = twin('oneSilent');
     const cells = [...container.querySelectorAll('[data-testid="placement-cell"]')];
     expect(cells).toHaveLength(rows.reduce((sum, row) => sum + row.cells.length, 0));
@@ -45,7 +45,7 @@ describe('the matrix in words', () => {
     }
   });
 
-  it('of a lost connection says well of nothing', () => {
+  it('shows nothing as healthy while disconnected', () => {
     const { container } = twin('connectionLost');
     const states = [...container.querySelectorAll('[data-testid="placement-cell"]')].map((cell) =>
       cell.getAttribute('data-state'),
@@ -53,7 +53,7 @@ describe('the matrix in words', () => {
     expect(new Set(states)).toEqual(new Set(['unknown']));
   });
 
-  it('has the chosen cell also where there is no copy', () => {
+  it('includes the selected cell even if it has no replica', () => {
     const { container, rows } = twin('healthy', 'n5');
     const cell = container.querySelector('#here');
     expect(cell?.getAttribute('aria-selected')).toBe('true');
@@ -62,7 +62,7 @@ describe('the matrix in words', () => {
     expect(cell?.getAttribute('data-state') === 'empty').toBe(!has);
   });
 
-  it('takes no name for markup, and hides nothing in one', () => {
+  it('never renders names as markup, and reveals hidden characters', () => {
     const { container, rows } = twin('hostile');
     expect(container.querySelector('img, script, b')).toBeNull();
     expect(container.textContent).not.toMatch(/[\u202e\u200b]/);

@@ -38,7 +38,7 @@ const view: MatrixViewport = {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** How many drawings have been made after the next frame. */
+/** Provides the number of paints after the next frame. */
 function start() {
   const put = vi.fn();
   const context = {
@@ -59,8 +59,8 @@ function start() {
   return { drawing, drawings };
 }
 
-describe('the drawing on its canvas', () => {
-  it('is made once in a frame, however many steps of the zoom come in it', () => {
+describe('the matrix canvas', () => {
+  it('is painted once per frame, regardless of the number of zoom steps', () => {
     const { drawing, drawings } = start();
     for (const zoom of ['8', '4', '2'] as const) {
       drawing.show(sceneAt(zoom), words);
@@ -70,7 +70,7 @@ describe('the drawing on its canvas', () => {
     expect(drawings()).toBe(1);
   });
 
-  it('is not made again for a scroll that led to where it already looks', () => {
+  it('is not repainted for a scroll to the current position', () => {
     const { drawing, drawings } = start();
     drawing.show(sceneAt('4'), words);
     drawing.look(view);

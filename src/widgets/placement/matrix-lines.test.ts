@@ -11,14 +11,14 @@ const groups = arrange(rows, { group: 'account', sort: 'name', descending: false
 const lines = linesOf(groups, true, null);
 const heads = headsOf(lines);
 
-describe('the lines of the matrix', () => {
-  it('are a head for each group and the streams beneath', () => {
+describe('matrix rows', () => {
+  it('consist of a header for each group followed by its streams', () => {
     expect(lines.filter(({ kind }) => kind === 'group')).toHaveLength(groups.length);
     expect(lines.filter(({ kind }) => kind === 'stream')).toHaveLength(rows.length);
     expect(linesOf(groups, false, null)).toHaveLength(rows.length);
   });
 
-  it('show consumers beneath their stream only', () => {
+  it('show consumers only below their stream', () => {
     const model = modelFixture('healthy');
     const [consumer] = model.consumers.values();
     if (consumer === undefined) throw new Error('no consumer');
@@ -28,7 +28,7 @@ describe('the lines of the matrix', () => {
     expect(opened).toHaveLength(lines.length + 1);
   });
 
-  it('all fit at the smallest zoom, and none is higher than the largest', () => {
+  it('all fit at the smallest zoom, and are never taller than at the largest', () => {
     for (const height of [50, 300, 5_000]) {
       const { tops, rowHeight } = layOutLines(lines, heads, 'fit', height);
       expect(tops.at(-1)).toBeLessThanOrEqual(Math.max(height, 24 * lines.length + 28 * groups.length));
@@ -37,14 +37,14 @@ describe('the lines of the matrix', () => {
     expect(layOutLines(lines, heads, 'fit', 200).tops.at(-1)).toBeLessThanOrEqual(200.001);
   });
 
-  test.prop([fc.constantFrom(...zooms), fc.nat(2_000)])('are found again by their height', (zoom, y) => {
+  test.prop([fc.constantFrom(...zooms), fc.nat(2_000)])('are found by their vertical position', (zoom, y) => {
     const { tops } = layOutLines(lines, heads, zoom, 500);
     const line = lineAt(tops, y);
     expect(tops[line]).toBeLessThanOrEqual(y);
     if (line < lines.length - 1) expect(tops[line + 1]).toBeGreaterThan(y);
   });
 
-  it('stand beneath the heads of their groups, whatever the zoom', () => {
+  it('stay below their group headers at every zoom level', () => {
     for (const zoom of zooms) {
       const layout = layOutLines(lines, heads, zoom, 5_000);
       const heights = lines.map((_, index) => (layout.tops[index + 1] ?? 0) - (layout.tops[index] ?? 0));
@@ -55,15 +55,15 @@ describe('the lines of the matrix', () => {
     }
   });
 
-  it('that are none have no place', () => {
+  it('have no position in an empty matrix', () => {
     expect(lineAt(layOutLines([], [], '24', 500).tops, 10)).toBe(-1);
   });
 });
 
-describe('the keys of the matrix', () => {
+describe('keyboard navigation in the matrix', () => {
   const press = (key: string, line: number, column: number) => cellAfterKey(key, lines, columns, line, column, 10);
 
-  it('begin at the first stream and step over the heads of groups', () => {
+  it('starts at the first stream and skips group headers', () => {
     expect(press('ArrowDown', -1, -1)).toEqual({ line: 1, column: 0 });
     const lastOfFirst = groups[0]!.rows.length;
     expect(lines[lastOfFirst + 1]?.kind).toBe('group');
@@ -71,7 +71,7 @@ describe('the keys of the matrix', () => {
     expect(press('ArrowUp', lastOfFirst + 2, 2)).toEqual({ line: lastOfFirst, column: 2 });
   });
 
-  it('stay within the matrix', () => {
+  it('stays within the matrix', () => {
     const last = lines.length - 1;
     expect(press('ArrowUp', 1, 0)).toEqual({ line: 1, column: 0 });
     expect(press('ArrowLeft', 1, 0)).toEqual({ line: 1, column: 0 });
@@ -82,13 +82,13 @@ describe('the keys of the matrix', () => {
     expect(press('Home', 9, 1)).toEqual({ line: 1, column: 1 });
   });
 
-  it('are no others, and nothing where there are no streams', () => {
+  it('ignores other keys and does nothing without streams', () => {
     expect(press('x', 1, 1)).toBeNull();
     expect(cellAfterKey('ArrowDown', [], columns, -1, -1, 10)).toBeNull();
     expect(cellAfterKey('ArrowDown', lines, [], -1, -1, 10)).toBeNull();
   });
 
-  it('zoom step by step, and not beyond the ends', () => {
+  it('zooms one step at a time and stops at the limits', () => {
     expect([zoomAfterKey('+', '24'), zoomAfterKey('-', '24')]).toEqual([null, '16']);
     expect([zoomAfterKey('=', '2'), zoomAfterKey('-', 'fit')]).toEqual(['4', null]);
   });

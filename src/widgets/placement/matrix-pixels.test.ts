@@ -40,7 +40,7 @@ function paint(drawn: ReturnType<typeof scene>, view: Partial<MatrixViewport> & 
   return (x: number, y: number) => inkOf(pixels.data[y * 1_000 + x] ?? 0);
 }
 
-/** Inks that a cell of the drawing has anywhere. */
+/** All colours that appear in a cell. */
 function inksOf(drawn: ReturnType<typeof scene>, at: ReturnType<typeof paint>, line: number, column: number) {
   const { left, columnWidth } = drawn.geometry;
   const found = new Set<InkName | undefined>();
@@ -49,7 +49,7 @@ function inksOf(drawn: ReturnType<typeof scene>, at: ReturnType<typeof paint>, l
   return found;
 }
 
-/** A row with one copy in that state on the first server. */
+/** A row with one replica in the given state on the first server. */
 function rowIn(state: CellState): PlacementRow {
   const [row] = rows;
   const [cell] = row?.cells ?? [];
@@ -59,8 +59,8 @@ function rowIn(state: CellState): PlacementRow {
   return { ...row, cells: [only] };
 }
 
-describe('the codes of the cells', () => {
-  it('say what the rows say, cell by cell', () => {
+describe('cell codes', () => {
+  it('match the rows cell by cell', () => {
     const lines = linesOf(arrange(rows, byName), false, null);
     const codes = new CellCodes(lines, names, 'role', 0, noRate);
     codes.fill(0, lines.length - 1);
@@ -75,13 +75,13 @@ describe('the codes of the cells', () => {
     });
   });
 
-  it('hold each state and each level of heat', () => {
+  it('encode every state and heat level', () => {
     for (const [index, state] of cellStates.entries()) expect(stateOf(index)).toBe(state);
     expect(levelOf(3)).toBeNull();
     expect([16, 32, 96].map(levelOf)).toEqual([0, 1, 5]);
   });
 
-  it('know no heat of a silent copy, and the most of the hottest', () => {
+  it('have no heat for a replica that is not responding, and the top level for the hottest', () => {
     const lines = linesOf(arrange(rows, byName), false, null);
     const all = new CellCodes(lines, names, 'bytes', maxHeat(rows, 'bytes', noRate), noRate);
     all.fill(0, lines.length - 1);
@@ -92,14 +92,14 @@ describe('the codes of the cells', () => {
     expect(Math.max(...[...codes].map((code) => levelOf(code) ?? -1))).toBe(5);
   });
 
-  it('leave empty what nobody can vouch for, and fill what is there', () => {
+  it('leave unconfirmed replicas unfilled and fill confirmed ones', () => {
     const unfilled = cellStates.filter((_, code) => fillOf(code) === null);
     expect([...unfilled].sort()).toEqual(['missing', 'pending', 'silent', 'unknown']);
     expect(fillOf(cellStates.indexOf('leader'))).toBe('ramp-4');
   });
 });
 
-describe('the drawing', () => {
+describe('the painted matrix', () => {
   const looks: readonly (readonly [CellState, InkName, InkName | null])[] = [
     ['leader', 'ramp-4', null],
     ['follower', 'ramp-2', null],
@@ -123,7 +123,7 @@ describe('the drawing', () => {
       expect(inksOf(drawn, at, 0, 1)).toEqual(new Set(['panel']));
     });
 
-  it('shows the copy that is worth attention where many share a pixel', () => {
+  it('shows the replica that needs attention when many share a pixel', () => {
     const many = Array.from({ length: 4_000 }, (_, index) => rowIn(index === 1_234 ? 'silent' : 'follower'));
     const drawn = scene(many, 'fit', 100);
     const at = paint(drawn, { height: 100 });
@@ -133,7 +133,7 @@ describe('the drawing', () => {
     expect(silent).toEqual([Math.round((1_234 * 100) / 4_000)]);
   });
 
-  it('never draws a copy as well that is not, at any height of the rows', () => {
+  it('never paints an unhealthy replica as healthy, at any row height', () => {
     for (const zoom of ['24', '16', '8', '4', '2', '1', 'fit'] as const)
       for (const state of ['silent', 'missing', 'unknown', 'pending'] as const) {
         const drawn = scene([rowIn(state)], zoom, 24);
@@ -142,22 +142,22 @@ describe('the drawing', () => {
       }
   });
 
-  it('marks the chosen cell and the chosen servers', () => {
+  it('highlights the selected cell and the selected servers', () => {
     const drawn = scene([rowIn('follower')], '24', 48);
     const at = paint(drawn, { height: 48, line: 0, column: 0, chosen: new Set([1]) });
     expect(inksOf(drawn, at, 0, 0)).toContain('accent');
     expect(at(drawn.geometry.left + drawn.geometry.columnWidth + 5, 40)).toBe('accent-tint');
   });
 
-  it('stays within its edges when it is scrolled aside', () => {
+  it('stays within its bounds when scrolled horizontally', () => {
     const narrow = { ...scene([rowIn('leader')], '24', 24), geometry: geometry(400, 60, 3) };
     const at = paint(narrow, { height: 24, scrollLeft: 7 });
     for (let y = 0; y < 22; y += 1) expect(at(narrow.geometry.left - 1, y)).toBe('panel');
   });
 });
 
-describe('the places of the drawing', () => {
-  it('leave room for names, share the rest, and scroll what does not fit', () => {
+describe('the matrix geometry', () => {
+  it('reserves room for names, divides the rest and scrolls any overflow', () => {
     for (const width of [360, 700, 1_100, 2_400])
       for (const count of [1, 3, 9, 60, 300]) {
         const { left, cellsWidth, right, columnWidth, scrollWidth } = geometry(width, count, 4);
@@ -167,14 +167,14 @@ describe('the places of the drawing', () => {
       }
   });
 
-  it('stand names upright only where they have no room', () => {
+  it('rotates names only if they do not fit', () => {
     expect(geometry(1_000, 5, 40)).toMatchObject({ upright: false, headHeight: 44 });
     expect(geometry(860, 9, 2).upright).toBe(false);
     expect(geometry(860, 9, 12)).toMatchObject({ upright: true, headHeight: 88 });
     expect(geometry(860, 60, 3)).toMatchObject({ upright: true, headHeight: 49 });
   });
 
-  it('find the column under the pointer, also when scrolled', () => {
+  it('finds the column under the pointer, even when scrolled', () => {
     const wide = geometry(1_000, 5, 2);
     expect(columnAt(wide, wide.left - 1, 0)).toBe(-1);
     expect(columnAt(wide, wide.left, 0)).toBe(0);

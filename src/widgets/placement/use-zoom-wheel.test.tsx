@@ -21,8 +21,8 @@ function start() {
   return { steps, turn, frame: () => vi.advanceTimersToNextFrame() };
 }
 
-describe('a wheel that zooms', () => {
-  it('makes one step in a frame, where it was last, however often it is told', () => {
+describe('wheel zoom', () => {
+  it('makes one step per frame at the last pointer position, regardless of the number of events', () => {
     const { steps, turn, frame } = start();
     turn(-100);
     turn(-100, { clientY: 9 });
@@ -34,7 +34,7 @@ describe('a wheel that zooms', () => {
     expect(steps).toEqual(['+ at 9', '- at 5']);
   });
 
-  it('takes the small turns of a pinch together, and forgets them when it turns back', () => {
+  it('accumulates small pinch deltas and resets them when the direction reverses', () => {
     const { steps, turn, frame } = start();
     const pinch = (deltaY: number, times: number) => {
       for (let n = 0; n < times; n += 1) {
@@ -51,14 +51,14 @@ describe('a wheel that zooms', () => {
     expect(steps).toHaveLength(1);
   });
 
-  it('counts a line as a notch', () => {
+  it('treats a line-mode delta as one notch', () => {
     const { steps, turn, frame } = start();
     turn(-3, { deltaMode: WheelEvent.DOM_DELTA_LINE });
     frame();
     expect(steps).toEqual(['+ at 5']);
   });
 
-  it('scrolls without Ctrl, and keeps the page from being zoomed with it', () => {
+  it('scrolls without Ctrl, and prevents page zoom with Ctrl', () => {
     const { steps, turn, frame } = start();
     expect(turn(-100, { ctrlKey: false })).toBe(false);
     frame();

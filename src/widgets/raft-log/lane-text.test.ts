@@ -35,8 +35,8 @@ const behind = (messages: number, change: LaneSpec = {}) =>
   aLane('n2', { messages: { kind: 'exact', messages, within: 0 }, mark: 'busy', ...change });
 const summary = (...lanes: Parameters<typeof aRaftLog>[0]) => summariseRaftLog(t, aRaftLog([leader, ...lanes]));
 
-describe('the words of a gap', () => {
-  it('name entries and messages, and say no number where there is none', () => {
+describe('lag labels', () => {
+  it('name entries and messages, and omit the number if there is no lag', () => {
     expect([1, 1_070, 2n ** 60n].map((entries) => describeEntriesLag(t, { kind: 'exact', entries }))).toEqual([
       '1 entry behind',
       '1,070 entries behind',
@@ -53,7 +53,7 @@ describe('the words of a gap', () => {
     ]);
   });
 
-  it('give a silent copy a bound and the time it is from, and never 0', () => {
+  it('give a timestamped bound, never 0, for a replica that is not responding', () => {
     expect(describeEntriesLag(t, { kind: 'atMost', entries: 104, asOf })).toBe(
       `up to 104 entries behind (last reported ${time})`,
     );
@@ -63,7 +63,7 @@ describe('the words of a gap', () => {
     expect(describeMessagesLag(t, { kind: 'unwritten', asOf })).toBe(`no new messages on the leader since ${time}`);
   });
 
-  it('say why nothing can be said', () => {
+  it('explain why the lag is unknown', () => {
     for (const why of ['noLeader', 'noWord', 'otherLeadership'] as const) {
       expect(describeEntriesLag(t, { kind: 'unknown', why })).toBe(describeMessagesLag(t, { kind: 'unknown', why }));
       expect(describeEntriesLag(t, { kind: 'unknown', why })).not.toMatch(/\d/);
@@ -71,21 +71,21 @@ describe('the words of a gap', () => {
   });
 });
 
-describe('the words of progress', () => {
-  it('tell pace, share and time left of a copy that gains', () => {
+describe('progress labels', () => {
+  it('give the rate, percentage and remaining time of a replica that is catching up', () => {
     const lane = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
     expect(describeCatchUpProgress(t, lane)).toBe('catching up at 200 /s (60% done, 2.0 s left)');
     expect(gapMark(lane)).toBe('busy');
   });
 
-  it('say that one does not gain, stores nothing, or that it is not known yet', () => {
+  it('say when a replica is falling behind, is stalled or has no known rate yet', () => {
     expect(describeCatchUpProgress(t, behind(400, { trend: 'losing' }))).toBe('not catching up');
     expect(describeCatchUpProgress(t, behind(400, { trend: 'still' }))).toBe('not storing messages');
     expect(describeCatchUpProgress(t, behind(400))).toBe('catch-up rate still unknown');
     expect([gapMark(behind(400, { trend: 'losing' })), gapMark(behind(400))]).toEqual(['warn', 'busy']);
   });
 
-  it('are none for a copy that is even, leads, or does not answer', () => {
+  it('are empty for a replica that is in sync, is the leader or is not responding', () => {
     expect(
       [behind(0), leader, silent({ kind: 'atMost', messages: 5, asOf })].map((lane) =>
         describeCatchUpProgress(t, lane),
@@ -94,16 +94,16 @@ describe('the words of progress', () => {
   });
 });
 
-describe('the mark of a lane', () => {
-  it('is well only where the copy answers and has all, or less than a second of writes is under way', () => {
+describe('the status mark of a lane', () => {
+  it('is OK only if the replica responds and is in sync or less than a second of writes behind', () => {
     expect([leader, aLane('n2'), behind(3, { mark: 'ok', trend: 'losing' })].map(gapMark)).toEqual(['ok', 'ok', 'ok']);
   });
 
-  it('is busy while entries are missing that carry no messages', () => {
+  it('is busy while the replica lacks entries that contain no messages', () => {
     expect(gapMark(aLane('n2', { entries: { kind: 'exact', entries: 9 }, mark: 'busy' }))).toBe('busy');
   });
 
-  it('is unknown for every copy that does not say where it is now', () => {
+  it('is unknown for any replica that does not report its current position', () => {
     const unknown = { kind: 'unknown', why: 'noWord' } as const;
     expect(
       [{ kind: 'atMost', messages: 5, asOf } as const, { kind: 'unwritten', asOf } as const, unknown].map((messages) =>
@@ -113,13 +113,13 @@ describe('the mark of a lane', () => {
   });
 });
 
-describe('the sentence above the lanes', () => {
-  it('says that all is even, or nearly', () => {
+describe('the summary above the lanes', () => {
+  it('says that all replicas are in sync or nearly so', () => {
     expect(summary(aLane('n2'))).toEqual({ mark: 'ok', text: 'All replicas are in sync.' });
     expect(summary(behind(3, { mark: 'ok' })).text).toBe('No replica is more than one second of writes behind.');
   });
 
-  it('names the copy that is worst off, and counts the others', () => {
+  it('names the worst replica and counts the others', () => {
     const gaining = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
     expect(summary(gaining, silent({ kind: 'atMost', messages: 2_093, asOf }))).toEqual({
       mark: 'unknown',
@@ -132,17 +132,17 @@ describe('the sentence above the lanes', () => {
     expect(summary(gaining).text).toBe('n2 is 400 messages behind and catching up at 200 /s (60% done, 2.0 s left).');
   });
 
-  it('tells of two that are alike the one that is further behind', () => {
+  it('names the one further behind of two replicas in the same state', () => {
     expect(summary(behind(4), { ...behind(900), server: leader.server }).text).toMatch(/^n1 is 900 /);
   });
 
-  it('tells of entries where no message is missing', () => {
+  it('reports entries if no messages are missing', () => {
     expect(summary(aLane('n2', { entries: { kind: 'exact', entries: 9 }, mark: 'busy' })).text).toBe(
       'n2 is 9 entries behind.',
     );
   });
 
-  it('tells of a copy that answers, but not where it is', () => {
+  it('reports a replica that responds without a current position', () => {
     const late = aLane('n2', { messages: { kind: 'atMost', messages: 5, asOf } });
     expect(summary(late).text).toBe(
       `n2 has not reported its current position. Its replica is up to 5 messages behind (last reported ${time}).`,
@@ -166,7 +166,7 @@ describe('the sentence above the lanes', () => {
     ]);
   });
 
-  it('says nothing of anybody while nobody leads', () => {
+  it('compares no replicas while there is no leader', () => {
     const none = { kind: 'unknown', why: 'noLeader' } as const;
     expect(summariseRaftLog(t, aRaftLog([aLane('n2', { messages: none })]))).toEqual({
       mark: 'unknown',
@@ -175,8 +175,8 @@ describe('the sentence above the lanes', () => {
   });
 });
 
-describe('what a lane says besides', () => {
-  it('are the queues that hold something, and what is out of the ordinary', () => {
+describe('the details of a lane', () => {
+  it('list non-empty queues and unusual flags', () => {
     const raft = aPosition({
       queues: { apply: 1_200, proposals: 0, entries: 4, responses: 0 },
       paused: true,
@@ -191,12 +191,12 @@ describe('what a lane says besides', () => {
     ]);
   });
 
-  it('is its name, made literal, or its peer', () => {
+  it('include the escaped server name, or else the peer ID', () => {
     expect(laneName(aLane('n\u202e1'))).toBe('n\\u202e1');
     expect(laneName({ ...aLane('n1'), server: null })).toBe(peerOf('n1'));
   });
 
-  it('can be read by a program: numbers that are not known are missing, never 0', () => {
+  it('are machine-readable: unknown numbers are absent, never 0', () => {
     expect(laneAttributes(behind(400, { entries: { kind: 'exact', entries: 9 } }))).toMatchObject({
       'data-entries': 'exact',
       'data-entries-behind': '9',

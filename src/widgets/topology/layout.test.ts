@@ -10,7 +10,7 @@ const named = (count: number, prefix = 'n') =>
 const mesh = (count: number, prefix = 'n') => new TestTopology().mesh(`C-${prefix}`, named(count, prefix));
 const long = 'nats-production-eu-west-';
 
-/** With one more server, whose cluster nobody tells. */
+/** Adds a server whose cluster is not reported. */
 function withNameless(topology: TestTopology): TopologyModel {
   const { clusters, servers, links } = topology.model();
   const name = serverName('n9');
@@ -66,12 +66,15 @@ function expectOrder(layout: TopologyLayout, model: TopologyModel) {
 }
 
 describe.each([340, 820, 1600])('in a panel of %i px', (width) => {
-  test.each([1, 2, 3, 4, 5, 8, 9, 13, 60, 100])('%i servers stand apart, in the box of their cluster', (count) => {
-    const model = mesh(count).model();
-    expectOrder(layOut(model, width), model);
-  });
+  test.each([1, 2, 3, 4, 5, 8, 9, 13, 60, 100])(
+    "%i servers fit in their cluster's box without overlapping",
+    (count) => {
+      const model = mesh(count).model();
+      expectOrder(layOut(model, width), model);
+    },
+  );
 
-  test.each([3, 5, 8, 20])('so do %i servers with long names', (count) => {
+  test.each([3, 5, 8, 20])('%i servers with long names also fit without overlapping', (count) => {
     const model = mesh(count, long).model();
     expectOrder(layOut(model, width), model);
   });
@@ -84,7 +87,7 @@ describe.each([340, 820, 1600])('in a panel of %i px', (width) => {
     expectOrder(layOut(model, width), model);
   });
 
-  test.each([1, 3, 9, 20])('%i leaf nodes hang outside of the box, apart', (count) => {
+  test.each([1, 3, 9, 20])('%i leaf nodes are placed outside the box without overlapping', (count) => {
     const model = named(count, 'leaf')
       .reduce(
         (next, leaf, index) =>
@@ -99,13 +102,13 @@ describe.each([340, 820, 1600])('in a panel of %i px', (width) => {
   });
 });
 
-describe('the drawing', () => {
-  test('stays as it is when links go and come', () => {
+describe('the topology diagram', () => {
+  test('does not change when links go down or come back', () => {
     const cut = mesh(5).link('n1', 'n3', { seenBy: 'nobody' });
     expect(layOut(cut.model(), 820)).toEqual(layOut(mesh(5).model(), 820));
   });
 
-  test('has two clusters side by side, their tops level, on a phone one below the other', () => {
+  test('places two clusters side by side with aligned tops, and stacks them on a phone', () => {
     const model = mesh(3, 'a')
       .mesh('C-b', named(3, 'b'))
       .with('edge', ['edge'])
@@ -117,7 +120,7 @@ describe('the drawing', () => {
     expect(upper?.x).toBe(lower?.x);
   });
 
-  test('has the leaf nodes of the upper cluster above it, so that gateways lead past nobody', () => {
+  test("places the upper cluster's leaf nodes above it, so that gateways cross no server", () => {
     const hung = mesh(3, 'a').mesh('C-b', named(3, 'b')).with('edge', ['edge']);
     const model = hung.join('leaf', 'edge', 'a1', { accounts: ['APP'], pool: 1 }).model();
     const place = (width: number) => layOut(model, width).servers.get(serverName('edge'))?.y ?? 0;
@@ -125,7 +128,7 @@ describe('the drawing', () => {
     expect(place(820)).toBeGreaterThan(layOut(model, 820).rings[0]?.y ?? 0);
   });
 
-  test('leads no line of a leaf node through another server of the hub', () => {
+  test("never routes a leaf node's line through another hub server", () => {
     for (const hub of named(5)) {
       const model = mesh(5)
         .with('edge', ['edge'])
@@ -143,7 +146,7 @@ describe('the drawing', () => {
     }
   });
 
-  test('shows of many leaf nodes those that are odd, and counts the rest', () => {
+  test('shows only the leaf nodes with problems when there are many, and counts the rest', () => {
     const topology = named(30, 'leaf').reduce(
       (next, leaf) => next.with(leaf, [leaf]).join('leaf', leaf, 'n1', { accounts: ['APP'], pool: 1 }),
       mesh(3),
@@ -153,7 +156,7 @@ describe('the drawing', () => {
     expect(layout.moreLeafs).toBe(29);
   });
 
-  test('has a place for a leaf node that nobody names', () => {
+  test('includes an unnamed leaf node', () => {
     const old = mesh(1)
       .server('n1', { names: false })
       .join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'] });
@@ -165,11 +168,11 @@ describe('the drawing', () => {
   test.each([
     ['one ring', mesh(60)],
     ['two rings', mesh(30, 'a').mesh('C-b', named(30, 'b'))],
-  ])('shows sixty servers in %s whole on a screen of 900 px', (_, topology) => {
+  ])('fits sixty servers in %s on a 900 px screen', (_, topology) => {
     expect(layOut(topology.model(), 830).height).toBeLessThanOrEqual(530);
   });
 
-  test('has two clusters side by side also where nobody tells the cluster of a third server', () => {
+  test("places two clusters side by side even if a third server's cluster is unknown", () => {
     const model = withNameless(mesh(3, 'a').mesh('C-b', named(3, 'b')));
     const layout = layOut(model, 820);
     expectOrder(layout, model);
@@ -179,7 +182,7 @@ describe('the drawing', () => {
     expect(third?.y).toBeGreaterThan(a?.y ?? 0);
   });
 
-  test('has room for what is written on the box of servers whose cluster nobody tells', () => {
+  test('leaves room for the label on the box of servers with an unknown cluster', () => {
     const words = 'Unknown cluster';
     const model = withNameless(mesh(3));
     const ring = layOut(model, 820, words).rings.find(({ cluster }) => cluster.name === null);
@@ -193,12 +196,12 @@ describe('the drawing', () => {
     expect(plate('服务器')).toEqual(plate('server'));
   });
 
-  test('draws every route of twelve servers, and of thirteen only what is odd', () => {
+  test('draws every route for twelve servers, and only problem routes for thirteen', () => {
     const isWhole = (count: number) => layOut(mesh(count).model(), 820).rings[0]?.whole;
     expect([isWhole(12), isWhole(13)]).toEqual([true, false]);
   });
 
-  test('has an empty box for a cluster of which only gateways speak', () => {
+  test('has an empty box for a cluster known only through gateways', () => {
     const model = new TestTopology()
       .mesh('EAST', ['e1'], { gateway: 'EAST' })
       .join('gateway', 'e1', 'WEST', { seenBy: 'from', pool: 1, accounts: [] })
@@ -207,7 +210,7 @@ describe('the drawing', () => {
     expect(rings).toContainEqual(['WEST', 'outside', 0]);
   });
 
-  test('of nothing is empty', () => {
+  test('is empty without servers', () => {
     expect(layOut(new TestTopology().model(), 820)).toMatchObject({ rings: [], leafs: [], moreLeafs: 0 });
   });
 });
@@ -221,7 +224,7 @@ test.each([
   for (const [key, value] of Object.entries(ends)) expect(line[key as keyof typeof line]).toBeCloseTo(value);
 });
 
-test('gateways of two clusters are one pair, whoever dialled', () => {
+test('gateways between two clusters form one pair, whichever side dialled', () => {
   const { links } = new TestTopology()
     .mesh('EAST', ['e1'], { gateway: 'EAST' })
     .mesh('WEST', ['w1'], { gateway: 'WEST' })

@@ -26,11 +26,11 @@ const said = (link: TopologyLink) => [words.name(link), words.state(link), words
 const route = (topology: TestTopology) => said(linkOf(topology, 'route', 'n1'));
 
 describe('a route', () => {
-  test('that both ends list has no direction', () => {
+  test('reported by both ends has no direction', () => {
     expect(route(three)).toEqual(['n1 – n2', 'up', 'Reported by both ends.']);
   });
 
-  test('that neither lists is missing', () => {
+  test('reported by neither end is missing', () => {
     const cut = three.link('n1', 'n2', { seenBy: 'nobody' });
     expect(route(cut)).toEqual(['n1 – n2', 'missing', 'Both ends are responding, but neither reports this link.']);
   });
@@ -38,11 +38,11 @@ describe('a route', () => {
   test.each([
     ['from', 'Reported by n1 but not by n2, which is responding.'],
     ['to', 'Reported by n2 but not by n1, which is responding.'],
-  ] as const)('that only one end lists is one-way, and is told from that end: %s', (seenBy, sentence) => {
+  ] as const)('reported by only one end is one-way and is described from that end: %s', (seenBy, sentence) => {
     expect(route(three.link('n1', 'n2', { seenBy }))).toEqual(['n1 – n2', 'one-way', sentence]);
   });
 
-  test('of a silent server is known by the other end only, until that one gives it up', () => {
+  test('to a server that is not responding is known only from the other end, until that end drops it', () => {
     const silent = three.server('n2', { presence: 'silent' });
     expect(route(silent)).toEqual([
       'n1 – n2',
@@ -56,30 +56,30 @@ describe('a route', () => {
     ]);
   });
 
-  test('between silent servers is not known', () => {
+  test('between two servers that are not responding is unknown', () => {
     const both = three.server('n1', { presence: 'silent' }).server('n2', { presence: 'silent' });
     expect(route(both)).toEqual(['n1 – n2', 'unknown', 'The state cannot be determined from either end.']);
   });
 
-  test('that is slow says what is usual', () => {
+  test('that is slow also shows the typical round-trip time', () => {
     const slow = three.link('n1', 'n2', { rtt: 48 });
     expect(route(slow)).toEqual(['n1 – n2', 'slow', 'Reported by both ends. The RTT is 48.0 ms; 0.30 ms is typical.']);
   });
 });
 
 describe('a gateway', () => {
-  test('has a direction: who dialled comes first', () => {
+  test('has a direction, with the dialling server first', () => {
     expect(words.name(linkOf(joined, 'gateway', 'w1'))).toBe('w1 → e1');
   });
 
-  test('that is missing leads to any server of the other cluster', () => {
+  test('that is missing points to any server of the other cluster', () => {
     const cut = joined.link('e1', 'w1', { seenBy: 'nobody' });
     expect(words.name(linkOf(cut, 'gateway', 'e1'))).toBe('e1 → a server in WEST');
   });
 });
 
 describe('a leaf node', () => {
-  test('of another account is listed by its hub, which is all that can be known', () => {
+  test('of another account is reported by its hub only, and nothing more can be known', () => {
     const hub = three.join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'], pool: 1 });
     expect(said(linkOf(hub, 'leaf', 'edge'))).toEqual([
       'edge → n1',
@@ -88,7 +88,7 @@ describe('a leaf node', () => {
     ]);
   });
 
-  test('that nobody names is called so', () => {
+  test('without a reported name is labelled as unnamed', () => {
     const old = three.server('n1', { names: false }).join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'] });
     expect(words.farEnd(linkOf(old, 'leaf', 'n1'))).toBe('unnamed');
     expect(words.name(linkOf(old, 'leaf', 'n1'))).toBe('n1 → unnamed server');
@@ -102,12 +102,12 @@ test('a sentence about a link with an unnamed end names neither end', () => {
   );
 });
 
-test('names are literal: nothing in them is hidden', () => {
+test('names are shown literally, with hidden characters escaped', () => {
   const odd = new TestTopology().mesh('C1', ['a\u202Eb', 'n2']);
   expect(words.name(linkOf(odd, 'route', 'a\u202Eb'))).toBe('a\\u202eb – n2');
 });
 
-test('a link has an address of its own, whatever its servers are called', () => {
+test('each link has a unique URL, whatever its servers are named', () => {
   const odd = new TestTopology().mesh('C1', ['a,b', 'a%2Cb', 'b']);
   const texts = odd.model().links.map(encodeLinkParam);
   expect(texts).toEqual(['route,a%2Cb,a%252Cb', 'route,a%2Cb,b', 'route,a%252Cb,b']);
@@ -122,11 +122,11 @@ test.each([
   [24.26, '24.3 ms'],
   [99.96, '100 ms'],
   [1234.5, '1,235 ms'],
-])('a round trip of %s ms reads %s', (ms, text) => {
+])('a round-trip time of %s ms is shown as %s', (ms, text) => {
   expect(formatRtt(ms)).toBe(text);
 });
 
-test('the marks of a link count connections for single accounts, too', () => {
+test('the data attributes of a link also count per-account connections', () => {
   expect(linkAttributes(linkOf(three, 'route', 'n1'))).toMatchObject({
     'data-kind': 'route',
     'data-from': 'n1',

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { bytes } from '../fixtures/fixtures';
 import { accountLimitsReply, consumerListPage, streamListPage } from './account';
 
-describe('one page of the streams of an account', () => {
+describe("a page of an account's streams", () => {
   const read = (text: string) => streamListPage.read(bytes(text));
 
-  it('holds each configuration, integers beyond 2^53 exactly', () => {
+  it('contains each configuration, with exact integers beyond 2^53', () => {
     const config = '{"name":"S","subjects":["s.>"],"max_age":31536000000000001,"metadata":{"_nats.level":"0","a":"b"}}';
     expect(read(`{"total":3,"offset":1,"limit":256,"streams":[{"config":${config},"state":{}}]}`)).toMatchObject({
       ok: true,
@@ -18,13 +18,13 @@ describe('one page of the streams of an account', () => {
     });
   });
 
-  it('counts once whom it only names, and not whom it tells as well', () => {
+  it('counts a missing stream once, and not at all if it is also listed', () => {
     const reply =
       '{"total":4,"limit":256,"streams":[{"config":{"name":"A"}}],"missing":["A","B","C","D"],"offline":{"B":"level 4"}}';
     expect(read(reply)).toMatchObject({ ok: true, value: { items: [{ name: 'A' }], total: 4, missing: 3 } });
   });
 
-  it('a refusal is told apart, and what is no page, too', () => {
+  it('is distinguished from an error response and from an invalid reply', () => {
     expect(read('{"error":{"code":503,"err_code":10008,"description":"x"}}')).toMatchObject({
       error: { kind: 'refused' },
     });
@@ -33,8 +33,8 @@ describe('one page of the streams of an account', () => {
   });
 });
 
-describe('one page of the consumers of a stream', () => {
-  it('holds each configuration', () => {
+describe("a page of a stream's consumers", () => {
+  it('contains each configuration', () => {
     const reply = '{"total":1,"consumers":[{"name":"C","config":{"durable_name":"C","ack_policy":"explicit"}}]}';
     expect(consumerListPage.read(bytes(reply))).toMatchObject({
       ok: true,
@@ -43,10 +43,10 @@ describe('one page of the consumers of a stream', () => {
   });
 });
 
-describe('the limits of an account', () => {
+describe('account limits', () => {
   const read = (text: string) => accountLimitsReply.read(bytes(text));
 
-  it('are one set, where -1 is none', () => {
+  it('are a single set, in which -1 means unlimited', () => {
     const limits = '{"max_memory":-1,"max_storage":1000,"max_streams":-1,"max_consumers":5,"max_bytes_required":true}';
     expect(read(`{"memory":0,"limits":${limits}}`)).toEqual({
       ok: true,
@@ -66,7 +66,7 @@ describe('the limits of an account', () => {
     });
   });
 
-  it('are one for each number of replicas where there are tiers', () => {
+  it('are one set per replica count if there are tiers', () => {
     const read3 = read('{"limits":{},"tiers":{"R1":{"limits":{"max_streams":1}},"R3":{"limits":{"max_streams":3}}}}');
     expect(read3).toMatchObject({ ok: true, value: { kind: 'tiered' } });
     const tiers = read3.ok && read3.value.kind === 'tiered' ? [...read3.value.tiers] : [];

@@ -7,8 +7,8 @@ import { matchingReply, streamInfoReply } from './stream-info';
 
 const state = '"messages":3,"bytes":90,"first_seq":5,"last_seq":9007199254740993,"num_deleted":2,"consumer_count":1';
 
-describe('a stream as its leader tells it', () => {
-  it('has its position, its protections and its configuration with each digit', () => {
+describe('stream info from the leader', () => {
+  it('has the position, the protection flags and the configuration with exact integers', () => {
     const long = 'x'.repeat(10_000);
     const text = `{"created":"2026-01-02T03:04:05.123456789Z","config":{"name":"S","num_replicas":3,"deny_delete":true,"max_bytes":9223372036854775807,"metadata":{"a":"${long}"}},"state":{${state}}}`;
     const read = streamInfoReply.read(bytes(text));
@@ -16,7 +16,7 @@ describe('a stream as its leader tells it', () => {
       ok: true,
       value: {
         created: '2026-01-02T03:04:05.123456789Z',
-        // Sent back as it came: a text that was cut would be lost.
+        // The configuration is sent back verbatim, so truncating a string would lose data.
         config: { max_bytes: 9_223_372_036_854_775_807n, metadata: { a: long } },
         stored: { messages: 3, bytes: 90 },
         content: {
@@ -35,7 +35,7 @@ describe('a stream as its leader tells it', () => {
     });
   });
 
-  it('counts the messages of a filter, unless its subjects are more than one reply holds', () => {
+  it('counts the messages matching a filter, unless its subjects do not fit in one reply', () => {
     const filtered = (more: string) => matchingReply.read(bytes(`{"state":{${state}${more}}`));
     expect(filtered(',"subjects":{"a":2,"b":1}}')).toEqual({ ok: true, value: 3 });
     expect(filtered('}')).toEqual({ ok: true, value: 0 });
@@ -46,7 +46,7 @@ describe('a stream as its leader tells it', () => {
     expect(filtered(',"subjects":{"a":-1}}')).toMatchObject({ ok: false });
   });
 
-  it('is not read out of an error', () => {
+  it('is not decoded from an error response', () => {
     const error = '{"error":{"code":404,"err_code":10059,"description":"stream not found"}}';
     for (const family of [streamInfoReply, matchingReply, messageHeadReply, consumerInfoReply])
       expect(family.read(bytes(error))).toMatchObject({ error: { kind: 'refused', refusal: { errorCode: 10059 } } });
@@ -59,7 +59,7 @@ describe('a message', () => {
     ['aGVsbG8=', 5],
     ['aGVsbG8h', 6],
     ['YQ==', 1],
-  ])('has the size of its body, %j', (data, size) => {
+  ])('has the size of its payload, %j', (data, size) => {
     const text = `{"message":{"subject":"S.a","seq":7,"time":"2026-01-02T03:04:05Z","data":"${data}"}}`;
     expect(messageHeadReply.read(bytes(text))).toEqual({
       ok: true,
@@ -67,13 +67,13 @@ describe('a message', () => {
     });
   });
 
-  it('has some size at once, whatever stands for its body', () => {
+  it('gets a size quickly, even if its payload is malformed', () => {
     const data = `${'='.repeat(1_000_000)}A`;
     const text = `{"message":{"subject":"S.a","seq":7,"time":"","data":"${data}"}}`;
     expect(messageHeadReply.read(bytes(text))).toMatchObject({ ok: true, value: { bytes: 750_000 } });
   });
 
-  it('without a body has none, and without a sequence is none', () => {
+  it('has size 0 without a payload, and is invalid without a sequence', () => {
     expect(messageHeadReply.read(bytes('{"message":{"subject":"a","seq":1,"time":""}}'))).toMatchObject({
       value: { bytes: 0 },
     });
@@ -81,7 +81,7 @@ describe('a message', () => {
   });
 });
 
-describe('a consumer as its leader tells it', () => {
+describe('consumer info from the leader', () => {
   const positions =
     '"delivered":{"consumer_seq":4,"stream_seq":9,"last_active":"2026-01-02T03:04:05Z"},"ack_floor":{"consumer_seq":1,"stream_seq":2}';
   const read = (more: string, config = '') =>
@@ -89,7 +89,7 @@ describe('a consumer as its leader tells it', () => {
       bytes(`{"name":"C","created":"then",${positions}${more},"config":{"durable_name":"C"${config}}}`),
     );
 
-  it('has its positions, counts and leader; what an older server leaves out is none', () => {
+  it('has positions, counts and leader, with defaults for fields that older servers omit', () => {
     expect(
       read(',"num_ack_pending":3,"num_pending":7,"cluster":{"leader":"n2"},"ts":"2026-01-02T03:04:06Z"'),
     ).toMatchObject({
@@ -115,7 +115,7 @@ describe('a consumer as its leader tells it', () => {
     expect(read('')).toMatchObject({ value: { facts: { leader: null, reportedAt: null } } });
   });
 
-  it('has its pause and whom each of its groups is pinned to', () => {
+  it('has the pause state and the pinned client of each group', () => {
     const groups = ',"priority_groups":[{"group":"b","pinned_client_id":"x","pinned_ts":"2026-01-02T03:04:05Z"}]';
     const told = read(
       `,"paused":true,"pause_remaining":1500000000${groups}`,
@@ -138,7 +138,7 @@ describe('a consumer as its leader tells it', () => {
     });
   });
 
-  it('is not read without positions', () => {
+  it('is undecodable without positions', () => {
     expect(consumerInfoReply.read(bytes('{"config":{}}'))).toMatchObject({ ok: false, error: { kind: 'undecodable' } });
   });
 });

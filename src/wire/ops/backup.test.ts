@@ -4,8 +4,8 @@ import { descriptionFamily, restoreReply, snapshotReply } from './backup';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
-describe('the first word of a snapshot', () => {
-  it.each(recordedVersions)('of %s tells what comes, and the description that is kept of it', (version) => {
+describe('the initial snapshot response', () => {
+  it.each(recordedVersions)('from %s describes the contents and provides the metadata to save', (version) => {
     const { reply } = recordedBackup(version);
     const begun = snapshotReply.read(bytes(JSON.stringify(reply)));
     if (!begun.ok) throw new Error('not read');
@@ -21,7 +21,7 @@ describe('the first word of a snapshot', () => {
     });
   });
 
-  it('keeps integers beyond 2^53 as they are', () => {
+  it('preserves integers beyond 2^53', () => {
     const text =
       '{"config":{"name":"S","max_bytes":9007199254740993},"state":{"messages":18446744073709551614,"first_seq":1,"last_seq":2}}';
     const begun = snapshotReply.read(bytes(text));
@@ -34,7 +34,7 @@ describe('the first word of a snapshot', () => {
     ]);
   });
 
-  it('may be a refusal, or nothing that can be read', () => {
+  it('can be an error or undecodable', () => {
     const refusal = '{"error":{"code":500,"err_code":10064,"description":"snapshot failed: no impl"}}';
     expect(snapshotReply.read(bytes(refusal))).toMatchObject({
       error: { kind: 'refused', refusal: { errorCode: 10_064 } },
@@ -43,12 +43,12 @@ describe('the first word of a snapshot', () => {
   });
 });
 
-it('a description is none without a configuration or a state', () => {
+it('backup metadata is invalid without a configuration or a state', () => {
   for (const text of ['', '[]', '{"config":{"name":"S"}}', '{"state":{"messages":1,"first_seq":1,"last_seq":1}}'])
     expect(descriptionFamily.read(bytes(text))).toMatchObject({ ok: false });
 });
 
-it('a restore is told where to send its data', () => {
+it('a restore response gives the subject to send the data to', () => {
   expect(restoreReply.read(bytes('{"deliver_subject":"$JS.SNAPSHOT.RESTORE.S.x"}'))).toEqual({
     ok: true,
     value: { deliverTo: '$JS.SNAPSHOT.RESTORE.S.x' },

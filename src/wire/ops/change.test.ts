@@ -6,8 +6,8 @@ import { changeReplies, serverReply, streamReply, successReply } from './change'
 
 const refusal = '{"error":{"code":404,"err_code":10059,"description":"stream not found"}}';
 
-describe('the reply to a change', () => {
-  it('is accepted only where it says so, and never where it has an error', () => {
+describe('the reply to a change request', () => {
+  it('counts as accepted only if it says so, and never if it contains an error', () => {
     expect(successReply.read(bytes('{"success":true}'))).toEqual({ ok: true, value: { accepted: true } });
     expect(successReply.read(bytes('{"success":false}')).ok).toBe(false);
     expect(successReply.read(bytes('{}')).ok).toBe(false);
@@ -19,13 +19,13 @@ describe('the reply to a change', () => {
       });
   });
 
-  it('of one server is accepted without an error of its own form', () => {
+  it('from a single server counts as accepted unless it has a server-style error', () => {
     expect(serverReply.read(bytes('{"server":{"name":"n1"}}'))).toEqual({ ok: true, value: { accepted: true } });
     expect(serverReply.read(bytes('{"server":{"name":"n1"},"error":{"code":500,"description":"no"}}')).ok).toBe(false);
     expect(serverReply.read(bytes('{}')).ok).toBe(false);
   });
 
-  it('is read as the server writes it for that kind', () => {
+  it('is decoded in the format that the server uses for that command', () => {
     const kinds = new Map<CommandKind, unknown>([
       ...(['metaStepDown', 'streamStepDown', 'consumerStepDown', 'streamPeerRemove', 'streamDelete'] as const).map(
         (kind) => [kind, successReply] as const,

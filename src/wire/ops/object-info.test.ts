@@ -20,8 +20,8 @@ const empty = {
   link: null,
 };
 
-describe('what a store holds of an object', () => {
-  it('is read as the clients write it', () => {
+describe("an object's entry", () => {
+  it('is decoded as clients write it', () => {
     const written = {
       ...{ name: 'a', description: 'd', bucket: 'files', nuid: 'x', size: 5, chunks: 1, digest: 'SHA-256=abc' },
       ...{ mtime: '2026-11-21T15:00:00Z', deleted: false, options: { max_chunk_size: 131_072 } },
@@ -43,7 +43,7 @@ describe('what a store holds of an object', () => {
     });
   });
 
-  it('may be little, or a link to another object or a whole store', () => {
+  it('can be minimal, or a link to another object or a whole store', () => {
     expect(decode({ name: 'a', nuid: 'x' })).toEqual({ object: { name: 'a', ...empty }, nuid: 'x', deleted: false });
     expect(decode({ name: 'a', options: { link: { bucket: 'b', name: 'c' } } })).toMatchObject({
       nuid: '',
@@ -52,7 +52,7 @@ describe('what a store holds of an object', () => {
     expect(decode({ name: 'a', options: { link: { bucket: 'b' } } })?.object.link).toEqual({ bucket: 'b', name: '' });
   });
 
-  it('of another shape is not read, and odd parts of it are left out', () => {
+  it('is rejected if it has the wrong shape, and its malformed parts are omitted', () => {
     const good = { name: 'a', nuid: 'x' };
     for (const value of [
       ...[null, 7, [], {}, 'a', { ...good, name: 1 }, { ...good, name: '' }, { ...good, name: 'n'.repeat(4097) }],
@@ -77,18 +77,18 @@ describe('what a store holds of an object', () => {
     });
   });
 
-  it('has its pieces on one subject: with a wildcard, deleting one object would be deleting all', () => {
+  it('must have a literal chunk subject: with a wildcard, deleting one object would delete all', () => {
     for (const nuid of ['>', '*', 'a.b', 'a b', '', 'a\r\nPUB x', 7, null, undefined])
       expect(decode({ name: 'a', nuid })).toBeNull();
   });
 
-  it('that is broken is not read, wherever it breaks', () => {
+  it('is rejected if it is not valid JSON, wherever the error is', () => {
     for (const body of ['', '{', '{"name":"a","nuid":"x"', 'null', '\u0000', '[[[['.repeat(10_000)])
       expect(objectInfo.read(bytes(body)).ok).toBe(false);
     expect(objectInfo.read(new Uint8Array([0xff, 0xfe, 0x7b])).ok).toBe(false);
   });
 
-  it('of 10 MB of metadata and headers is cut, and says how much is left out', () => {
+  it('with 10 MB of metadata and headers is truncated and reports how much was omitted', () => {
     const many = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`key ${index}`, 'x'.repeat(5000)]));
     const lines = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`h${index}`, ['y'.repeat(5000)]]));
     const body = bytes(JSON.stringify({ name: 'big', nuid: 'x', metadata: many, headers: lines }));
@@ -100,7 +100,7 @@ describe('what a store holds of an object', () => {
     expect(JSON.stringify(object).length).toBeLessThan(maxObjectDetails * 4500);
   });
 
-  it('keeps markup and directions of writing as the text that they are', () => {
+  it('keeps markup and text direction characters as plain text', () => {
     const name = '<img src=x onerror=alert(1)> \u202egnp.exe';
     expect(decode({ name, nuid: 'x', metadata: { '\u202e': '<b>' } })?.object).toMatchObject({
       name,

@@ -7,7 +7,7 @@ const read = (json: unknown) => storedMessageReply.read(bytes(JSON.stringify(jso
 const text = (array: Uint8Array) => new TextDecoder().decode(array);
 
 describe('the reply to MSG.GET', () => {
-  // As 2.15.1 writes it.
+  // As sent by 2.15.1.
   const recorded = {
     type: 'io.nats.jetstream.api.v1.stream_msg_get_response',
     message: {
@@ -19,7 +19,7 @@ describe('the reply to MSG.GET', () => {
     },
   };
 
-  it('is the message with its bytes, and its time to the nanosecond', () => {
+  it('contains the message with its bytes and a nanosecond timestamp', () => {
     const reply = read(recorded);
     expect(reply).toMatchObject({
       ok: true,
@@ -35,13 +35,13 @@ describe('the reply to MSG.GET', () => {
     });
   });
 
-  it('has no headers and an empty body where the server leaves them out', () => {
+  it('has no headers and an empty payload if the server omits them', () => {
     const { subject, seq, time } = recorded.message;
     const reply = read({ message: { subject, seq, time } });
     expect(reply.ok && [reply.value.body.length, reply.value.headerBlock.length]).toEqual([0, 0]);
   });
 
-  it('is not read where its bytes are no base64, or there is no message', () => {
+  it('is rejected if its data is not base64 or it has no message', () => {
     for (const data of ['a', 'a===', 'aGVs bG8=', 'aGVsbG8', '<>==', 7])
       expect(read({ message: { ...recorded.message, data } })).toMatchObject({ ok: false });
     expect(read({})).toMatchObject({ ok: false, error: { kind: 'undecodable' } });
@@ -50,7 +50,7 @@ describe('the reply to MSG.GET', () => {
     });
   });
 
-  it('keeps a subject whole, and a sequence beyond 2^53', () => {
+  it('preserves a long subject and a sequence beyond 2^53', () => {
     const subject = 'a.'.repeat(3000) + 'b';
     const json = JSON.stringify({ message: { ...recorded.message, subject } }).replace(
       '"seq":12',
@@ -60,10 +60,10 @@ describe('the reply to MSG.GET', () => {
   });
 });
 
-describe('the block of headers', () => {
+describe('a header block', () => {
   const block = (content: string) => readHeaderBlock(bytes(content));
 
-  it('keeps order, case and every name that is written more than once', () => {
+  it('preserves order, case and repeated names', () => {
     expect(block('NATS/1.0\r\nb: 1\r\nB:2\r\nb:  3 \r\nempty:\r\n\r\n')).toEqual({
       kind: 'read',
       fields: [
@@ -77,7 +77,7 @@ describe('the block of headers', () => {
     expect(block('')).toEqual({ kind: 'read', fields: [] });
   });
 
-  it('that breaks the form is not guessed at', () => {
+  it('is reported as unreadable if it is malformed', () => {
     for (const content of [
       'NATS/1.0\r\na: 1\r\n',
       'HTTP/1.1\r\n\r\n',
@@ -89,7 +89,7 @@ describe('the block of headers', () => {
     expect(readHeaderBlock(new Uint8Array([0x4e, 0xff]))).toMatchObject({ kind: 'unreadable' });
   });
 
-  it('of a million blanks is read at once: whoever publishes it must not stop the console', () => {
+  it('with a million whitespace characters is parsed without blocking the console', () => {
     const blanks = ' \t'.repeat(500_000);
     expect(readHeaderBlock(bytes(`NATS/1.0\r\nA:${blanks}x${blanks}y${blanks}\r\n\r\n`))).toEqual({
       kind: 'read',
@@ -97,7 +97,7 @@ describe('the block of headers', () => {
     });
   });
 
-  it('of any bytes is read without an error', () => {
+  it('of arbitrary bytes never throws', () => {
     fc.assert(fc.property(fc.uint8Array(), (any) => void readHeaderBlock(any)));
   });
 });
@@ -106,7 +106,7 @@ describe('a reply to DIRECT.GET', () => {
   const added = (entries: Record<string, string>) => new Map(Object.entries(entries));
   const stamp = { 'Nats-Subject': 'a.b', 'Nats-Time-Stamp': '2026-11-21T15:12:01.5Z' };
 
-  it('is a message with how many more there are, or the end of them', () => {
+  it('is a message with a count of the remaining ones, or the end of the batch', () => {
     const headers = added({ ...stamp, 'Nats-Sequence': '7', 'Nats-Num-Pending': '3' });
     expect(readDirectReply(headers, undefined, bytes('x'))).toMatchObject({
       kind: 'message',
@@ -117,12 +117,12 @@ describe('a reply to DIRECT.GET', () => {
     expect(readDirectReply(added({}), 404, bytes(''))).toEqual({ kind: 'none' });
   });
 
-  it('of a server before 2.11 does not say how many more there are', () => {
+  it('from a server before 2.11 has no remaining count', () => {
     const headers = added({ ...stamp, 'Nats-Sequence': '7' });
     expect(readDirectReply(headers, undefined, bytes('x'))).toMatchObject({ kind: 'message', pending: null });
   });
 
-  it('is unreadable without what the server adds', () => {
+  it('is unreadable without the headers that the server adds', () => {
     expect(readDirectReply(undefined, undefined, bytes('x'))).toEqual({ kind: 'unreadable' });
     expect(readDirectReply(added({ ...stamp, 'Nats-Sequence': '-7' }), undefined, bytes('x'))).toEqual({
       kind: 'unreadable',

@@ -12,8 +12,8 @@ const info = (state: object, config: object = {}, more: object = {}) =>
     }),
   );
 
-describe('STREAM.INFO, for a look inside', () => {
-  it('tells the range, what is deleted or lost, and what may be done', () => {
+describe('STREAM.INFO for browsing a stream', () => {
+  it('reports the range, deleted and lost messages, and the allowed operations', () => {
     const lost = { msgs: [4, 5], bytes: 20 };
     const reply = streamFactsReply.read(info({ num_deleted: 2, lost }, { allow_direct: true, deny_delete: true }));
     expect(reply).toMatchObject({
@@ -21,7 +21,7 @@ describe('STREAM.INFO, for a look inside', () => {
     });
   });
 
-  it('of 2.9, which leaves out what it does not know, has nothing of that', () => {
+  it('uses defaults for the fields that 2.9 omits', () => {
     expect(streamFactsReply.read(info({}))).toMatchObject({
       value: { deleted: 0, lost: 0, allowDirect: false, sealed: false, mirrorOf: null },
     });
@@ -37,7 +37,7 @@ describe('STREAM.INFO, for a look inside', () => {
       expect(deletedDetailsReply.read(info({ deleted }))).toMatchObject({ ok: false });
   });
 
-  it('counts subjects, whatever they are called', () => {
+  it('counts subjects, whatever their names', () => {
     const subjects = JSON.parse('{"a.b":2,"__proto__":1}') as object;
     expect(subjectsReply.read(info({ subjects }, {}, { total: 2, offset: 0, limit: 100000 }))).toMatchObject({
       value: {
@@ -52,7 +52,7 @@ describe('STREAM.INFO, for a look inside', () => {
     expect(subjectsReply.read(info({ subjects: { a: 'x' } }))).toMatchObject({ ok: false });
   });
 
-  it('tells an object store that is filled by another stream', () => {
+  it('detects an object store that is filled from another stream', () => {
     const created = '2026-11-21T15:00:00Z';
     const isCopy = (config: object) => {
       const reply = storeSubjectsReply.read(info({ subjects: { a: 1 } }, config, { created }));

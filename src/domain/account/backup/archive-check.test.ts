@@ -21,8 +21,8 @@ const bytes = (text: string) => new TextEncoder().encode(text);
 const message = (sequence: bigint) => archiveEntry('a.b', sequence, 'body');
 const state = archiveEntry('state.json', 0n, '{"messages":2}');
 
-describe('the data of a real backup', () => {
-  it.each(recordedVersions)('of %s are whole, however they are cut', (version) => {
+describe('real backup data', () => {
+  it.each(recordedVersions)('from %s is valid however it is chunked', (version) => {
     const { data } = recordedBackup(version);
     const isNew = version === '2.15.1';
     for (const size of [data.length, 1000, 13]) {
@@ -38,7 +38,7 @@ describe('the data of a real backup', () => {
     expect(check(data).unpacked).toBeGreaterThan(12_000);
   });
 
-  it.each(recordedVersions)('of %s are not whole without their end, wherever they are cut', (version) => {
+  it.each(recordedVersions)('from %s is rejected wherever it is truncated', (version) => {
     const { data } = recordedBackup(version);
     for (let length = 0; length < data.length; length += 97) {
       expect(end(data.subarray(0, length))).toMatchObject({ ok: false });
@@ -46,7 +46,7 @@ describe('the data of a real backup', () => {
     expect(end(data.subarray(0, -1))).toEqual({ ok: false, error: 'truncated' });
   });
 
-  it.each(recordedVersions)('of %s are damaged where a bit is another', (version) => {
+  it.each(recordedVersions)('from %s is rejected when a bit is flipped', (version) => {
     const { data } = recordedBackup(version);
     for (let at = 14; at < data.length; at += 101) {
       expect(end(data.with(at, (data[at] ?? 0) ^ 4))).toMatchObject({ ok: false });
@@ -54,8 +54,8 @@ describe('the data of a real backup', () => {
   });
 });
 
-describe('the data of a backup as messages', () => {
-  it('are counted with their sequences, which may be larger than a number', () => {
+describe('backup data in the messages format', () => {
+  it('reports the count and sequences, which may exceed a safe integer', () => {
     const last = 2n ** 63n;
     const packed = s2Of(archiveOf(state, archiveEntry('consumers/a', 0n, '{}'), message(7n), message(last)));
     expect(end(packed)).toEqual({
@@ -64,22 +64,22 @@ describe('the data of a backup as messages', () => {
     });
   });
 
-  it('end with their mark alone, and need no message', () => {
+  it('requires the end marker, but no messages', () => {
     expect(end(s2Of(archiveOf(state)))).toMatchObject({ ok: true, value: { messages: { count: 0 } } });
     expect(end(s2Of(joined(bytes('NATSARC1'), state, message(1n))))).toEqual({ ok: false, error: 'truncated' });
   });
 
-  it('are damaged where sequences go back, or a length is none', () => {
+  it('is corrupt if a sequence does not increase or a length is invalid', () => {
     expect(end(s2Of(archiveOf(state, message(5n), message(5n))))).toEqual({ ok: false, error: 'damaged' });
     const endless = joined(bytes('NATSARC1'), new Uint8Array([0xff, 0xff, 0xff, 0x7f, 0, 0, 0, 0]));
     expect(end(s2Of(endless))).toEqual({ ok: false, error: 'damaged' });
   });
 });
 
-describe('the data of a backup as files', () => {
+describe('backup data in the files format', () => {
   const files = { 'meta.inf': bytes('{}'), 'meta.sum': bytes('00'), 'msgs/1.blk': new Uint8Array(3000) };
 
-  it('are whole with their end, and name their consumers', () => {
+  it('is complete only with the tar trailer, and reports its consumers', () => {
     const all = {
       ...files,
       'obs/one/meta.inf': bytes('{}'),
@@ -90,14 +90,14 @@ describe('the data of a backup as files', () => {
     expect(end(s2Of(tarOf(files).subarray(0, -1024)))).toEqual({ ok: false, error: 'truncated' });
   });
 
-  it('tell of a server that could not read its stream', () => {
+  it('reveals that the server could not read its stream', () => {
     expect(end(s2Of(tarOf({ ...files, 'errors.txt': bytes('Could not read') })))).toEqual({
       ok: false,
       error: 'serverFailed',
     });
   });
 
-  it('of something else are none', () => {
+  it('is not recognized in unrelated content', () => {
     expect(end(s2Of(tarOf({ 'a.txt': bytes('a') })))).toEqual({ ok: false, error: 'notArchive' });
     expect(end(s2Of(bytes('x'.repeat(2000))))).toEqual({ ok: false, error: 'notArchive' });
     expect(end(bytes('neither packed nor a backup, and long enough to be read'))).toEqual({
@@ -107,7 +107,7 @@ describe('the data of a backup as files', () => {
   });
 });
 
-it('says at once that it is of no use to go on', () => {
+it('signals immediately when further input is pointless', () => {
   const archive = new ArchiveCheck();
   expect(archive.push(s2Of(bytes('x'.repeat(2000))))).toBe(false);
   const right = new ArchiveCheck();

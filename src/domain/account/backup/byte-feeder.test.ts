@@ -12,11 +12,11 @@ function* readAll(got: number[][]): ByteParser<'done'> {
   return 'done';
 }
 
-describe('bytes as a reader asks for them', () => {
+describe('bytes fed to a reader', () => {
   const whole = bytes(1, 2, 0, 0, 0, 0x80, 0x81, 3, 9);
   const wanted = [[1, 2], [0x80, 0x81, 3], [], [9]];
 
-  it('are the same, however the blocks are cut', () => {
+  it('are the same however the blocks are split', () => {
     for (const size of [9, 4, 3, 2, 1]) {
       const got: number[][] = [];
       const feed = new ByteFeeder(readAll(got));
@@ -29,7 +29,7 @@ describe('bytes as a reader asks for them', () => {
     }
   });
 
-  it('are not looked at after the end', () => {
+  it('are ignored once the reader is done', () => {
     const got: number[][] = [];
     const feed = new ByteFeeder(readAll(got));
     feed.push(whole);
@@ -37,7 +37,7 @@ describe('bytes as a reader asks for them', () => {
     expect(got).toEqual(wanted);
   });
 
-  it('of a block that is used again are kept as they were', () => {
+  it('are preserved when the caller reuses its buffer', () => {
     const got: number[][] = [];
     const feed = new ByteFeeder(readAll(got));
     const block = bytes(1);
@@ -47,7 +47,7 @@ describe('bytes as a reader asks for them', () => {
     expect(got).toEqual(wanted);
   });
 
-  it('a varint without an end is cut at ten bytes', () => {
+  it('stop at ten bytes for an unterminated varint', () => {
     const got: number[][] = [];
     const feed = new ByteFeeder(
       (function* (): ByteParser<'done'> {

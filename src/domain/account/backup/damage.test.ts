@@ -20,11 +20,11 @@ import { readTarHeader, tarBlock, tarHeader } from './tar';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const message = (sequence: bigint, payload = 'body') => archiveEntry('a.b', sequence, payload);
 const state = archiveEntry('state.json', 0n, '{"messages":3}');
-/** What a payload may hold, and looks like the end of an archive. */
+/** Valid payload content that looks like the end of an archive. */
 const zeros = '\0'.repeat(40);
 const tar = tarOf({ 'meta.inf': bytes('{}'), 'obs/a/meta.inf': bytes('{}'), '1.blk': bytes(zeros) });
 
-/** One of each format, with an entry or a block in each chunk: one that is passed over leaves no gap behind. */
+/** One sample per format, with one entry or block per chunk, so a skipped chunk leaves no gap. */
 const samples = {
   messages: s2Of(
     joined(bytes('NATSARC1'), state),
@@ -38,7 +38,7 @@ const samples = {
   ),
 };
 
-/** What is said of bytes that come in pieces of some sizes, again and again. */
+/** The result of checking bytes pushed in chunks of the given sizes, repeated cyclically. */
 function end(packed: Uint8Array, sizes: readonly number[] = [packed.length || 1]) {
   const check = new ArchiveCheck();
   for (let at = 0, turn = 0; at < packed.length; turn += 1) {
@@ -59,28 +59,28 @@ const flipped = (whole: Uint8Array, at: number, bit: number) => whole.with(at, (
 const bits = [0, 1, 2, 3, 4, 5, 6, 7];
 const cuts = fc.array(fc.integer({ min: 1, max: 3000 }), { minLength: 1, maxLength: 8 });
 
-describe.each(Object.entries(samples))('a backup as %s', (_, whole) => {
-  it('is whole as it is', () => {
+describe.each(Object.entries(samples))('a backup in the %s format', (_, whole) => {
+  it('is valid when unmodified', () => {
     expect(end(whole)).toMatchObject({ ok: true, value: { consumers: 1 } });
   });
 
-  it('is not whole with a bit that is another, wherever it is', () => {
+  it('is rejected when any bit is flipped', () => {
     const unnoticed: string[] = [];
     for (let at = 0; at < whole.length; at += 1)
-      // Of zeros, which are many, one bit each.
+      // There are many zero bytes, so flip only one bit of each.
       for (const bit of whole[at] === 0 ? [at % 8] : bits)
         if (end(flipped(whole, at, bit)).ok) unnoticed.push(`bit ${String(bit)} of byte ${String(at)}`);
     expect(unnoticed).toEqual([]);
   });
 
-  it('is not whole without its end, wherever it is cut', () => {
-    // Seven goes round every place of a chunk.
+  it('is rejected wherever it is truncated', () => {
+    // A step of seven cycles through every position in a chunk.
     const lengths = Array.from({ length: Math.floor(whole.length / 7) }, (_, index) => whole.length - 1 - index * 7);
     expect(lengths.filter((length) => end(whole.subarray(0, length)).ok)).toEqual([]);
   });
 
   test.prop([cuts, fc.option(fc.tuple(fc.nat(whole.length - 1), fc.nat(7)))])(
-    'is said to be the same in whatever pieces it comes, damaged or not',
+    'gives the same result however it is chunked, corrupt or not',
     (sizes, damage) => {
       const packed = damage === null ? whole : flipped(whole, ...damage);
       expect(end(packed, sizes)).toEqual(end(packed));
@@ -88,37 +88,37 @@ describe.each(Object.entries(samples))('a backup as %s', (_, whole) => {
   );
 });
 
-describe.each(recordedVersions)('a real backup of %s', (version) => {
+describe.each(recordedVersions)('a real backup from %s', (version) => {
   const { data } = recordedBackup(version);
 
-  test.prop([cuts])('is whole in whatever pieces it comes', (sizes) => {
+  test.prop([cuts])('is valid however it is chunked', (sizes) => {
     expect(end(data, sizes)).toEqual(end(data));
     expect(end(data, sizes).ok).toBe(true);
   });
 
   test.prop([fc.nat(data.length - 1), fc.nat(7), cuts])(
-    'is not whole with any bit that is another, unless it unpacks to the very same',
+    'is rejected when any bit is flipped, unless it decompresses identically',
     (at, bit, sizes) => {
       const damaged = flipped(data, at, bit);
-      // A copy may be taken from another place where the same bytes are.
+      // A back-reference may point to another place with the same bytes.
       expect(end(damaged, sizes).ok && !isDeepStrictEqual(unpacked(damaged), unpacked(data))).toBe(false);
     },
   );
 
   test.prop([fc.nat(data.length - 1), fc.uint8Array({ minLength: 1, maxLength: 40 })])(
-    'is not whole with bytes that came in between',
+    'is rejected when bytes are inserted',
     (at, more) => {
       expect(end(joined(data.subarray(0, at), more, data.subarray(at))).ok).toBe(false);
     },
   );
 });
 
-describe('what is packed with the right checksums', () => {
-  /** Unpacked: so that the readers behind the checksums see what is wrong. */
+describe('compressed data with valid checksums', () => {
+  /** Uncompressed, so that the corruption gets past the checksums to the readers. */
   const contents = [archiveOf(state, message(2n), message(5n, zeros)), tar];
 
   test.prop([fc.constantFrom(...contents), fc.array(fc.tuple(fc.nat(4000), fc.integer({ min: 1, max: 255 })))])(
-    'never throws or counts what cannot be, whatever it is',
+    'never causes an exception or an impossible count',
     (content, changes) => {
       const changed = content.slice();
       for (const [at, by] of changes) changed[at % changed.length] = (changed[at % changed.length] ?? 0) ^ by;
@@ -129,7 +129,7 @@ describe('what is packed with the right checksums', () => {
   );
 
   test.prop([fc.uint8Array({ maxLength: 3000 }), fc.constantFrom('', 'NATSARC1')])(
-    'is read to an end or asks for more, whatever it is',
+    'always either finishes parsing or waits for more input',
     (noise, begin) => {
       const feed = new ByteFeeder(readArchive({ ...initialArchiveProgress }));
       feed.push(joined(bytes(begin), noise));
@@ -137,14 +137,14 @@ describe('what is packed with the right checksums', () => {
     },
   );
 
-  it('is damaged where more comes behind its end: zeros of a message may look like one', () => {
+  it('is corrupt if data follows the end marker, which zeros in a message can mimic', () => {
     expect(end(s2Of(archiveOf(state, message(2n)), message(3n)))).toEqual({ ok: false, error: 'damaged' });
     expect(end(s2Of(archiveOf(state, message(2n), message(3n))))).toMatchObject({ ok: true });
     expect(end(s2Of(tar, tarOf({ 'a.blk': bytes('a') })))).toEqual({ ok: false, error: 'damaged' });
     expect(end(s2Of(tar, new Uint8Array(20 * tarBlock)))).toMatchObject({ ok: true });
   });
 
-  it('may have padding and an index between its chunks, and nothing else that servers do not write', () => {
+  it('may have padding and an index between chunks, but nothing that servers do not write', () => {
     const [begin, rest] = [s2Of(joined(bytes('NATSARC1'), state)), s2Of(archiveEntry('', 0n, '', 0n)).subarray(10)];
     const withChunk = (type: number) => end(joined(begin, s2Chunk(type, new Uint8Array(30)), rest));
     for (const type of [0xfe, 0x99]) expect(withChunk(type).ok).toBe(true);
@@ -152,8 +152,8 @@ describe('what is packed with the right checksums', () => {
   });
 });
 
-describe('the head of a file in a tar', () => {
-  it('with a bit that is another is none, or says the same', () => {
+describe('a tar header', () => {
+  it('is rejected or reads the same when a bit is flipped', () => {
     const whole = tarHeader('stream.tar.s2', 1234, 1_700_000_000);
     const head = readTarHeader(whole);
     const others: unknown[] = [];
@@ -165,13 +165,16 @@ describe('the head of a file in a tar', () => {
     expect(others).toEqual([]);
   });
 
-  test.prop([fc.uint8Array({ minLength: tarBlock, maxLength: tarBlock })])('never throws, whatever it is', (block) => {
-    const head = readTarHeader(block);
-    if (head !== null && head.kind !== 'end') expect(Number.isSafeInteger(head.size) && head.size >= 0).toBe(true);
-  });
+  test.prop([fc.uint8Array({ minLength: tarBlock, maxLength: tarBlock })])(
+    'is parsed without throwing, whatever it contains',
+    (block) => {
+      const head = readTarHeader(block);
+      if (head !== null && head.kind !== 'end') expect(Number.isSafeInteger(head.size) && head.size >= 0).toBe(true);
+    },
+  );
 
   test.prop([fc.stringMatching(/^[\w.-]{1,99}$/), fc.nat({ max: 8 ** 11 - 1 }), fc.nat({ max: 8 ** 11 - 1 })])(
-    'is read back as it was written',
+    'round-trips',
     (name, size, seconds) => {
       expect(readTarHeader(tarHeader(name, size, seconds))).toEqual({ kind: 'file', name, size });
     },

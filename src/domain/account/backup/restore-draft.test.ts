@@ -28,8 +28,8 @@ const place = { account: accountId('APP'), domain: domainName('hub') };
 const configOf = (draft: Partial<RestoreDraft>, of = facts): unknown =>
   JSON.parse(restoreCommand(of, { ...restoreDraftOf(of), ...draft }, place).config);
 
-describe('the stream that a backup becomes', () => {
-  it('is what it was, unless something is changed', () => {
+describe('the stream restored from a backup', () => {
+  it('keeps its original configuration by default', () => {
     const command = restoreCommand(facts, restoreDraftOf(facts), place);
     expect(command).toMatchObject({
       ...place,
@@ -46,12 +46,12 @@ describe('the stream that a backup becomes', () => {
     });
   });
 
-  it('has other copies, and no placement, where asked for', () => {
+  it('can have a different replica count and no placement', () => {
     expect(configOf({ replicas: 1 })).toMatchObject({ num_replicas: 1 });
     expect(configOf({ keepsPlacement: false })).not.toHaveProperty('placement');
   });
 
-  it('under another name has its own subjects alone or those of the backup; a mirror has none', () => {
+  it("when renamed uses only its own subject or the backup's subjects, and none as a mirror", () => {
     expect(configOf({ name: 'COPY', subjects: 'own' })).toMatchObject({ name: 'COPY', subjects: ['COPY'] });
     expect(configOf({ name: 'COPY', subjects: 'kept' })).toMatchObject({ subjects: ['orders.>'] });
     expect(configOf({ subjects: 'own' })).toMatchObject({ name: 'ORDERS', subjects: ['orders.>'] });
@@ -60,10 +60,10 @@ describe('the stream that a backup becomes', () => {
   });
 });
 
-describe('what servers take', () => {
+describe('server support', () => {
   const version = (minor: number) => ({ major: 2, minor, patch: 0, pre: '' });
 
-  it('another name only of a backup as messages, and that from 2.15 on', () => {
+  it('renaming needs a backup in the messages format, which needs 2.15', () => {
     expect(mayRename(facts)).toBe(true);
     expect(mayRename({ format: 'files' })).toBe(false);
     expect(isTooNew(facts, version(14))).toBe(true);
@@ -72,13 +72,13 @@ describe('what servers take', () => {
     expect(isTooNew({ format: 'files' }, version(9))).toBe(false);
   });
 
-  it('messages are checked while they are sent from 2.15 on', () => {
+  it('messages are validated during upload from 2.15 on', () => {
     expect(checksWhileSending(version(15))).toBe(true);
     expect(checksWhileSending(version(14))).toBe(false);
     expect(checksWhileSending(null)).toBe(false);
   });
 
-  it('a stream in memory is kept from 2.15 on', () => {
+  it('a memory stream is kept from 2.15 on', () => {
     expect(isBackupUnsupported('memory', version(14))).toBe(true);
     expect(isBackupUnsupported('memory', version(15))).toBe(false);
     expect(isBackupUnsupported('memory', null)).toBe(false);
@@ -87,8 +87,8 @@ describe('what servers take', () => {
   });
 });
 
-describe('a restore that is made again', () => {
-  it('comes back as it was to come back, out of its own backup alone', () => {
+describe('a retried restore', () => {
+  it('reuses the original settings and accepts only the same backup', () => {
     const draft = { ...restoreDraftOf(facts), name: 'COPY', subjects: 'own', replicas: 1 } as const;
     const command = restoreCommand(facts, draft, place);
     expect(restoreDraftOf(facts, command)).toEqual(draft);

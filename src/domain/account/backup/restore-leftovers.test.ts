@@ -10,7 +10,7 @@ type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 
 const begun = serverMs(Date.parse('2026-12-18T23:52:24Z'));
 const newest = serverMs(Date.parse('2026-12-18T20:00:00Z'));
-/** As the first release wrote it down. */
+/** As recorded by the first release. */
 const old: RestoreCommand = {
   ...{ kind: 'streamRestore', account: accountId('APP'), domain: domainName(''), original: 'BIG', state: '{}' },
   config: '{"name":"BIG"}',
@@ -26,13 +26,13 @@ const content: StreamContent = {
 const asWanted = { differing: [] };
 const whole = { messages: 8144, lastSeq: 8144, consumers: 2, lastTime: newest };
 
-describe('what is there under the name of a restore without an end', () => {
-  it('is a part of its backup, and so is a stream whose leader has nothing of it', () => {
+describe('the stream under the name of an unfinished restore', () => {
+  it('is a partial restore, even if its leader has no data', () => {
     const found = { messages: 238, firstSeq: 1, lastSeq: 238, consumers: 0 };
     expect(leftoversIn(command, asWanted, content)).toEqual({ kind: 'part', found, isSure: true });
     const empty = { ...content, messages: 0, firstSeq: 0, lastSeq: 0, lastTime: null };
     expect(leftoversIn(command, asWanted, empty)).toMatchObject({ kind: 'part', found: { messages: 0 } });
-    // Of one that never had a message only the consumers tell.
+    // If the stream never had messages, only its consumers show the difference.
     const ofNone = { ...command, holding: { ...command.holding, messages: 0, firstSeq: 0, lastSeq: 0 } };
     expect(leftoversIn(ofNone, asWanted, empty)).toMatchObject({ kind: 'part', found: { consumers: 0 } });
     expect(leftoversIn(ofNone, asWanted, { ...empty, consumers: 2 })).toEqual({ kind: 'settled' });
@@ -46,17 +46,17 @@ describe('what is there under the name of a restore without an end', () => {
     ['holds more than the backup', { lastSeq: 9000 }, []],
     ['was made later, of the same messages', { created: '2026-12-19T00:10:00Z' }, []],
     ['is configured otherwise', {}, ['subjects']],
-  ])('is no concern any more where it %s', (_, change, differing) => {
+  ])('needs no attention if it %s', (_, change, differing) => {
     expect(leftoversIn(command, { differing }, { ...content, ...change })).toEqual({ kind: 'settled' });
   });
 
-  it('may be that of somebody else where its beginning was not written down', () => {
+  it('may belong to someone else if the start of the restore was not recorded', () => {
     expect(leftoversIn(old, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
     expect(leftoversIn({ ...command, begun: null }, asWanted, content)).toMatchObject({ kind: 'part', isSure: false });
   });
 });
 
-describe('restores that were written down', () => {
+describe('restores in the audit log', () => {
   const basis = { leader: null, members: [] };
   const entry = (id: string, outcome: Outcome | null, name = 'BIG'): AuditEntry => {
     const end: AuditEnd | null = outcome && { at: localMs(1), outcome, after: basis };
@@ -66,21 +66,21 @@ describe('restores that were written down', () => {
   const openOf = (...entries: readonly AuditEntry[]) => unfinishedRestores(entries).map(({ id }) => id);
   const done: Outcome = { kind: 'verified', result: { kind: 'restored', messages: 1 }, tookMs: 1 };
 
-  it('are open without an end, and with one that nobody could read', () => {
+  it('are open when the outcome is missing or could not be determined', () => {
     expect(openOf(entry('1', null), entry('2', null, 'OTHER'))).toEqual(['2', '1']);
     expect(openOf(entry('1', { kind: 'notVerified', reason: 'connectionLost' }))).toEqual(['1']);
     expect(openOf(entry('1', { kind: 'failed', code: null, description: '' }))).toEqual(['1']);
   });
 
-  it('are settled by their end, or by that of a later one', () => {
+  it('are settled by their own outcome or that of a later restore', () => {
     expect(openOf(entry('1', done))).toEqual([]);
     expect(openOf(entry('1', { kind: 'notVerified', reason: 'holdsLess' }))).toEqual([]);
     expect(openOf(entry('2', done), entry('1', null))).toEqual([]);
-    // Nothing was sent of the later one.
+    // The later restore was never sent.
     expect(openOf(entry('1', null), entry('2', { kind: 'aborted', reason: 'nameInUse' }))).toEqual(['1']);
   });
 
-  it('are told apart from other changes', () => {
+  it('are distinguished from other actions', () => {
     const key = streamKey(domainName(''), accountId('APP'), streamName('BIG'));
     expect(openOf({ ...entry('1', null), command: { kind: 'streamDelete', stream: key } })).toEqual([]);
   });

@@ -5,7 +5,7 @@ import { S2Reader } from './s2-reader';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const hello = bytes('hello');
 
-/** What came of bytes that are pushed piece by piece. */
+/** The result of pushing the bytes in chunks. */
 function read(packed: Uint8Array, size = packed.length) {
   const blocks: string[] = [];
   const reader = new S2Reader((block) => blocks.push(new TextDecoder().decode(block)));
@@ -14,8 +14,8 @@ function read(packed: Uint8Array, size = packed.length) {
   return { blocks, isRight, isWhole: reader.isWhole, isBegun: reader.isBegun };
 }
 
-describe('a stream of S2', () => {
-  it('is read chunk by chunk, however it is cut', () => {
+describe('an S2 stream', () => {
+  it('is read chunk by chunk however the input is split', () => {
     const packed = s2Of(hello, bytes('x'.repeat(300_000)), hello);
     for (const size of [1 << 20, 4096, 7]) {
       expect(read(packed, size)).toEqual({
@@ -27,14 +27,14 @@ describe('a stream of S2', () => {
     }
   });
 
-  it('unpacks packed chunks, and passes over padding', () => {
+  it('decompresses compressed chunks and skips padding', () => {
     const block = new Uint8Array([9, 0, 97, (5 << 2) | 1 | (0 << 5), 1]);
     const padding = s2Chunk(0xfe, new Uint8Array(20));
     const packed = joined(s2Of(), padding, s2Chunk(0, checksum(bytes('a'.repeat(10))), block.with(0, 10)));
     expect(read(packed)).toMatchObject({ blocks: ['a'.repeat(10)], isWhole: true });
   });
 
-  it('is damaged by a wrong checksum, a block of too much, and a chunk of an unknown kind', () => {
+  it('is corrupt with a wrong checksum, an oversized block or an unknown chunk type', () => {
     const wrong = s2Of(hello);
     wrong[wrong.length - 1] = 0;
     expect(read(wrong)).toEqual({ blocks: [], isRight: false, isWhole: false, isBegun: true });
@@ -44,19 +44,19 @@ describe('a stream of S2', () => {
     expect(read(joined(s2Of(), s2Chunk(1, new Uint8Array(2)))).isRight).toBe(false);
   });
 
-  it('is none without its beginning', () => {
+  it('is not recognized without its header', () => {
     expect(read(s2Of(hello).subarray(10))).toMatchObject({ isRight: false, isBegun: false });
     expect(read(bytes('no S2 at all, but a text'))).toMatchObject({ isRight: true, isWhole: false });
     expect(read(new Uint8Array())).toMatchObject({ isWhole: false });
   });
 
-  it('takes nothing more after damage', () => {
+  it('accepts no more input after corruption', () => {
     const reader = new S2Reader(() => undefined);
     expect(reader.push(s2Chunk(1, hello))).toBe(false);
     expect(reader.push(s2Of(hello))).toBe(false);
   });
 
-  it('is not whole in the middle of a chunk', () => {
+  it('is incomplete in the middle of a chunk', () => {
     expect(read(s2Of(hello).subarray(0, -1))).toMatchObject({ isRight: true, isWhole: false });
   });
 });

@@ -4,8 +4,8 @@ import { readTarHeader, tarBlock, tarHeader, tarPadding } from './tar';
 const text = (block: Uint8Array, at: number, length: number) =>
   new TextDecoder().decode(block.subarray(at, at + length)).replaceAll('\0', '');
 
-describe('the head of a file in a tar', () => {
-  it('is a block as POSIX wants it', () => {
+describe('a tar header', () => {
+  it('is a POSIX-compliant block', () => {
     const block = tarHeader('stream.tar.s2', 1234, 1_700_000_000);
     expect(block).toHaveLength(tarBlock);
     expect(text(block, 0, 100)).toBe('stream.tar.s2');
@@ -15,7 +15,7 @@ describe('the head of a file in a tar', () => {
     expect(text(block, 257, 8)).toBe('ustar00');
   });
 
-  it('is read back', () => {
+  it('round-trips', () => {
     expect(readTarHeader(tarHeader('backup.json', 4_000_000_000, 0))).toEqual({
       kind: 'file',
       name: 'backup.json',
@@ -23,13 +23,13 @@ describe('the head of a file in a tar', () => {
     });
   });
 
-  it('ends with a block of zeros, and is none where its checksum is wrong', () => {
+  it('marks the end when all zeros, and is invalid with a wrong checksum', () => {
     expect(readTarHeader(new Uint8Array(tarBlock))).toEqual({ kind: 'end' });
     expect(readTarHeader(tarHeader('a', 1, 0).with(3, 88))).toBeNull();
     expect(readTarHeader(new Uint8Array(tarBlock).fill(65))).toBeNull();
   });
 
-  it('is read as other tools write it: folders, records, long paths, large sizes', () => {
+  it('is read as other tools write it: directories, records, long paths, large sizes', () => {
     const changed = (change: (block: Uint8Array) => void) => {
       const block = tarHeader('name', 0, 0);
       change(block);
@@ -50,7 +50,7 @@ describe('the head of a file in a tar', () => {
     expect(changed((block) => block.set(new TextEncoder().encode('99'), 124))).toBeNull();
   });
 
-  it('fills the last block of a file', () => {
+  it('pads the last block of a file', () => {
     expect([0, 1, 511, 512, 513].map(tarPadding)).toEqual([0, 511, 1, 0, 511]);
     expect(() => tarHeader('x'.repeat(100), 1, 0)).toThrow();
     expect(() => tarHeader('x', 8 ** 11, 0)).toThrow();

@@ -14,7 +14,7 @@ import { zstdFrame, zstdParts } from './zstd';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const of = (...values: number[]) => new Uint8Array(values);
 
-/** As a parser would write them again. */
+/** Serializes the lines back to JSON. */
 function written(lines: readonly BodyLine[]): string {
   return lines
     .map(({ name, content, comma }) => {
@@ -29,14 +29,14 @@ function written(lines: readonly BodyLine[]): string {
     .join('');
 }
 
-describe('a text', () => {
-  it('is valid UTF-8 or none, never one with replacements', () => {
+describe('body text', () => {
+  it('is valid UTF-8 or null, never text with replacement characters', () => {
     expect(textOf(bytes('grün'))).toBe('grün');
     expect(textOf(of(0x66, 0xff))).toBeNull();
     expect(textOf(of(0xef, 0xbb, 0xbf, 0x61))).toBe('\ufeffa');
   });
 
-  it('may be cut within its last character', () => {
+  it('may be truncated inside its last character', () => {
     const whole = bytes('aé€😀');
     for (let most = 1; most <= whole.length; most += 1) {
       const start = textStart(whole, most);
@@ -45,27 +45,27 @@ describe('a text', () => {
     expect(textStart(of(0x61, 0xff, 0x62, 0x63, 0x64, 0x65), 5)).toBeNull();
   });
 
-  it('with many control characters is for no reader', () => {
+  it('is unreadable with many control characters', () => {
     expect(isReadable('a\tb\r\nc')).toBe(true);
     expect(isReadable('\u0001\u0002a')).toBe(false);
     expect(isReadable(`a\u0000`)).toBe(false);
   });
 
-  it('is broken into lines of one width, never within a character', () => {
+  it('wraps at a fixed width, never inside a character', () => {
     expect(wrapText('ab\ncdefg\n', 3)).toEqual(['ab', 'cde', 'fg', '']);
     expect(wrapText('a😀b', 2)).toEqual(['a😀', 'b']);
   });
 });
 
-describe('the beginning of a body', () => {
-  it('is text where it can be read, else bytes', () => {
+describe('a body preview', () => {
+  it('is text if readable, otherwise bytes', () => {
     expect(previewOf(of())).toEqual({ kind: 'empty' });
     expect(previewOf(bytes('hello'))).toEqual({ kind: 'text', text: 'hello', cut: false });
     expect(previewOf(bytes('x'.repeat(200)))).toMatchObject({ kind: 'text', cut: true });
     expect(previewOf(of(0xff, 0x00))).toEqual({ kind: 'bytes', hex: 'ff 00', cut: false });
   });
 
-  it('of any bytes is told without an error', () => {
+  it('is produced for any bytes without throwing', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), fc.string(), (body, type) => {
         previewOf(body);
@@ -78,8 +78,8 @@ describe('the beginning of a body', () => {
   });
 });
 
-describe('the form of a body', () => {
-  it('is told by its bytes, and before them by what its header says', () => {
+describe('the format of a body', () => {
+  it('is detected from its header first, then from its bytes', () => {
     expect(likelyFormats(bytes('{"a":1}'), '')).toEqual(['json', 'text']);
     expect(likelyFormats(bytes('plain'), '')).toEqual(['text']);
     expect(likelyFormats(bytes('plain'), 'application/x-msgpack')).toEqual(['msgpack', 'text']);
@@ -90,8 +90,8 @@ describe('the form of a body', () => {
   });
 });
 
-describe('the packing of a body', () => {
-  it('is told by its first bytes', () => {
+describe('the compression of a body', () => {
+  it('is detected from its first bytes', () => {
     expect(detectCompression(of(0x1f, 0x8b, 0x08, 0), '')).toBe('gzip');
     expect(detectCompression(of(0x28, 0xb5, 0x2f, 0xfd), '')).toBe('zstd');
     expect(detectCompression(of(0xff, 6, 0, 0, ...bytes('S2sTwO')), '')).toBe('s2');
@@ -99,7 +99,7 @@ describe('the packing of a body', () => {
     expect(detectCompression(of(0x78, 0x9c, 0xff), '')).toBe('zlib');
   });
 
-  it('is none of a text that only looks like it, whatever its header says', () => {
+  it('is not detected for text that only resembles it, whatever the header says', () => {
     expect(detectCompression(bytes('x^2 + y^2'), '')).toBeNull();
     expect(detectCompression(bytes('plain'), 'gzip')).toBeNull();
     expect(detectCompression(of(0xff, 0xfe), 'zstd')).toBe('zstd');
@@ -107,8 +107,8 @@ describe('the packing of a body', () => {
   });
 });
 
-describe('the lines of a JSON', () => {
-  it('say what the text says', () => {
+describe('the lines of a JSON document', () => {
+  it('represent the same value as the text', () => {
     fc.assert(
       fc.property(fc.json(), (text) => {
         const lines = jsonLines(text);
@@ -118,20 +118,20 @@ describe('the lines of a JSON', () => {
     );
   });
 
-  it('keep each digit, and each member of a name that stands there twice', () => {
+  it('keep every digit and every duplicate key', () => {
     expect(written(jsonLines('{"a": 12345678901234567890, "a":1.10, "b":[ ]}') ?? [])).toBe(
       '{"a":12345678901234567890,"a":1.10,"b":[]}',
     );
   });
 
-  it('are none of what is no JSON, or is too deep or too long to be drawn', () => {
+  it('are null for invalid JSON, or JSON too deep or long to render', () => {
     expect(jsonLines('{"a":}')).toBeNull();
     expect(jsonLines('')).toBeNull();
     expect(jsonLines('['.repeat(300) + ']'.repeat(300))).toBeNull();
     expect(jsonLines(`[${'1,'.repeat(300_000)}1]`)).toBeNull();
   });
 
-  it('of a large one are folded at first, and a folded part is one line', () => {
+  it('start folded for a large document, with one line per fold', () => {
     const large = JSON.stringify({ rows: Array.from({ length: 300 }, (_, id) => ({ id, list: [1, 2] })) });
     const lines = jsonLines(large) ?? [];
     const folds = initialFolds(lines);
@@ -143,7 +143,7 @@ describe('the lines of a JSON', () => {
 });
 
 describe('the lines of a decoded value', () => {
-  it('hold maps with any keys, bytes, dates and large integers', () => {
+  it('support maps with any keys, bytes, dates and large integers', () => {
     const value = new Map<unknown, unknown>([
       [1, of(0xde, 0xad)],
       ['d', new Date(0)],
@@ -155,15 +155,15 @@ describe('the lines of a decoded value', () => {
     );
   });
 
-  it('are none of what nests without end', () => {
+  it('are null for a cyclic value', () => {
     const loop: unknown[] = [];
     loop.push(loop);
     expect(valueLines(loop)).toBeNull();
   });
 });
 
-describe('the rows of bytes', () => {
-  it('have an offset, the digits and what is readable', () => {
+describe('hex dump rows', () => {
+  it('have an offset, hex digits and printable characters', () => {
     const body = bytes('0123456789abcdefg\n');
     expect(hexRows(body)).toBe(2);
     expect(hexRow(body, 0)).toEqual({

@@ -4,17 +4,17 @@ import { detectCompression } from './compression';
 
 const of = (...values: number[]) => new Uint8Array(values);
 const bytes = (text: string) => new TextEncoder().encode(text);
-/** Neither a text nor the beginning of anything. */
+/** Neither text nor a known magic number. */
 const opaque = of(0xff, 0xfe, 0xfd, 0xfc);
 
-describe('what a body is packed with', () => {
+describe('compression detection', () => {
   it.each([
     ['gzip', of(0x1f, 0x8b, 0x08)],
     ['zstd', of(0x28, 0xb5, 0x2f, 0xfd)],
     ['lz4', of(0x04, 0x22, 0x4d, 0x18)],
     ['s2', of(0xff, 6, 0, 0, ...bytes('S2sTwO'))],
     ['snappy', of(0xff, 6, 0, 0, ...bytes('sNaPpY'))],
-  ])('is %s by all of its mark, and not by the mark without its last byte', (packing, mark) => {
+  ])('recognizes %s by its full magic number, but not without the last byte', (packing, mark) => {
     expect(detectCompression(mark, '')).toBe(packing);
     expect(detectCompression(of(...mark, 0xff, 0xff), 'zlib')).toBe(packing);
     expect(detectCompression(mark.subarray(0, -1), '')).not.toBe(packing);
@@ -33,20 +33,20 @@ describe('what a body is packed with', () => {
     ['identity', null],
     ['gzip, zstd', null],
     ['', null],
-  ])('is said by the header %j of bytes that have no mark: %s', (encoding, packing) => {
+  ])('uses the header %j when there is no magic number: %s', (encoding, packing) => {
     expect(detectCompression(opaque, encoding)).toBe(packing);
     expect(detectCompression(bytes('a text'), encoding)).toBeNull();
     expect(detectCompression(of(), encoding)).toBeNull();
   });
 
   it.each(['constructor', '__proto__', 'tostring', 'toString', 'valueOf', 'hasOwnProperty'])(
-    'is not a word of the language itself: %s',
+    'ignores Object.prototype property names: %s',
     (encoding) => {
       expect(detectCompression(opaque, encoding)).toBeNull();
     },
   );
 
-  it('is zlib by a header that holds: eight sizes of window, four levels, one check each', () => {
+  it('recognizes zlib by a valid header: eight window sizes, four levels, one check value each', () => {
     const methods = [...Array.from({ length: 16 }, (_, size) => (size << 4) | 8), 0x70, 0x77, 0x79];
     const pairs = methods.flatMap((method) => Array.from({ length: 256 }, (_, flags) => [method, flags]));
     const taken = pairs.filter((pair) => detectCompression(of(...pair, 0xff), '') === 'zlib');
@@ -56,7 +56,7 @@ describe('what a body is packed with', () => {
     expect(taken.every(([method = 0]) => (method & 15) === 8 && method <= 0x78)).toBe(true);
   });
 
-  it('is one of the packings or none, of any bytes and any header', () => {
+  it('returns a known compression or null for any bytes and header', () => {
     const packings = ['gzip', 'zlib', 'zstd', 'snappy', 's2', 'lz4', null];
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), fc.string(), (body, encoding) => {

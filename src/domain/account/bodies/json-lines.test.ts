@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { fc, tries } from '../../../testing/property';
 import { jsonLines } from './json-lines';
 
-/** Names and texts in their order, as they are drawn. */
+/** Keys and values in display order. */
 const drawn = (text: string) =>
   jsonLines(text)?.flatMap(({ name, content }) =>
     content.kind === 'close' ? [] : [[name, content.kind === 'value' ? content.text : content.bracket]],
   ) ?? null;
 
-describe('the lines of a JSON', () => {
+describe('the lines of a JSON document', () => {
   it.each([
     ['-0', '-0'],
     ['1E400', '1E400'],
@@ -17,7 +17,7 @@ describe('the lines of a JSON', () => {
     ['18446744073709551615', '18446744073709551615'],
     ['-9223372036854775808', '-9223372036854775808'],
     [`1${'0'.repeat(5_000)}`, `1${'0'.repeat(5_000)}`],
-  ])('hold the number %s as it is written', (text, expected) => {
+  ])('keep the number %s as written', (text, expected) => {
     expect(drawn(text)).toEqual([[null, expected]]);
     expect(drawn(` [\n${text}\t] `)).toEqual([
       [null, '['],
@@ -25,7 +25,7 @@ describe('the lines of a JSON', () => {
     ]);
   });
 
-  it('hold names and texts unescaped, in any script, also those that the language uses itself', () => {
+  it("hold unescaped keys and strings in any script, including JavaScript's special names", () => {
     const names = ['', '__proto__', 'constructor', 'a"b', 'a\\', '漢字', '\u0000', '\ud800', 'a\u2028b', ':,{}[]'];
     const members = names.map((name) => `${JSON.stringify(name)}:${JSON.stringify(name)}`);
     expect(drawn(`{${members.join(',')}}`)).toEqual([[null, '{'], ...names.map((name) => [name, name])]);
@@ -35,7 +35,7 @@ describe('the lines of a JSON', () => {
     ]);
   });
 
-  it('tell a name from a text behind every mark', () => {
+  it('distinguish keys from values after every kind of punctuation', () => {
     expect(drawn('{"a":["b",{"c":"d"},"e"],"f":{},"g":"h"}')).toEqual([
       [null, '{'],
       ['a', '['],
@@ -49,25 +49,25 @@ describe('the lines of a JSON', () => {
   });
 
   it.each(['nul', '{a:1}', "{'a':1}", '[1,]', '01', '.5', '+1', 'NaN', '"a\nb"', '[1] x', '\ufeff[]', '{"a" 1}', ' '])(
-    'are none of what is no JSON: %j',
+    'are null for invalid JSON: %j',
     (text) => {
       expect(jsonLines(text)).toBeNull();
     },
   );
 
-  it('are none of more characters than are taken apart, and some of as many', () => {
+  it('are produced up to the length limit and null above it', () => {
     const text = (length: number) => `"${'x'.repeat(length - 2)}"`;
     expect(jsonLines(text(4_000_000))).toHaveLength(1);
     expect(jsonLines(text(4_000_001))).toBeNull();
   });
 
-  it('are found of a text that is one escape after another, and of one that is blanks', () => {
+  it('are produced for input consisting entirely of escapes or whitespace', () => {
     const [line] = jsonLines(`"${String.raw`\n`.repeat(1_999_999)}"`) ?? [];
     expect(line?.content.kind === 'value' && line.content.text.length).toBe(1_999_999);
     expect(jsonLines(`[${' '.repeat(3_900_000)}]`)).toHaveLength(2);
   });
 
-  it('of any text are some or none, and some exactly where it is JSON', () => {
+  it('are produced exactly when the text is valid JSON', () => {
     const pieces = fc.constantFrom('{', '}', '[', ']', ',', ':', '"', '\\', '"a"', '1', '-', 'e', 'true', 'null', ' ');
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {

@@ -8,8 +8,8 @@ const openings = (lines: readonly BodyLine[]) =>
   lines.flatMap(({ content }, index) => (content.kind === 'open' ? [{ index, ...content }] : []));
 const nested = (depth: number) => `${'['.repeat(depth)}${']'.repeat(depth)}`;
 
-describe('lines of a value', () => {
-  it('close what they open, at the same depth, and hold as many members as it has', () => {
+describe('the lines of a value', () => {
+  it('close each bracket at the same depth and have the right number of children', () => {
     fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), (text) => {
         const lines = jsonLines(text) ?? [];
@@ -25,7 +25,7 @@ describe('lines of a value', () => {
     );
   });
 
-  it('are as many as are drawn, and not one more', () => {
+  it('are allowed up to exactly the display limit', () => {
     const writer = new LineWriter();
     for (let index = 0; index < 200_000; index += 1) writer.value(null, 'word', 'null');
     expect(() => {
@@ -35,7 +35,7 @@ describe('lines of a value', () => {
     expect(jsonLines(`[${'1,'.repeat(199_998)}1]`)).toBeNull();
   });
 
-  it('nest two hundred times, and not once more', () => {
+  it('nest up to exactly 200 levels', () => {
     expect(jsonLines(nested(200))).toHaveLength(400);
     expect(jsonLines(nested(201))).toBeNull();
     const deep = (depth: number) => Array.from({ length: depth }).reduce<unknown>((inner) => [inner], null);
@@ -43,13 +43,13 @@ describe('lines of a value', () => {
     expect(valueLines(deep(201))).toBeNull();
   });
 
-  it('that nest deeper than any stack are none, at once', () => {
+  it('are rejected immediately for nesting that would overflow the stack', () => {
     expect(jsonLines(nested(300_000))).toBeNull();
     expect(jsonLines('['.repeat(200_000))).toBeNull();
     expect(jsonLines('{"a":'.repeat(200_000))).toBeNull();
   });
 
-  it('a close without anything open is none', () => {
+  it('ignore an unmatched closing bracket', () => {
     const writer = new LineWriter();
     writer.close();
     writer.value(null, 'number', '1');
@@ -58,8 +58,8 @@ describe('lines of a value', () => {
   });
 });
 
-describe('what is folded', () => {
-  it('hides what is in it and nothing else, also within what is folded itself', () => {
+describe('folding', () => {
+  it('hides only the contents of a fold, including nested folds', () => {
     fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), fc.array(fc.nat(30)), (text, chosen) => {
         const lines = jsonLines(text) ?? [];
@@ -74,9 +74,9 @@ describe('what is folded', () => {
     );
   });
 
-  it('at first is what lies below the second level, of more than four hundred lines', () => {
+  it('initially applies below the second level when there are more than 400 lines', () => {
     const list = (length: number) => JSON.stringify({ rows: Array.from({ length }, () => [1]), none: [[]] });
-    // Two lines of the object, two of the list and three of each row; four of the empty list in a list.
+    // Two lines for the object, two for the list, three per row, and four for the nested empty list.
     expect(initialFolds(jsonLines(list(130)) ?? []).size).toBe(0);
     expect(initialFolds(jsonLines(list(131)) ?? []).size).toBe(131);
   });

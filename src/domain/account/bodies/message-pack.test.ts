@@ -5,7 +5,7 @@ import { isCompleteMessagePack } from './message-pack';
 const of = (...values: number[]) => new Uint8Array(values);
 const zeros = (count: number) => Array<number>(count).fill(0);
 
-/** Every first byte with the least that goes with it, and how large that is. */
+/** Every first byte with its minimal encoding and size. */
 const least: readonly (readonly [string, readonly number[]])[] = [
   ['a small number', [0x7f]],
   ['a small negative number', [0xe0]],
@@ -41,24 +41,24 @@ const least: readonly (readonly [string, readonly number[]])[] = [
   ['a large map', [0xdf, 0, 0, 0, 2, 1, 2, 3, 4]],
 ];
 
-describe('bytes of MessagePack', () => {
-  it.each(least)('hold %s, and neither a part of it nor more than it', (_, bytes) => {
+describe('MessagePack validation', () => {
+  it.each(least)('accepts %s, but not truncated or with trailing bytes', (_, bytes) => {
     expect(isCompleteMessagePack(of(...bytes))).toBe(true);
     for (let cut = 0; cut < bytes.length; cut += 1)
       expect(isCompleteMessagePack(of(...bytes.slice(0, cut)))).toBe(false);
     expect(isCompleteMessagePack(of(...bytes, 0))).toBe(false);
-    // Within another, too, and anywhere in a buffer.
+    // Also when nested, and at any buffer offset.
     expect(isCompleteMessagePack(of(0x92, ...bytes, 0xc0))).toBe(true);
     expect(isCompleteMessagePack(of(9, 9, ...bytes).subarray(2))).toBe(true);
   });
 
-  it('hold nothing where they are none, or begin with what is never used', () => {
+  it('rejects empty input and the never-used first byte', () => {
     expect(isCompleteMessagePack(of())).toBe(false);
     expect(isCompleteMessagePack(of(0xc1))).toBe(false);
     expect(isCompleteMessagePack(of(0x91, 0xc1))).toBe(false);
   });
 
-  it('hold lists within lists to any depth', () => {
+  it('accepts arrays nested to any depth', () => {
     const deep = new Uint8Array(1_000_000).fill(0x91);
     expect(isCompleteMessagePack(deep)).toBe(false);
     deep[999_999] = 0xc0;
@@ -70,12 +70,12 @@ describe('bytes of MessagePack', () => {
     ['the largest lists', [0xdd, 0xff, 0xff, 0xff, 0xff]],
     ['maps', [0xdf, 0x00, 0x07, 0xff, 0xff]],
     ['small lists', [0x9f]],
-  ])('do not hold %s that each announce more than there is, and that is seen at once', (_, head) => {
+  ])('immediately rejects %s that each declare more items than are present', (_, head) => {
     const body = Uint8Array.from({ length: 1_000_000 }, (_, index) => head[index % head.length] ?? 0);
     expect(isCompleteMessagePack(body)).toBe(false);
   });
 
-  it('hold it or not, of any bytes, and never look beyond them', () => {
+  it('handles any bytes without reading out of bounds', () => {
     const tokens = fc.constantFrom(...Array.from({ length: 256 }, (_, first) => first), 0xdd, 0xdf, 0xc9, 0);
     fc.assert(
       fc.property(fc.array(tokens, { maxLength: 30 }), (bytes) => {

@@ -7,8 +7,8 @@ import { wrapText } from './text-lines';
 
 const anyBytes = fc.uint8Array({ maxLength: 100 });
 
-describe('the rows of bytes', () => {
-  it('hold every byte once, sixteen in each, where its offset says', () => {
+describe('hex dump rows', () => {
+  it('contain every byte once, sixteen per row, at the right offset', () => {
     fc.assert(
       fc.property(anyBytes, (body) => {
         const rows = Array.from({ length: hexRows(body) }, (_, row) => hexRow(body, row));
@@ -22,20 +22,20 @@ describe('the rows of bytes', () => {
     );
   });
 
-  it('are as wide beyond four gigabytes, and none where there is nothing', () => {
+  it('handle offsets beyond four gigabytes and empty input', () => {
     expect(hexRows(new Uint8Array())).toBe(0);
     expect(hexRow(new Uint8Array(), 0)).toEqual({ offset: '00000000', hex: '', text: '' });
     expect(hexRow(new Uint8Array(), 2 ** 28).offset).toBe('100000000');
-    // The gap between the halves stands only where there is a second one.
+    // The gap between the halves appears only if there is a second half.
     expect(hexRow(new Uint8Array(8), 0).hex).toBe('00 00 00 00 00 00 00 00');
     expect(hexRow(new Uint8Array(9), 0).hex).toBe('00 00 00 00 00 00 00 00  00');
   });
 });
 
-describe('the lines of a text', () => {
+describe('wrapped lines', () => {
   const anyText = fc.array(fc.constantFrom('a', 'é', '漢', '😀', '\n', '\r', ' ')).map((parts) => parts.join(''));
 
-  it('lose nothing, break no character, and are no longer than they may be', () => {
+  it('lose nothing, split no character and respect the maximum width', () => {
     fc.assert(
       fc.property(anyText, fc.integer({ min: 1, max: 8 }), (text, columns) => {
         const lines = wrapText(text, columns);
@@ -48,21 +48,21 @@ describe('the lines of a text', () => {
     );
   });
 
-  it('of a text without an end of line are broken in no time', () => {
+  it('are computed quickly for text without line breaks', () => {
     expect(wrapText('x'.repeat(4_000_000), 120)).toHaveLength(Math.ceil(4_000_000 / 120));
     expect(wrapText('\n'.repeat(1_000_000), 120)).toHaveLength(1_000_001);
   });
 });
 
-describe('the beginning of a body', () => {
-  it('is cut exactly where there is more than is shown', () => {
+describe('a body preview', () => {
+  it('is truncated exactly when there is more than is shown', () => {
     expect(previewOf(new Uint8Array(160).fill(0x61))).toMatchObject({ kind: 'text', cut: false });
     expect(previewOf(new Uint8Array(161).fill(0x61))).toMatchObject({ text: 'a'.repeat(160), cut: true });
     expect(previewOf(new Uint8Array(24).fill(0xff))).toMatchObject({ kind: 'bytes', cut: false });
     expect(previewOf(new Uint8Array(25).fill(0xff))).toMatchObject({ hex: 'ff '.repeat(24).trim(), cut: true });
   });
 
-  it('of a text is one, whichever character the cut goes through', () => {
+  it('of text stays text, whichever character is cut', () => {
     for (const character of ['é', '€', '😀'])
       for (let before = 156; before <= 160; before += 1) {
         const text = 'a'.repeat(before) + character.repeat(9);
@@ -72,13 +72,13 @@ describe('the beginning of a body', () => {
   });
 });
 
-describe('the forms of a body', () => {
+describe('the likely formats of a body', () => {
   const opaque = (first: number) => new Uint8Array([first, 0xff, 0xff]);
   const firsts = (form: 'msgpack' | 'cbor') =>
     Array.from({ length: 256 }, (_, first) => first).filter((first) => likelyFormats(opaque(first), '').includes(form));
   const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
 
-  it('begin with a list or a map, in the one way of writing and in the other', () => {
+  it('include MessagePack or CBOR when it starts with an array or map in that encoding', () => {
     expect(firsts('msgpack')).toEqual([...range(0x80, 0x9f), ...range(0xdc, 0xdf)]);
     expect(firsts('cbor')).toEqual(range(0x80, 0xbf));
     expect(likelyFormats(new Uint8Array([0xd9, 0xd9, 0xf7]), '')).toEqual(['cbor', 'hex']);
@@ -94,17 +94,17 @@ describe('the forms of a body', () => {
     ['application/json', ['hex']],
     ['text/plain', ['hex']],
     ['', ['hex']],
-  ])('of bytes that are no text are said by %j', (type, forms) => {
+  ])('follow the content type %j for binary data', (type, forms) => {
     expect(likelyFormats(opaque(0x01), type)).toEqual(forms);
   });
 
-  it('of more than is taken for a text are its bytes', () => {
+  it('are hex only above the text size limit', () => {
     const text = (length: number) => new Uint8Array(length).fill(0x61);
     expect(likelyFormats(text(4 * 1024 * 1024), '')).toEqual(['text']);
     expect(likelyFormats(text(4 * 1024 * 1024 + 1), '')).toEqual(['hex']);
   });
 
-  it('are each told once, and there is always one that shows every byte', () => {
+  it('have no duplicates and always include one that shows every byte', () => {
     fc.assert(
       fc.property(anyBytes, fc.constantFrom('', 'application/cbor', 'a/msgpack'), (body, type) => {
         const forms = likelyFormats(body, type);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
 import { valueLines } from './value-lines';
 
-/** The one line of a value that holds no others. */
+/** The single line of a scalar value. */
 const line = (value: unknown) => valueLines(value)?.map(({ content }) => content)[0];
 
 describe('the lines of a decoded value', () => {
@@ -20,11 +20,11 @@ describe('the lines of a decoded value', () => {
     ['bytes', new Uint8Array([0, 255, 16]), 'bytes', '00ff10'],
     ['as many bytes as are shown', new Uint8Array(64), 'bytes', '00'.repeat(64)],
     ['one byte more', new Uint8Array(65), 'bytes', `${'00'.repeat(64)}…`],
-  ])('say %s', (_, value, type, text) => {
+  ])('show %s', (_, value, type, text) => {
     expect(line(value)).toEqual({ kind: 'value', type, text });
   });
 
-  it('name the members of a map by what they are', () => {
+  it('label map entries according to their key type', () => {
     const keys = ['', 'a', 1, -1.5, 2n ** 63n, true, new Uint8Array([0xab]), null, [1], new Map()];
     const lines = valueLines(new Map(keys.map((key) => [key, 0]))) ?? [];
     expect(lines.slice(1, -1).map(({ name }) => name)).toEqual(
@@ -32,13 +32,13 @@ describe('the lines of a decoded value', () => {
     );
   });
 
-  it('of bytes are cheap, however many there are', () => {
+  it('are cheap for byte arrays of any size', () => {
     const [first] = valueLines(new Uint8Array(64 * 1024 * 1024)) ?? [];
     expect(first?.content).toMatchObject({ type: 'bytes' });
     expect(first?.content.kind === 'value' && first.content.text.length).toBe(129);
   });
 
-  it('of anything are told without an error', () => {
+  it('are produced for any value without throwing', () => {
     const anything = fc.anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true });
     fc.assert(
       fc.property(anything, (value) => {

@@ -3,10 +3,10 @@ import { fc, test } from '../../../testing/property';
 import { count } from '../../base/count';
 import { ackBody, fetchLimits, parseAckSubject } from './consume';
 
-describe('the subject to which a delivery is acknowledged', () => {
+describe('an ack subject', () => {
   const facts = { times: 2, sequence: 7, delivery: 9, at: 1_795_275_542_755, pending: 498 };
 
-  it('tells the delivery, with the domain and the account before it or without', () => {
+  it('yields the delivery metadata, with or without the domain and account prefix', () => {
     expect(parseAckSubject('$JS.ACK.S.C.2.7.9.1795275542755735181.498')).toEqual(facts);
     expect(parseAckSubject('$JS.ACK.hub.hash.S.C.2.7.9.1795275542755735181.498')).toEqual(facts);
     expect(parseAckSubject('$JS.ACK._.hash.S.C.2.7.9.1795275542755735181.498.random')).toEqual(facts);
@@ -16,7 +16,7 @@ describe('the subject to which a delivery is acknowledged', () => {
     expect(parseAckSubject(`$JS.ACK.S.C.1.${2n ** 60n}.1.0.0`)?.sequence).toBe(2n ** 60n);
   });
 
-  it('is nothing else', () => {
+  it('is not recognized in other subjects', () => {
     for (const text of [
       '',
       'a',
@@ -29,8 +29,8 @@ describe('the subject to which a delivery is acknowledged', () => {
   });
 });
 
-describe('a verdict', () => {
-  it('is what the server reads', () => {
+describe('an ack body', () => {
+  it("uses the server's format", () => {
     expect(ackBody({ kind: 'acknowledge' })).toBe('+ACK');
     expect(ackBody({ kind: 'negative', delay: 0 })).toBe('-NAK');
     expect(ackBody({ kind: 'negative', delay: 1500 })).toBe('-NAK {"delay": 1500000000}');
@@ -40,12 +40,12 @@ describe('a verdict', () => {
   });
 });
 
-describe('what a delivery tells, at the limits', () => {
+describe('delivery metadata at the limits', () => {
   const uint64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
   const token = fc.stringMatching(/^[^\s.]{1,8}$/);
 
   test.prop([token, token, uint64, uint64, uint64, uint64, fc.nat(1_000), fc.nat(2)])(
-    'is read of both forms of the subject, every digit of it',
+    'is parsed exactly from both subject formats',
     (stream, consumer, sequence, delivery, pending, nanoseconds, times, form) => {
       const numbers = [times, sequence, delivery, nanoseconds, pending].join('.');
       const names = `${stream}.${consumer}`;
@@ -71,16 +71,16 @@ describe('what a delivery tells, at the limits', () => {
     `$JS.ACK.S.C.1.2.3.4.${'9'.repeat(21)}`,
     '$js.ack.S.C.1.2.3.4.5',
     ' $JS.ACK.S.C.1.2.3.4.5',
-  ])('is nothing of %s', (reply) => {
+  ])('is null for %s', (reply) => {
     expect(parseAckSubject(reply)).toBeNull();
   });
 
-  test.prop([fc.string(), fc.array(fc.string())])('is something or nothing of any text', (text, rest) => {
+  test.prop([fc.string(), fc.array(fc.string())])('is parsed from any text without throwing', (text, rest) => {
     expect(() => parseAckSubject(`$JS.ACK.${[text, ...rest].join('.')}`)).not.toThrow();
   });
 
   test.prop([fc.oneof(fc.nat(), fc.double({ min: 0, max: 86_400_000, noNaN: true }))])(
-    'is negative with a whole number of nanoseconds',
+    'gives a NAK delay in whole nanoseconds',
     (delay) => {
       const body = ackBody({ kind: 'negative', delay });
       expect(body).toMatch(/^-NAK( \{"delay": \d+\})?$/);
@@ -90,7 +90,7 @@ describe('what a delivery tells, at the limits', () => {
   );
 });
 
-it('a fetch asks for no more than the consumer allows, nor than a screen can bear', () => {
+it('a fetch requests no more than the consumer allows or the screen can show', () => {
   const limits = (maxRequestBatch: number, maxRequestExpires: number) =>
     Object.values(fetchLimits({ maxRequestBatch, maxRequestExpires }));
   expect(limits(0, 0)).toEqual([100, 30]);

@@ -4,7 +4,7 @@ import { add, count } from '../../base/count';
 import { binCount, binsOf, lengthOf, longestRanges, rangesOf } from './deleted';
 
 describe('deleted sequences', () => {
-  it('are told as ranges', () => {
+  it('are grouped into ranges', () => {
     expect(rangesOf([])).toEqual([]);
     expect(rangesOf([3, 4, 5, 9, 11, 12])).toEqual([
       { from: 3, to: 5 },
@@ -21,7 +21,7 @@ describe('deleted sequences', () => {
     expect(range && lengthOf(range)).toBe(2);
   });
 
-  it('are told by the longest ranges where there are many, still in their order', () => {
+  it('are limited to the longest ranges when there are many, still in order', () => {
     const ranges = rangesOf([1, 3, 4, 6, 8, 9, 10]);
     expect(longestRanges(ranges, 2)).toEqual([
       { from: 3, to: 4 },
@@ -30,31 +30,31 @@ describe('deleted sequences', () => {
     expect(longestRanges(ranges, 9)).toBe(ranges);
   });
 
-  it('are drawn as the share of each part', () => {
+  it('are drawn as a share of each bin', () => {
     const bins = binsOf([{ from: 1, to: 100 }], 1, 200);
     expect(bins).toHaveLength(binCount);
     expect(bins.slice(0, 100).every((share) => share === 1)).toBe(true);
     expect(bins.slice(100).every((share) => share === 0)).toBe(true);
-    // Ten sequences, two hundred parts: each sequence is twenty parts wide.
+    // Ten sequences in 200 bins, so each sequence is 20 bins wide.
     expect(binsOf([{ from: 5, to: 5 }], 1, 10).filter((share) => share > 0.99)).toHaveLength(20);
-    // Many sequences in a part: the shares add up to what is deleted.
+    // Many sequences per bin: the shares add up to the number deleted.
     const sparse = binsOf(rangesOf([10, 20, 30]), 1, 2000);
     expect(sparse.reduce((sum, share) => sum + share * 10, 0)).toBeCloseTo(3);
   });
 
-  it('of an empty stream are nothing', () => {
+  it('are empty for an empty stream', () => {
     expect(binsOf([], 1, 0).every((share) => share === 0)).toBe(true);
   });
 });
 
-describe('deleted sequences of any stream', () => {
-  /** Sequences in their order, from 1 or from so high that a number does not hold them. */
+describe('arbitrary deleted sequences', () => {
+  /** Sorted sequences, starting at 1 or beyond the safe integer range. */
   const sequences = fc
     .tuple(fc.constantFrom(0n, 2n ** 53n - 40n, 2n ** 63n), fc.uniqueArray(fc.integer({ min: 1, max: 120 })))
     .map(([base, all]) => all.sort((a, b) => a - b).map((one) => count(base + BigInt(one))));
   const within = fc.array(fc.tuple(fc.integer({ min: 1, max: 90 }), fc.nat(9)), { maxLength: 6 });
 
-  test.prop([sequences])('are all in one range each, with something between two of them', (deleted) => {
+  test.prop([sequences])('each fall in exactly one range, with gaps between ranges', (deleted) => {
     const ranges = rangesOf(deleted);
     const told = ranges.flatMap((range) =>
       Array.from({ length: Number(lengthOf(range)) }, (_, index) => add(range.from, index)),
@@ -67,7 +67,7 @@ describe('deleted sequences of any stream', () => {
   });
 
   test.prop([sequences, fc.integer({ min: 1, max: 20 })])(
-    'are told by no range that is shorter than one that is left out',
+    'never keep a range shorter than an omitted one',
     (deleted, most) => {
       const ranges = rangesOf(deleted);
       const kept = longestRanges(ranges, most);
@@ -80,7 +80,7 @@ describe('deleted sequences of any stream', () => {
   );
 
   test.prop([within, fc.integer({ min: 100, max: 5_000 })])(
-    'are drawn with shares that add up to them, none beyond the whole of its part',
+    'are drawn with shares that add up to their count and never exceed a full bin',
     (runs, last) => {
       const deleted = [
         ...new Set(runs.flatMap(([from, more]) => Array.from({ length: more + 1 }, (_, i) => from + i))),
@@ -89,13 +89,13 @@ describe('deleted sequences of any stream', () => {
       const bins = binsOf(ranges, 1, last);
       expect(bins.reduce((sum, share) => sum + share * (last / binCount), 0)).toBeCloseTo(deleted.length, 6);
       expect(bins.every((share) => share >= 0 && share <= 1)).toBe(true);
-      // Wherever the stream begins.
+      // Independent of the first sequence.
       const moved = ranges.map(({ from, to }) => ({ from: add(from, 2n ** 60n), to: add(to, 2n ** 60n) }));
       expect(binsOf(moved, 2n ** 60n + 1n, 2n ** 60n + BigInt(last))).toEqual(bins);
     },
   );
 
-  it('are drawn as far as they lie within, of the longest stream that can be', () => {
+  it("are clipped to the stream's range, even for the longest possible stream", () => {
     const last = 2n ** 64n - 1n;
     expect(binsOf([{ from: 1, to: last }], 1, last).every((share) => share > 0.999 && share <= 1)).toBe(true);
     const bins = binsOf([{ from: 1, to: 2n ** 63n }], 1, last);
@@ -109,7 +109,7 @@ describe('deleted sequences of any stream', () => {
     expect(binsOf([{ from: 1, to: 99 }], 10, 20).every((share) => Math.abs(share - 1) < 1e-9)).toBe(true);
   });
 
-  it('of a stream that was emptied are none, whatever its first sequence', () => {
+  it('are empty for a purged stream, whatever its first sequence', () => {
     expect(binsOf([], 101, 100).every((share) => share === 0)).toBe(true);
     expect(binsOf([], 2n ** 60n + 1n, 2n ** 60n)).toHaveLength(binCount);
   });

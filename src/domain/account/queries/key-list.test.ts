@@ -8,7 +8,7 @@ const row = (key: string, revision: number): KeyRow => ({ key, revision, operati
 const rows = fc.array(fc.tuple(fc.string({ maxLength: 3 }), fc.nat())).map((all) => all.map((one) => row(...one)));
 
 test.prop([rows, rows])(
-  'changes are merged as if all were sorted anew, the last state of each key',
+  "merging changes equals re-sorting everything, keeping each key's latest state",
   (before, changed) => {
     const first = mergeKeys([], before);
     const all = new Map([...before, ...changed].map((one) => [one.key, one]));
@@ -18,7 +18,7 @@ test.prop([rows, rows])(
   },
 );
 
-it('what did not change stays the same', () => {
+it('unchanged rows keep their identity', () => {
   const [a, b, c] = [row('a', 1), row('b', 1), row('c', 1)];
   const merged = mergeKeys([a, c], [b]);
   expect(merged[0]).toBe(a);

@@ -17,13 +17,13 @@ const faults = (part: Partial<PublishDraft>) => faultsOf(draft(part)).fields;
 const many = (part: Partial<PublishDraft>) => draft({ mode: 'many', ...part });
 
 describe('a draft', () => {
-  it('is published to a subject without wildcards', () => {
+  it('needs a subject without wildcards', () => {
     for (const subject of ['foo', 'a.b-c', '$KV.b.k', 'ü.日本']) expect(isPublishable(subject)).toBe(true);
     const none = ['', '.', 'a.', '.a', 'a..b', 'a b', 'a\tb', 'a.*', '>', 'a.>', 'a\r\nb', '\ud800', 'x'.repeat(2049)];
     for (const subject of none) expect(isPublishable(subject)).toBe(false);
   });
 
-  it('tells whether the stream takes its subject', () => {
+  it('checks whether the stream listens on its subject', () => {
     expect(matchesStreamSubjects(['foo', 'a.*', 'b.>'], 'foo')).toBe(true);
     expect(matchesStreamSubjects(['a.*'], 'a.b')).toBe(true);
     expect(matchesStreamSubjects(['b.>'], 'b.c.d')).toBe(true);
@@ -31,7 +31,7 @@ describe('a draft', () => {
     expect(matchesStreamSubjects([], 'foo')).toBe(false);
   });
 
-  it('says which field is wrong, and asks only for those of its kind', () => {
+  it('reports invalid fields, checking only those of its mode', () => {
     expect(isFaultless(faultsOf(draft({})))).toBe(true);
     expect(faults({ subject: 'a b' })).toEqual({ subject: 'subject' });
     expect(faults({ lastSequence: '-1', lastSubjectSequence: 'x', ttl: '0' })).toEqual({
@@ -58,7 +58,7 @@ describe('a draft', () => {
     ).toEqual([null, 'name']);
   });
 
-  it('becomes the publication that was typed', () => {
+  it('converts to the publication that was typed', () => {
     const typed = draft({
       ...{ body: 'ü', headers: [{ name: ' X ', value: 'y' }], id: 'i', ttl: '30s' },
       ...{ lastSequence: ' 7 ', lastSubjectSequence: '18446744073709551' },
@@ -77,12 +77,15 @@ describe('a draft', () => {
     expect(publicationOf(draft({ body: 'x', file, ttl: 'Never' }))).toMatchObject({ body, ttl: 'never' });
   });
 
-  it.each(['reading', 'tooLarge', 'unreadable'] as const)('is not sent with its text while its file is %s', (error) => {
-    const file = { name: 'f', size: 1, content: { ok: false, error } } as const;
-    expect(faultsOf(draft({ body: 'x', file })).fields).toEqual({ file: 'file' });
-  });
+  it.each(['reading', 'tooLarge', 'unreadable'] as const)(
+    'does not fall back to its text while its file is %s',
+    (error) => {
+      const file = { name: 'f', size: 1, content: { ok: false, error } } as const;
+      expect(faultsOf(draft({ body: 'x', file })).fields).toEqual({ file: 'file' });
+    },
+  );
 
-  it('of many is a template with a count and an interval', () => {
+  it('for multiple messages is a template with a count and an interval', () => {
     const typed = draft({ mode: 'many', body: '{{n}}', from: '5', count: '10', every: '0', id: 'x{{n}}' });
     expect(publishManyArgsOf(typed)).toEqual({
       ...{ subject: 'foo', body: '{{n}}', headers: [], id: 'x{{n}}' },
@@ -91,7 +94,7 @@ describe('a draft', () => {
   });
 });
 
-describe('a field of a draft is good up to its bound, and not beyond', () => {
+describe('a draft field is valid up to its limit and no further', () => {
   it.each<[string, Partial<PublishDraft>, Partial<PublishDraft>]>([
     ['subject', { subject: 'x'.repeat(2_048) }, { subject: 'x'.repeat(2_049) }],
     ['subject', { subject: '漢'.repeat(682) + 'xx' }, { subject: '漢'.repeat(683) }],
@@ -131,13 +134,13 @@ describe('a field of a draft is good up to its bound, and not beyond', () => {
     ['nats-msg-id', '', 'reserved'],
     ['NATS-TTL', '', 'reserved'],
     ['Nats-Msg-Idx', '', null],
-  ])('a header %j of %j: %s', (name, value, fault) => {
+  ])('header %j with value %j: %s', (name, value, fault) => {
     expect(headerFault(name, value)).toBe(fault);
     expect(faultsOf(draft({ headers: [{ name: ` ${name} `, value }] })).headers).toEqual([fault]);
   });
 });
 
-describe('a draft of any kind', () => {
+describe('an arbitrary draft', () => {
   const text = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 6 }),
     fc.constantFrom('0', '7', ' 12 ', '9'.repeat(19), '30s', 'never', 'a.b', '{{n}}', 'X-Trace', 'Nats-TTL'),
@@ -149,7 +152,7 @@ describe('a draft of any kind', () => {
     ...{ ttl: text, from: text, count: text, every: text },
   });
 
-  test.prop([any])('is faulty, or is sent as it was typed', (typed) => {
+  test.prop([any])('is either invalid or sent as typed', (typed) => {
     const faults = faultsOf(typed);
     expect(faults.headers).toHaveLength(typed.headers.length);
     if (!isFaultless(faults)) return;
@@ -169,7 +172,7 @@ describe('a draft of any kind', () => {
   });
 
   test.prop([fc.array(fc.string({ unit: 'binary', maxLength: 3 }), { maxLength: 4 })])(
-    'is published to a subject that a stream of everything takes, and one of itself',
+    'has a subject matched by the full wildcard and by itself',
     (tokens) => {
       const subject = tokens.join('.');
       if (!isPublishable(subject)) return;
@@ -182,11 +185,11 @@ describe('a draft of any kind', () => {
     },
   );
 
-  it('has the numbers that are meant where nothing is typed', () => {
+  it('uses default numbers when nothing is typed', () => {
     expect(isFaultless(faultsOf(many({})))).toBe(true);
     expect(publishManyArgsOf(many({}))).toMatchObject({ from: 1, count: 60, every: 1_000 });
     expect(publicationOf(draft({}))).toMatchObject({ id: null, lastSequence: null, ttl: null });
-    // Nothing at all stored yet: another thing than nothing asked for.
+    // Zero means nothing is stored yet, which differs from having no expectation.
     expect(publicationOf(draft({ lastSequence: '0' })).lastSequence).toBe(0);
   });
 });

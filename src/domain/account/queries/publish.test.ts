@@ -4,12 +4,12 @@ import { fillTemplate, headerFault, publicationHeaders } from './publish';
 
 const nothing = { headers: [], id: null, lastSequence: null, lastSubjectSequence: null, ttl: null };
 
-describe('what a publication is sent with', () => {
-  it('names the stream that is meant, and nothing else unless it was asked for', () => {
+describe('publication headers', () => {
+  it('name the expected stream and nothing else by default', () => {
     expect(publicationHeaders('S', nothing)).toEqual([['Nats-Expected-Stream', 'S']]);
   });
 
-  it('says every check of the server, and own headers after them', () => {
+  it('include every server-side check, followed by custom headers', () => {
     const asked = { id: 'a', lastSequence: 0, lastSubjectSequence: 2n ** 60n, ttl: 5 } as const;
     expect(publicationHeaders('S', { ...asked, headers: [['X', 'y']] })).toEqual([
       ['Nats-Expected-Stream', 'S'],
@@ -22,13 +22,13 @@ describe('what a publication is sent with', () => {
     expect(publicationHeaders('S', { ...nothing, ttl: 'never' })).toContainEqual(['Nats-TTL', 'never']);
   });
 
-  it('fills the marks of a template, every time they stand there, and leaves other braces alone', () => {
+  it('fills every occurrence of a template placeholder and leaves other braces alone', () => {
     expect(fillTemplate('#{{n}} {{n}} @ {{time}} {{x}} {n}', { n: 7, time: 'now' })).toBe('#7 7 @ now {{x}} {n}');
     expect(fillTemplate('{{n}}', { n: 1, time: '$&' })).toBe('1');
     expect(fillTemplate('{{time}}', { n: 1, time: '$&{{n}}' })).toBe('$&{{n}}');
   });
 
-  it('a header is one line, with a name that every client reads, and none that has a field of its own', () => {
+  it('a header is one line, with a name that every client can read and that has no dedicated field', () => {
     expect(headerFault('X-Trace_1', 'anything: at all ü')).toBeNull();
     for (const name of ['', 'a b', 'a:b', 'ü', 'a\r\nb']) expect(headerFault(name, '')).toBe('name');
     for (const value of ['a\nb', 'a\rb']) expect(headerFault('X', value)).toBe('value');
@@ -39,7 +39,7 @@ describe('what a publication is sent with', () => {
 });
 
 test.prop([fc.array(fc.constantFrom('{{n}}', '{{time}}', '{{', '}}', 'n', '$&', '{{ n }}', '{{N}}')), fc.nat()])(
-  'a template is filled in once: what is filled in is no mark',
+  'a template is filled once, so substituted values are not expanded',
   (parts, n) => {
     const time = '{{n}}$1';
     const split = parts.join('').split(/(\{\{(?:n|time)\}\})/);

@@ -12,8 +12,8 @@ const list = subjectList([
   ['__proto__.constructor', 3],
 ]);
 
-describe('the tree of subjects', () => {
-  it('has one row for each next token, with what lies below it', () => {
+describe('the subject tree', () => {
+  it('has one row per next token, with the totals below it', () => {
     const top = branchOf(list, '');
     expect(top).toMatchObject({ subjects: 6, messages: 19 });
     expect(top.rows).toEqual([
@@ -23,7 +23,7 @@ describe('the tree of subjects', () => {
     ]);
   });
 
-  it('goes down token by token, and never into one that only begins alike', () => {
+  it('descends token by token, never by partial prefix', () => {
     expect(branchOf(list, 'orders').rows).toEqual([
       { label: 'eu', path: 'orders.eu', own: 5, below: 1, messages: 7 },
       { label: 'us', path: 'orders.us', own: null, below: 1, messages: 1 },
@@ -32,7 +32,7 @@ describe('the tree of subjects', () => {
     expect(branchOf(list, 'orders.eu.1').rows).toEqual([]);
   });
 
-  it('is searched by whole subjects, in any case', () => {
+  it('is searched by full subject, ignoring case', () => {
     expect(searchSubjects(list, '', 'EU').rows.map(({ label }) => label)).toEqual([
       'orders-x.eu',
       'orders.eu',
@@ -56,8 +56,8 @@ describe('the tree of subjects', () => {
   });
 });
 
-describe('the tree of any subjects', () => {
-  // Characters before and after the dot in their order, and beyond 16 bits.
+describe('the tree of arbitrary subjects', () => {
+  // Characters that sort before and after the dot, and some beyond 16 bits.
   const token = fc.array(fc.constantFrom('a', 'b', '-', '/', '~', 'é', '漢', '😀', '$', '*'), {
     minLength: 1,
     maxLength: 2,
@@ -69,7 +69,7 @@ describe('the tree of any subjects', () => {
   const entries = fc.uniqueArray(fc.tuple(subject, messages), { selector: ([name]) => name, maxLength: 40 });
   const sum = (all: readonly Count[]) => all.reduce<Count>((total, one) => add(total, one), 0);
 
-  test.prop([entries, fc.nat()])('holds each subject once, under its own tokens and no others', (all, at) => {
+  test.prop([entries, fc.nat()])('holds each subject once, under its own tokens only', (all, at) => {
     const tree = subjectList(all);
     const [chosen = ''] = all[at % Math.max(all.length, 1)] ?? [];
     const tokens = chosen.split('.');
@@ -94,7 +94,7 @@ describe('the tree of any subjects', () => {
     }
   });
 
-  /** All subjects that are found by going down every row. */
+  /** All subjects found by descending into every row. */
   function walk(branch: Branch, tree: ReturnType<typeof subjectList>): readonly string[] {
     return branch.rows.flatMap(({ path, own, below }) => [
       ...(own === null ? [] : [path]),
@@ -108,7 +108,7 @@ describe('the tree of any subjects', () => {
   });
 
   test.prop([entries, fc.constantFrom('', 'a', 'A', 'É', '.', 'a.', '漢', '😀')])(
-    'is searched for what stands anywhere in a subject',
+    'is searched by substring',
     (all, text) => {
       const found = searchSubjects(subjectList(all), '', text);
       const expected = all.filter(([name]) => name.toLowerCase().includes(text.toLowerCase()));
@@ -117,7 +117,7 @@ describe('the tree of any subjects', () => {
     },
   );
 
-  test.prop([entries])('is sorted without losing a row, the most messages first', (all) => {
+  test.prop([entries])('is sorted by most messages first without losing a row', (all) => {
     const branch = branchOf(subjectList(all), '');
     const sorted = sortBranch(branch, 'messages');
     expect(new Set(sorted.rows)).toEqual(new Set(branch.rows));
@@ -130,7 +130,7 @@ describe('the tree of any subjects', () => {
     );
   });
 
-  it('of no subject, or under what nothing is, is empty', () => {
+  it('is empty with no subjects or under a nonexistent prefix', () => {
     const none = { rows: [], subjects: 0, messages: 0 };
     expect(branchOf(subjectList([]), '')).toEqual(none);
     expect(branchOf(list, 'zzz')).toEqual(none);

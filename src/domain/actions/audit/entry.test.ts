@@ -17,8 +17,8 @@ const plan: Plan = {
 const actor = { user: 'admin', account: '$SYS' };
 const entry = auditEntry('2-a', at(5), actor, plan);
 
-describe('an entry of the audit', () => {
-  it('says who wanted what, how it was to be sent and what was before, and no outcome before there is one', () => {
+describe('an audit log entry', () => {
+  it('records the actor, command, request and prior state, with no outcome yet', () => {
     expect(entry).toEqual({
       id: '2-a',
       at: at(5),
@@ -30,13 +30,13 @@ describe('an entry of the audit', () => {
     });
   });
 
-  it('becomes one line of JSON, whatever its names hold', () => {
+  it('serializes to one line of JSON, whatever its names contain', () => {
     const hostile = auditEntry('1-b', at(0), { user: 'a\nb\u009b', account: null }, { ...plan, request: null });
     const after = { leader: n('n2'), members: [n('n2')] };
     const ended = { ...entry, end: { at: at(9), outcome: { kind: 'aborted', reason: 'planChanged' }, after } as const };
     const lines = auditLines([ended, hostile], 'C1').trimEnd().split('\n');
     expect(lines).toHaveLength(2);
-    // Shown in a terminal, none of it acts there.
+    // No control characters that a terminal would act on.
     expect(lines.join('')).not.toMatch(/\p{Cc}/u);
     expect(JSON.parse(lines[0]!)).toMatchObject({
       id: '1-b',
@@ -50,7 +50,7 @@ describe('an entry of the audit', () => {
     });
   });
 
-  it('is given up when newer ones fill what is kept', () => {
+  it('is evicted when newer entries reach the retention limit', () => {
     const ids = Array.from({ length: maxAuditEntries + 2 }, (_, index) => String(index).padStart(6, '0'));
     expect(auditIdsToEvict(ids.toReversed())).toEqual(['000000', '000001']);
     expect(auditIdsToEvict(ids.slice(2))).toEqual([]);

@@ -19,8 +19,8 @@ const ended = (outcome: NonNullable<AuditEntry['end']>['outcome']): AuditEntry =
   end: { at: at(5), outcome, after: { leader: serverName('n2'), members: [] } },
 });
 
-describe('a record of the audit stream', () => {
-  it('tells the intent, without an outcome', () => {
+describe('an audit stream record', () => {
+  it('records the intent without an outcome', () => {
     const record: unknown = JSON.parse(auditRecord(entry, 'C1'));
     expect(record).toMatchObject({
       v: 1,
@@ -36,7 +36,7 @@ describe('a record of the audit stream', () => {
     expect(record).not.toHaveProperty('outcome');
   });
 
-  it('tells what came of it under the same id, and apart whether it was sent at all', () => {
+  it('records the result under the same id, and separately whether the request was sent', () => {
     const verified = { kind: 'verified', result: { kind: 'leads', leader: serverName('n2') }, tookMs: 5 } as const;
     expect(JSON.parse(auditRecord(ended(verified), 'C1'))).toMatchObject({
       id: '1-a',
@@ -55,7 +55,7 @@ describe('the subject of a record', () => {
     ['admin', ['audit', 'console', 'admin']],
     ['a.b >*\r\nPUB', ['audit', 'console', 'a_b_____PUB']],
     [null, ['audit', 'console', 'unknown']],
-  ])('of user %j is one token for the name, whatever it holds', (user, tokens) => {
+  ])('has a single token for user %j, whatever the name contains', (user, tokens) => {
     expect(auditSubject({ subject: 'audit.console.{user}', policy: 'required' }, user)).toEqual(tokens);
   });
 });

@@ -28,8 +28,8 @@ const short = ({ moves }: LeaderPlan) =>
   moves.map(({ stream, consumer, from, to }) => `${consumer?.name ?? stream.name} ${from}>${to}`);
 const with3 = (cluster: TestCluster, name: string, ...on: string[]) => cluster.withStream(name, on, { config: true });
 
-describe('leaders that are to leave a server', () => {
-  it('go each to the member that then leads least, the heaviest first', () => {
+describe('leaders moved off a server', () => {
+  it('each go to the least loaded peer, heaviest first', () => {
     let cluster = with3(five, 'A', 'n1', 'n2', 'n3');
     cluster = with3(cluster, 'B', 'n1', 'n2', 'n3');
     cluster = with3(cluster, 'C', 'n2', 'n4', 'n5');
@@ -40,7 +40,7 @@ describe('leaders that are to leave a server', () => {
     expect(plan.after.get(serverName('n2'))).toEqual({ streams: 2, consumers: 0, rate: 25 });
   });
 
-  it('stay where nobody could take over: a single copy, a copy that lags, a leader without the others', () => {
+  it('stay when no peer can take over: R1, a lagging replica, a leader without followers', () => {
     let cluster = five.withStream('ONE', ['n1'], { config: true });
     const rows = { n2: peerRow('n2', { lag: 9 }), n3: peerRow('n3', { lag: 9 }) };
     cluster = cluster.withStream('LATE', ['n1', 'n2', 'n3'], { config: true, positions: { n2: 1, n3: 1 }, rows });
@@ -49,7 +49,7 @@ describe('leaders that are to leave a server', () => {
     expect(plan.staying.map(({ name }) => name).sort()).toEqual(['LATE', 'ONE']);
   });
 
-  it('go a number at a time; those whose turn comes later are not told to stay', () => {
+  it('move in batches, and later batches are not reported as staying', () => {
     const names = Array.from({ length: maxLeaderMoves + 5 }, (_, index) => `S${String(index)}`);
     const many = names.reduce((cluster, name) => with3(cluster, name, 'n1', 'n2', 'n3'), five);
     const plan = planLeadersOff(inputOf(many.withStream('ONE', ['n1'], { config: true })), serverName('n1'));
@@ -58,21 +58,21 @@ describe('leaders that are to leave a server', () => {
     expect(plan.staying.map(({ name }) => name)).toEqual(['ONE']);
   });
 
-  it('stay where the API of the account is not reached', () => {
+  it('stay when the account API is unreachable', () => {
     const input = { ...inputOf(with3(five, 'A', 'n1', 'n2', 'n3')), isReached: () => false };
     expect(planLeadersOff(input, serverName('n1'))).toMatchObject({ moves: [], staying: [{ name: 'A' }] });
   });
 
-  it('never go to a server that is silent', () => {
+  it('never go to a server that is not responding', () => {
     const cluster = with3(five, 'A', 'n1', 'n2', 'n3');
     const model = modelOf([...cluster.poll(0), ...cluster.kill('n2').poll(100)], 300);
     const input = { ...rowsOf(model), rateOf: () => null, isReached: () => true };
-    // Reduced, not healthy: left as it is.
+    // The stream is degraded, so it is left alone.
     expect(planLeadersOff(input, serverName('n1')).moves).toEqual([]);
   });
 });
 
-/** A consumer on all servers of its stream, the first of which leads it. */
+/** A consumer on all servers of its stream, with the first as leader. */
 const consumerOn = (name: string, ...on: string[]) =>
   aConsumer(name, {
     group: {
@@ -90,10 +90,10 @@ const withConsumers = (cluster: TestCluster, stream: string, on: string[], ...co
     consumers: consumers.map((own, index) => consumerOn(`${stream}-c${index}`, ...own)),
   });
 
-describe('leaders of consumers', () => {
+describe('consumer leaders', () => {
   const all = ['n1', 'n2', 'n3'];
 
-  it('leave a server after those of streams, and independently of who leads their stream', () => {
+  it("move after stream leaders, regardless of their stream's leader", () => {
     const cluster = withConsumers(five, 'A', ['n2', 'n1', 'n3'], all, ['n2', 'n1', 'n3'], all);
     const plan = planLeadersOff(inputOf(withConsumers(cluster, 'B', all, ['n2', 'n1', 'n3'])), serverName('n1'));
     expect(short(plan)).toEqual(['B n1>n3', 'A-c0 n1>n3', 'A-c2 n1>n3']);
@@ -103,15 +103,15 @@ describe('leaders of consumers', () => {
     expect(plan.stayingConsumers).toBe(0);
   });
 
-  it('stay, and are counted, where they have one copy or the account is not reached', () => {
+  it('stay and are counted when R1 or when the account is unreachable', () => {
     const single = five.withStream('A', all, { config: true, consumers: [consumerOn('alone', 'n1')] });
     expect(planLeadersOff(inputOf(single), serverName('n1'))).toMatchObject({ stayingConsumers: 1 });
     const input = { ...inputOf(withConsumers(five, 'A', all, all)), isReached: () => false };
     expect(planLeadersOff(input, serverName('n1'))).toMatchObject({ moves: [], stayingConsumers: 1 });
   });
 
-  it('are spread by number, apart from those of streams', () => {
-    // The leaders of the streams are even; the consumers are all led by one server.
+  it('are balanced by count, separately from stream leaders', () => {
+    // Stream leaders are balanced, but one server leads every consumer.
     let cluster = withConsumers(five, 'A', all, all, all, all);
     cluster = with3(cluster, 'B', 'n2', 'n3', 'n1');
     cluster = with3(cluster, 'C', 'n3', 'n1', 'n2');
@@ -120,7 +120,7 @@ describe('leaders of consumers', () => {
     for (const name of all) expect(plan.after.get(serverName(name))).toEqual({ streams: 1, consumers: 1, rate: 0 });
   });
 
-  it('are moved by a step-down of their own, in favour of a server only where servers take one', () => {
+  it('move by their own step-down, with a preferred server only where supported', () => {
     const [stream, consumer] = planLeadersOff(inputOf(withConsumers(five, 'A', all, all)), serverName('n1')).moves;
     expect(stepOf(stream!, true)).toMatchObject({ command: { kind: 'streamStepDown', preferred: 'n2' }, from: 'n1' });
     expect(stepOf(consumer!, true)).toMatchObject({ command: { kind: 'consumerStepDown', preferred: 'n2' } });
@@ -128,26 +128,26 @@ describe('leaders of consumers', () => {
   });
 });
 
-describe('leaders that are to be balanced', () => {
-  it('are left alone where it is even', () => {
+describe('leaders being rebalanced', () => {
+  it('are left alone when already balanced', () => {
     let cluster = with3(five, 'A', 'n1', 'n2', 'n3');
     cluster = with3(cluster, 'B', 'n2', 'n3', 'n4');
     cluster = with3(cluster, 'C', 'n3', 'n4', 'n5');
     expect(planLeaderBalance(inputOf(cluster)).moves).toEqual([]);
   });
 
-  it('spread by number where nothing is written', () => {
+  it('are spread by count when there are no writes', () => {
     const cluster = ['A', 'B', 'C'].reduce((all, name) => with3(all, name, 'n1', 'n2', 'n3'), five);
     const plan = planLeaderBalance(inputOf(cluster));
     expect(plan.moves).toHaveLength(2);
     for (const name of ['n1', 'n2', 'n3']) expect(plan.after.get(serverName(name))?.streams).toBe(1);
   });
 
-  it('spread by messages rather than by number', () => {
+  it('are spread by message rate rather than count', () => {
     let cluster = ['A', 'B', 'C', 'D'].reduce((all, name) => with3(all, name, 'n1', 'n2', 'n3'), five);
     cluster = with3(cluster, 'BUSY', 'n1', 'n2', 'n3');
     const plan = planLeaderBalance(inputOf(cluster, { BUSY: 1000 }));
-    // All others leave it rather than that it leaves them: one move fewer would be no better balanced.
+    // The other leaders move instead of the busy one: one move fewer would be no better balanced.
     expect(plan.after.get(serverName('n1'))!.rate + plan.after.get(serverName('n2'))!.rate).toBeLessThanOrEqual(1000);
     const holder = [...plan.after].find(([, { rate }]) => rate === 1000)!;
     expect(holder[1].streams).toBe(1);
@@ -155,7 +155,7 @@ describe('leaders that are to be balanced', () => {
 
   const streams = fc.array(fc.record({ start: fc.nat(4), rate: fc.nat(1000) }), { maxLength: 30 });
 
-  test.prop([streams])('never raise the heaviest load, never name a stream twice, and end', (specs) => {
+  test.prop([streams])('never raise the peak load, never move a stream twice, and terminate', (specs) => {
     const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const rates: Record<string, number> = {};
     const cluster = specs.reduce((all, { start, rate }, index) => {

@@ -49,12 +49,12 @@ async function statesOf(
 const stop = (why: StopReason): SequenceStepState => ({ kind: 'stopped', why });
 
 describe('a sequence of commands', () => {
-  it('makes one after the other', async () => {
+  it('runs the steps in order', async () => {
     const done = { kind: 'verified', leader: 'n2' };
     expect(await statesOf({})).toEqual({ states: [done, done, done], runs: 3 });
   });
 
-  it('stops at the first that is not verified, has failed or was not sent', async () => {
+  it('stops at the first step that is unverified, failed or not sent', async () => {
     const ends: readonly (readonly [Outcome, StopReason])[] = [
       [
         { kind: 'notVerified', reason: 'leaderless' },
@@ -73,7 +73,7 @@ describe('a sequence of commands', () => {
       expect(await statesOf({ run: () => Promise.resolve(ok(outcome)) })).toEqual({ states: [stop(why)], runs: 1 });
   });
 
-  it('waits for what one slow round made of a plan', async () => {
+  it('waits out a refusal caused by one slow poll', async () => {
     let looks = 0;
     const slow = planOf(n1, { kind: 'refused', reason: 'noSpareVote' });
     const plan = () => Promise.resolve(ok(++looks < 4 ? slow : planOf(n1)));
@@ -81,7 +81,7 @@ describe('a sequence of commands', () => {
     expect([states.map(({ kind }) => kind), runs, looks]).toEqual([['verified', 'verified', 'verified'], 3, 6]);
   });
 
-  it('stops at a step that is not permitted, and sends nothing of it', async () => {
+  it('stops at a step that is not permitted, without sending it', async () => {
     const plan = planOf(n1, { kind: 'refused', reason: 'noSpareVote' });
     expect(await statesOf({ plan: () => Promise.resolve(ok(plan)) })).toEqual({
       states: [stop({ kind: 'refused', reason: 'noSpareVote' })],
@@ -89,7 +89,7 @@ describe('a sequence of commands', () => {
     });
   });
 
-  it('stops at an alarm before the next step', async () => {
+  it('stops before the next step when an alarm is raised', async () => {
     let asked = 0;
     const silent: StopReason = { kind: 'silent', server: serverName('n4') };
     const { states, runs } = await statesOf({ alarm: () => ((asked += 1) > 1 ? silent : null) });
@@ -97,7 +97,7 @@ describe('a sequence of commands', () => {
     expect(runs).toBe(1);
   });
 
-  it('passes over a step whose leader is another one already', async () => {
+  it('skips a step whose leader has already changed', async () => {
     const moved = ok(planOf(serverName('n3'), { kind: 'refused', reason: 'preferredUnfit' }));
     expect(await statesOf({ plan: () => Promise.resolve(moved) })).toEqual({
       states: [{ kind: 'skipped' }, { kind: 'skipped' }, { kind: 'skipped' }],

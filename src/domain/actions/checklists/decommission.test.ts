@@ -11,7 +11,7 @@ import { decommissionChecklist } from './decommission';
 const n1 = serverName('n1');
 const hub = domainName('');
 const keyOf = (name: string) => streamKey(hub, accountId('APP'), streamName(name));
-/** n5 leads the meta group, so that n1 does not. */
+/** n5 is the meta leader so that n1 is not. */
 const five = aCluster().withServers('n5', 'n1', 'n2', 'n3', 'n4');
 const config = { config: true };
 const full = five
@@ -21,7 +21,7 @@ const full = five
 const empty = five.withStream('THREE', ['n4', 'n2', 'n3'], config).withStream('ONE', ['n2'], config);
 
 const seen = (observations: readonly Observation[], ms = 200) => evacuationClusterOf(modelOf(observations, ms));
-/** What the others see once it has missed so many rounds. */
+/** The cluster after n1 has missed the given number of polls. */
 const gone = (before: TestCluster, after = before, missed = 3) => {
   const left = after.kill('n1');
   const ms = 2000 * missed;
@@ -34,8 +34,8 @@ const states = (...args: Parameters<typeof listOf>) =>
 const step = <Id extends ChecklistStep['id']>(id: Id, ...args: Parameters<typeof listOf>) =>
   listOf(...args).steps.find((one): one is Extract<ChecklistStep, { readonly id: Id }> => one.id === id)!;
 
-describe('the check-list of a server that is taken out for good', () => {
-  it('begins with its leaders where nothing is broken, and locks what comes after', () => {
+describe('the decommission checklist', () => {
+  it('starts with leaders when nothing is broken, and locks later steps', () => {
     const cluster = seen(full.poll(0));
     expect(states(cluster)).toEqual({
       ready: 'done',
@@ -49,14 +49,14 @@ describe('the check-list of a server that is taken out for good', () => {
     expect(step('leaders', cluster)).toMatchObject({ streams: 1, staying: 0, leadsMeta: false });
   });
 
-  it('goes on to its copies when no other member could lead what it leads', () => {
+  it('moves on to replicas when no other peer can take over its leaderships', () => {
     const led = full.changeStream('THREE', { leader: 'n2' });
     expect(states(seen(led.poll(0)))).toMatchObject({ leaders: 'done', copies: 'open', stop: 'locked' });
-    // Leaders of accounts that are not reached keep nobody from going on: they leave with their copies.
+    // Leaders in unreachable accounts do not block progress: they move with their replicas.
     expect(step('leaders', seen(full.poll(0)), null, false)).toMatchObject({ state: 'done', streams: 0, staying: 1 });
   });
 
-  it('shows copies on their way, whoever began it, and says when none of the rest can leave', () => {
+  it('shows replica moves in progress, whoever started them, and reports when none of the rest can move', () => {
     const moving = full.changeStream('THREE', { leader: 'n2', on: ['n2', 'n1', 'n3', 'n4'], replicas: 3 });
     expect(step('copies', seen(moving.poll(0)))).toMatchObject({ state: 'busy', moving: 1 });
     const asked = aRun({ sent: [keyOf('ONE')] });
@@ -68,7 +68,7 @@ describe('the check-list of a server that is taken out for good', () => {
     expect(step('copies', seen(wide.poll(0)))).toMatchObject({ state: 'blocked', staying: 1, moving: 0 });
   });
 
-  it('has it stopped when it holds nothing by its own word, and does not lead the meta group', () => {
+  it('offers to stop the server once it reports being empty and is not the meta leader', () => {
     expect(states(seen(empty.poll(0)))).toMatchObject({ leaders: 'done', copies: 'done', meta: 'done', stop: 'open' });
     const cluster = seen(empty.poll(0));
     const totals = cluster.servers.find(({ name }) => name === n1)!.totals!;
@@ -79,7 +79,7 @@ describe('the check-list of a server that is taken out for good', () => {
     expect(step('leaders', leads)).toMatchObject({ streams: 0, leadsMeta: true });
   });
 
-  it('counts it as stopped when it missed two rounds, or said that it goes', () => {
+  it('counts the server as stopped after two missed polls or an announced shutdown', () => {
     expect(states(gone(empty, empty, 1))).toMatchObject({ copies: 'done', stop: 'busy', remove: 'locked' });
     expect(states(gone(empty))).toMatchObject({ ready: 'done', copies: 'done', stop: 'done', remove: 'open' });
     const left = empty.kill('n1');
@@ -88,13 +88,13 @@ describe('the check-list of a server that is taken out for good', () => {
     expect(step('remove', said).quorum).toEqual({ have: 4, need: 3, of: 5 });
   });
 
-  it('does not go on to its removal while a stream still counts a copy there', () => {
+  it('does not offer removal while a stream still lists a replica on the server', () => {
     const early = gone(full, full.changeStream('THREE', { leader: 'n2' }));
     expect(states(early)).toMatchObject({ copies: 'blocked', stop: 'done', remove: 'locked' });
     expect(step('copies', early).verdict).toEqual({ kind: 'notKnown' });
   });
 
-  it('does not call a dead server empty that it never heard, while streams may be there that nobody reports', () => {
+  it('does not consider a dead, never-seen server empty while unreported streams may exist', () => {
     const left = five.kill('n1');
     const unheard = [...left.rounds(0, 2), ...left.poll(2_000)];
     const account = accountId('APP');
@@ -110,14 +110,14 @@ describe('the check-list of a server that is taken out for good', () => {
     expect(states(seen([...unheard, ...listing()], 2_200))).toMatchObject({ copies: 'done', remove: 'open' });
   });
 
-  it('is not over while the meta group counts a member that nobody can name, and that it is by its id', () => {
+  it('does not finish while the meta group lists the server by peer ID only', () => {
     const left = five.killAndForget('n1');
     const list = listOf(seen([...left.rounds(0, 2), ...left.poll(2_000)], 2_200));
     expect(list).toMatchObject({ known: false, ended: false });
     expect(list.steps.map(({ state }) => state)).not.toContain('done');
   });
 
-  it('ends when the meta group no longer counts it and everything is whole', () => {
+  it('ends when the meta group no longer lists the server and everything is in sync', () => {
     const out = empty.withMembers(['n5', 'n2', 'n3', 'n4']);
     const list = listOf(gone(empty, out));
     expect(list.steps.map(({ state }) => state)).toEqual(list.steps.map(() => 'done'));
@@ -129,12 +129,12 @@ describe('the check-list of a server that is taken out for good', () => {
     });
   });
 
-  it('does not end while it runs: a member that is removed alive is taken back', () => {
+  it('does not end while the server runs, because a removed live peer rejoins', () => {
     const out = empty.withMembers(['n5', 'n2', 'n3', 'n4']);
     expect(states(seen(out.poll(0)))).toMatchObject({ stop: 'open', remove: 'locked' });
   });
 
-  it('is not begun while something else is broken', () => {
+  it('does not start while something else is broken', () => {
     const silent = full.kill('n4');
     const cluster = seen([...full.poll(0), ...silent.rounds(2000, 3), ...silent.poll(8100)], 8300);
     const ready = step('ready', cluster);
@@ -144,7 +144,7 @@ describe('the check-list of a server that is taken out for good', () => {
     expect(step('ready', seen(full.withMetaLeader(null).poll(0))).hindrances).toEqual([{ kind: 'noMetaLeader' }]);
   });
 
-  it('says of nothing that it is done while the connection or the server is not known', () => {
+  it('marks no step as done while the connection or server state is unknown', () => {
     const cluster = seen(full.poll(0));
     for (const unknown of [
       { ...cluster, link: 'reconnecting' as const },
@@ -153,7 +153,7 @@ describe('the check-list of a server that is taken out for good', () => {
       expect(new Set(Object.values(states(unknown)))).toEqual(new Set(['unknown']));
   });
 
-  it('is behind of a server that nobody speaks of any more, once the meta group does not count it', () => {
+  it('is finished for a server that is no longer reported, once the meta group does not list it', () => {
     const list = decommissionChecklist(seen(full.poll(0)), serverName('n9'), null, () => true);
     expect(list).toMatchObject({ known: false, ended: true });
     const leaderless = decommissionChecklist(

@@ -23,31 +23,31 @@ const states = ({ steps }: RollingRestart) => Object.fromEntries(steps.map(({ id
 const step = <Id extends ChecklistStep['id']>(id: Id, { steps }: RollingRestart) =>
   steps.find((one): one is Extract<ChecklistStep, { readonly id: Id }> => one.id === id)!;
 
-/** After the server has been off for some rounds. */
+/** Observations after the server has been down for several polls. */
 const without = (cluster: TestCluster, name: string, missed = 3) => {
   const left = cluster.kill(name);
   return [...cluster.poll(0), ...left.rounds(2000, missed - 1), ...left.poll(2000 * missed)];
 };
-/** After the servers were restarted, one a second. */
+/** The cluster after the servers were restarted, one per second. */
 const restarted = (...names: readonly string[]) => {
   const cluster = names.reduce((all, name, index) => all.restart(name, 1000 + index * 1000), three);
   return seen([...three.poll(0), ...cluster.poll(20_000), ...cluster.poll(22_000)], 22_200);
 };
 
 describe('a rolling restart', () => {
-  it('goes by name, with the leader of the meta group last', () => {
+  it('proceeds by name, with the meta leader last', () => {
     expect(rows(listOf(before))).toEqual(['n1 current', 'n10 waiting', 'n2 waiting']);
     expect(listOf(before)).toMatchObject({ current: 'n1', ended: false });
   });
 
-  it('tells before it begins whether everything is whole, and whose turn it is not yet', () => {
+  it('shows before starting whether everything is in sync, with all servers waiting', () => {
     const plan = listOf(before, null);
     expect(plan).toMatchObject({ current: null, ended: false });
     expect(states(plan)).toEqual({ whole: 'done' });
     expect(rows(plan)).toEqual(['n1 waiting', 'n10 waiting', 'n2 waiting']);
   });
 
-  it('moves leaders away before the process is stopped, and counts what stops with it', () => {
+  it('moves leaders off a server before stopping it, and counts what stops with it', () => {
     const led = listOf(seen(three.changeStream('S', { leader: 'n1' }).poll(0)));
     expect(states(led)).toEqual({ whole: 'done', leaders: 'open', stop: 'locked', start: 'locked' });
     expect(states(listOf(before))).toEqual({ whole: 'done', leaders: 'done', stop: 'open', start: 'locked' });
@@ -56,11 +56,11 @@ describe('a rolling restart', () => {
     expect(step('stop', listOf(two)).stopping.map(({ name }) => name)).toEqual(['TWO']);
   });
 
-  it('waits for a server that is off, whoever stopped it, and is told of another one', () => {
+  it('waits for a server that is down, whoever stopped it, and reports a second one', () => {
     const off = listOf(seen(without(three, 'n10'), 6200));
     expect(rows(off)).toEqual(['n1 waiting', 'n10 down', 'n2 waiting']);
     expect(states(off)).toEqual({ whole: 'done', leaders: 'done', stop: 'done', start: 'open' });
-    // One round is no fact yet: whoever is being restarted stays that.
+    // One missed poll is inconclusive, so the current server does not change.
     const slow = listOf(seen(without(three, 'n10', 1), 2200));
     expect(slow.current).toBe('n1');
     expect(states(slow)).toMatchObject({ stop: 'locked', start: 'locked' });
@@ -70,18 +70,18 @@ describe('a rolling restart', () => {
     expect(step('start', listOf(seen(polls, 6300))).others).toEqual(['n10']);
   });
 
-  it('knows whose turn it is also where nobody has heard the server since the page came', () => {
+  it('identifies the current server even if it has not been seen since the page loaded', () => {
     const later = listOf(seen([...three.kill('n10').rounds(0, 2), ...three.kill('n10').poll(4000)], 4200));
     expect(rows(later)).toEqual(['n10 down', 'n1 waiting', 'n2 waiting']);
     expect(states(later)).toMatchObject({ stop: 'done', start: 'open' });
   });
 
-  it('counts a server as restarted by its own word, and goes on to the next one', () => {
+  it('counts a server as restarted from its own report and moves on to the next', () => {
     expect(rows(listOf(restarted('n1')))).toEqual(['n1 restarted', 'n10 current', 'n2 waiting']);
     expect(rows(listOf(restarted('n1', 'n10')))).toEqual(['n1 restarted', 'n10 restarted', 'n2 current']);
   });
 
-  it('keeps the next one waiting until all are complete again', () => {
+  it('holds the next server until all replicas are back in sync', () => {
     const cluster = three.restart('n1', 1000).changeStream('S', {
       positions: { n1: 5 },
       rows: { n1: peerRow('n1', { current: false, lag: 95 }) },
@@ -104,7 +104,7 @@ describe('a rolling restart', () => {
     });
   });
 
-  it('keeps the next one waiting while another one finds itself unhealthy, and tells who has not said', () => {
+  it('holds the next server while another reports itself unhealthy, and lists those that have not reported', () => {
     const sick = (name: string) => three.healthOf(name, 50, { text: 'stream write error' });
     const whole = (...words: readonly Observation[]) => step('whole', listOf(seen([...three.poll(0), ...words])));
     expect(whole(sick('n2'), three.healthOf('n10', 60))).toMatchObject({
@@ -112,7 +112,7 @@ describe('a rolling restart', () => {
       hindrances: [{ kind: 'unhealthy', servers: ['n2'], reason: 'stream write error' }],
       selfReported: { healthy: 1, unreported: [], asOf: at(50) },
     });
-    // The next run of the one whose turn it is may be the cure.
+    // Restarting the current server may be what fixes it.
     expect(whole(sick('n1'), three.healthOf('n2', 70))).toMatchObject({
       state: 'done',
       selfReported: { healthy: 1, unreported: ['n10'], asOf: at(70) },
@@ -123,7 +123,7 @@ describe('a rolling restart', () => {
     });
   });
 
-  it('goes on with a stream that the servers do not run: newer ones are the cure', () => {
+  it('continues despite a stream that the servers do not support, since upgrading fixes that', () => {
     const account = accountId('APP');
     const reasons = new Map([[streamName('NEWER'), 'unsupported - required API level: 4, current API level: 2']]);
     const list = listOf(
@@ -136,7 +136,7 @@ describe('a rolling restart', () => {
     expect(states(list)).toMatchObject({ whole: 'done', stop: 'open' });
   });
 
-  it('ends when all were restarted and everything is whole', () => {
+  it('ends when all servers have restarted and everything is in sync', () => {
     const all = listOf(restarted('n1', 'n10', 'n2'));
     expect(all).toMatchObject({ current: null, ended: true });
     expect(rows(all)).toEqual(['n1 restarted', 'n10 restarted', 'n2 restarted']);
@@ -144,7 +144,7 @@ describe('a rolling restart', () => {
     expect(listOf(leaderless).ended).toBe(false);
   });
 
-  it('says nothing of what is not known', () => {
+  it('makes no claims when the state is unknown', () => {
     expect(step('whole', listOf({ ...before, link: 'reconnecting' })).state).toBe('unknown');
     expect(newestStart({ ...before, servers: [] }, hub)).toBeNull();
   });

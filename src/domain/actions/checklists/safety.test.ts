@@ -12,19 +12,19 @@ import { newestStart, rollingRestart } from './rolling-restart';
 
 const hub = domainName('');
 const always = () => true;
-/** Enough that each has its turn. */
+/** Enough runs to reach every step. */
 const many = { numRuns: 300 };
 const seen = ({ polls }: PolledScenario, upTo = polls.length) =>
   evacuationClusterOf(modelOf([live(), ...polls.slice(0, upTo).flat()], (upTo - 1) * 2000 + 200));
 const isOpen = (steps: readonly ChecklistStep[], id: ChecklistStep['id']) =>
   steps.some((step) => step.id === id && step.state === 'open');
 
-/** How often each was its turn: a property of nothing is none. */
+/** How often each step was reached, so the properties are not vacuously true. */
 const turns = { restart: 0, stop: 0, remove: 0 };
 
-describe('whatever happens to a cluster', () => {
+describe('for any cluster history', () => {
   test.prop([histories], many)(
-    'a restart asks to stop a server only while all others run and all is whole',
+    'a rolling restart offers to stop a server only while all others are up and everything is in sync',
     (history) => {
       const since = newestStart(seen(history, 1), hub);
       const { current, steps, ended } = rollingRestart(seen(history), hub, since, always);
@@ -42,7 +42,7 @@ describe('whatever happens to a cluster', () => {
   );
 
   test.prop([histories], many)(
-    'a server that is taken out is stopped empty, and removed when it does not run',
+    'a decommissioned server is stopped only when empty and removed only when down',
     (history) => {
       const { cluster: one } = history;
       for (const name of serverNames) {
@@ -62,7 +62,7 @@ describe('whatever happens to a cluster', () => {
     },
   );
 
-  it('each of them had its turn now and then', () => {
+  it('each step was reached at least once', () => {
     expect(Object.values(turns).every((count) => count > 0)).toBe(true);
   });
 });

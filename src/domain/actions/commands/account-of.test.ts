@@ -7,7 +7,7 @@ const app = accountId('APP');
 const hub = domainName('');
 const orders = streamKey(hub, app, streamName('ORDERS'));
 
-it('tells whose stream or consumer a command is about, and that others are about nobody’s', () => {
+it('returns the account of a stream or consumer command, and none for other commands', () => {
   const commands: readonly Command[] = [
     { kind: 'streamDelete', stream: orders },
     { kind: 'streamCreate', account: app, domain: hub, config: '{}' },

@@ -7,7 +7,7 @@ describe('the name in a configuration', () => {
     ['{"name":"ORDERS"}', ['name'], 'ORDERS'],
     ['{"durable_name":"reader"}', ['name', 'durable_name'], 'reader'],
     ['{"name":"one","durable_name":"two"}', ['name', 'durable_name'], 'one'],
-    // Servers take an empty one for none.
+    // Servers treat an empty name as unset.
     ['{"name":"","durable_name":"two"}', ['name', 'durable_name'], 'two'],
     ['{"name":7,"durable_name":"two"}', ['name', 'durable_name'], 'two'],
     ['{"config":{"name":"inner"}}', ['name'], ''],
@@ -22,12 +22,12 @@ describe('the name in a configuration', () => {
     expect(nameInConfig(config, ...fields)).toBe(name);
   });
 
-  test.prop([fc.string(), fc.json()])('never throws, whatever the text is', (text, json) => {
+  test.prop([fc.string(), fc.json()])('is extracted from any text without throwing', (text, json) => {
     expect([typeof nameInConfig(text, 'name'), typeof nameInConfig(json, 'name')]).toEqual(['string', 'string']);
   });
 
   test.prop([fc.string({ minLength: 1 }), fc.dictionary(fc.string(), fc.jsonValue())])(
-    'is the one that was written',
+    'round-trips',
     (name, others) => {
       expect(nameInConfig(JSON.stringify({ ...others, name }), 'name')).toBe(name);
     },

@@ -16,7 +16,7 @@ const step = (known: EvacuationFixture, run: EvacuationRun = aRun()) => nextStep
 const within = (known: EvacuationFixture, cluster: EvacuationCluster, run = aRun()) => nextStep(cluster, known, run);
 
 describe('the next step of an evacuation', () => {
-  it('begins two moves at most, and the next when one of them is done', () => {
+  it('starts at most two moves, and another when one finishes', () => {
     expect(step(evacuationOf(five))).toEqual({ kind: 'move', streams: [keyOf('A'), keyOf('B')] });
     const two = aRun({ sent: [keyOf('A'), keyOf('B')] });
     expect(step(evacuationOf(five, two), two)).toEqual({ kind: 'wait' });
@@ -25,7 +25,7 @@ describe('the next step of an evacuation', () => {
     expect(step(evacuationOf(moved, one), one)).toEqual({ kind: 'move', streams: [keyOf('C')] });
   });
 
-  it('counts what another one changes, and a new copy that still fills', () => {
+  it('counts changes made by others and new replicas still catching up', () => {
     const known = evacuationOf(five.withStream('X', ['n2', 'n3', 'n4', 'n5'], { config: true, replicas: 3 }));
     expect(step(known)).toEqual({ kind: 'move', streams: [keyOf('A')] });
     const run = aRun({ streams: [keyOf('A')] });
@@ -40,7 +40,7 @@ describe('the next step of an evacuation', () => {
     expect(step(filling, run)).toEqual({ kind: 'move', streams: [keyOf('B')] });
   });
 
-  it('hands the meta group over first, and not again and again', () => {
+  it('hands over meta leadership first, with a limited number of attempts', () => {
     const known = evacuationOf(five.withMetaLeader('n1'));
     expect(step(known)).toEqual({ kind: 'stepDown' });
     expect(step(known, aRun({ stepDowns: 3 }))).toEqual({ kind: 'stop', alarm: { kind: 'leadsMetaStill' } });
@@ -48,7 +48,7 @@ describe('the next step of an evacuation', () => {
     expect(step(evacuationOf(five.withMetaLeader('n1'), run), run)).toEqual({ kind: 'wait' });
   });
 
-  it('ends when what is left cannot leave, or failed', () => {
+  it('ends when the remaining streams cannot move or have failed', () => {
     const wide = aCluster()
       .withServers('n2', 'n1', 'n3')
       .withStream('W', ['n1', 'n2', 'n3'], { config: true, leader: 'n2' });
@@ -59,7 +59,7 @@ describe('the next step of an evacuation', () => {
     expect(step(evacuationOf(aCluster().withServers('n2', 'n1', 'n3')))).toEqual({ kind: 'end' });
   });
 
-  it('asks for the whole server once, when nothing else changes and every stream has a place to go', () => {
+  it('requests the whole server once, when nothing else is changing and every stream has a target', () => {
     const all = aRun({ pace: 'allAtOnce' });
     expect(step(evacuationOf(five, all), all)).toEqual({ kind: 'moveAll' });
     const busy = evacuationOf(five.withStream('X', ['n2', 'n3', 'n4', 'n5'], { config: true, replicas: 3 }), all);
@@ -76,17 +76,17 @@ describe('an alarm', () => {
   const silent = (missed: number) =>
     changed(known.cluster, { n4: { presence: { kind: 'silent', since: 0 as never, missed, announced: null } } });
 
-  it('is a server that is silent for two rounds; after one nothing is begun', () => {
+  it('is raised when a server misses two polls; after one, no move starts', () => {
     expect(within(known, silent(2))).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n4' } });
     expect(within(known, silent(1))).toEqual({ kind: 'wait' });
   });
 
-  it('is a member of the meta group that nobody can name', () => {
+  it('is raised for a meta group peer with an unknown name', () => {
     const { cluster } = evacuationOf(five.withServers('n6').killAndForget('n6'));
     expect(within(known, cluster)).toEqual({ kind: 'stop', alarm: { kind: 'memberUnknown' } });
   });
 
-  it('is a link that is lost, and a meta group without a vote to spare, or a quorum', () => {
+  it('is raised for a lost connection, or a meta group without fault tolerance or quorum', () => {
     expect(within(known, { ...known.cluster, link: 'reconnecting' })).toEqual({
       kind: 'stop',
       alarm: { kind: 'linkNotLive' },
@@ -102,7 +102,7 @@ describe('an alarm', () => {
     expect(within(known, metas({ leadership: { ...none, kind: 'electing' } }))).toEqual({ kind: 'wait' });
   });
 
-  it('is found without a leader, too, whose only copies nobody answers for', () => {
+  it('is raised even without a meta leader, whose R1 streams are unavailable', () => {
     const leads = five.withMetaLeader('n5').withStream('R1', ['n5'], { config: true });
     const after = (missed: number) => {
       const left = leads.kill('n5');
@@ -113,7 +113,7 @@ describe('an alarm', () => {
     expect(after(1)).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n5' } });
   });
 
-  it('is a stream that has lost its quorum, but not one that is between two groups', () => {
+  it('is raised for a stream that lost quorum, but not for one moving between groups', () => {
     const stopped = changed(known.cluster, {}, { B: { health: 'noQuorum' } });
     expect(within(known, stopped)).toEqual({ kind: 'stop', alarm: { kind: 'streamStopped', stream: keyOf('B') } });
     const run = aRun({ sent: [keyOf('A'), keyOf('B')] });
@@ -121,7 +121,7 @@ describe('an alarm', () => {
   });
 });
 
-/** Up to seven servers with up to ten streams, most of them with a copy on n1. */
+/** Up to seven servers and ten streams, most with a replica on n1. */
 const clusters = fc
   .integer({ min: 3, max: 7 })
   .chain((size) => {
@@ -140,11 +140,11 @@ const clusters = fc
 
 interface Servers {
   readonly cluster: TestCluster;
-  /** By stream: where its copy goes. */
+  /** The target server for each stream's replica. */
   readonly moving: ReadonlyMap<string, string>;
 }
 
-/** What servers do meanwhile: each move takes two looks, first one copy more, then one less. */
+/** Simulates the servers: each move takes two steps, first adding a replica, then removing one. */
 function settle({ cluster, moving }: Servers, began: readonly (readonly [string, string])[]): Servers {
   const done = [...moving].reduce((all, [name, to]) => all.changeStream(name, without(all, name, to)), cluster);
   const next = began.reduce(
@@ -164,35 +164,38 @@ function membersOf(cluster: TestCluster, name: string): readonly string[] {
   return found?.replicas.map(({ server }) => String(server)) ?? [];
 }
 
-describe('an evacuation, from the first step to the last', () => {
-  test.prop([clusters], tries(60))('moves two at most at a time, ends, and leaves only what fits nowhere', (start) => {
-    let servers: Servers = { cluster: start, moving: new Map() };
-    let run = aRun();
-    for (let looks = 0; ; looks += 1) {
-      expect(looks).toBeLessThan(60);
-      const known = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
-      run = {
-        ...run,
-        streams: [...new Set<StreamKey>([...run.streams, ...known.rows.map(({ stream }) => stream.key)])],
-      };
-      const next = nextStep(known.cluster, known, run);
-      if (next.kind === 'end') break;
-      expect(['move', 'wait', 'stepDown']).toContain(next.kind);
-      if (next.kind === 'stepDown') servers = { ...servers, cluster: servers.cluster.withMetaLeader('n2') };
-      const began = (next.kind === 'move' ? next.streams : []).map((key) => {
-        const row = known.rows.find(({ stream }) => stream.key === key)!;
-        return [String(row.stream.name), String(row.candidates[0])] as const;
-      });
-      servers = settle(servers, began);
-      const changing = [...modelOf(servers.cluster.poll(0), 100).streams.values()].filter(
-        ({ replicas: copies, configuredReplicas: replicas }) => copies.length > replicas!,
-      );
-      expect(changing.length).toBeLessThanOrEqual(maxConcurrentMoves);
-    }
-    const { rows, verdict } = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
-    const kinds = new Set(rows.map(({ phase }) => phase.kind));
-    expect([...kinds].every((kind) => kind === 'gone' || kind === 'stays')).toBe(true);
-    expect(verdict.kind).toBe(kinds.has('stays') ? 'left' : 'safe');
-    for (const { stream } of rows) expect(stream.replicas).toHaveLength(stream.configuredReplicas!);
-  });
+describe('a complete evacuation', () => {
+  test.prop([clusters], tries(60))(
+    'moves at most two streams at a time, terminates, and leaves only those that fit nowhere',
+    (start) => {
+      let servers: Servers = { cluster: start, moving: new Map() };
+      let run = aRun();
+      for (let looks = 0; ; looks += 1) {
+        expect(looks).toBeLessThan(60);
+        const known = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
+        run = {
+          ...run,
+          streams: [...new Set<StreamKey>([...run.streams, ...known.rows.map(({ stream }) => stream.key)])],
+        };
+        const next = nextStep(known.cluster, known, run);
+        if (next.kind === 'end') break;
+        expect(['move', 'wait', 'stepDown']).toContain(next.kind);
+        if (next.kind === 'stepDown') servers = { ...servers, cluster: servers.cluster.withMetaLeader('n2') };
+        const began = (next.kind === 'move' ? next.streams : []).map((key) => {
+          const row = known.rows.find(({ stream }) => stream.key === key)!;
+          return [String(row.stream.name), String(row.candidates[0])] as const;
+        });
+        servers = settle(servers, began);
+        const changing = [...modelOf(servers.cluster.poll(0), 100).streams.values()].filter(
+          ({ replicas: copies, configuredReplicas: replicas }) => copies.length > replicas!,
+        );
+        expect(changing.length).toBeLessThanOrEqual(maxConcurrentMoves);
+      }
+      const { rows, verdict } = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
+      const kinds = new Set(rows.map(({ phase }) => phase.kind));
+      expect([...kinds].every((kind) => kind === 'gone' || kind === 'stays')).toBe(true);
+      expect(verdict.kind).toBe(kinds.has('stays') ? 'left' : 'safe');
+      for (const { stream } of rows) expect(stream.replicas).toHaveLength(stream.configuredReplicas!);
+    },
+  );
 });

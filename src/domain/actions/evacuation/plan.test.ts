@@ -19,8 +19,8 @@ const withConfig = (stream: StreamModel, change: Partial<NonNullable<StreamModel
   config: { ...streamConfig({ name: stream.name, replicas: stream.configuredReplicas ?? 1 }), ...change },
 });
 
-describe('the plan of an evacuation', () => {
-  it('has a row for each stream with a copy there, and names who could take it', () => {
+describe('an evacuation plan', () => {
+  it('has a row with candidate targets for each stream on the server', () => {
     const { rows, verdict } = evacuationOf(
       five
         .withStream('THREE', ['n1', 'n2', 'n3'], { config: true })
@@ -42,7 +42,7 @@ describe('the plan of an evacuation', () => {
     });
   });
 
-  it('says why a stream stays: all servers hold it, tags pin it, a unique tag is used up, no room', () => {
+  it('explains why a stream stays: on all servers, pinned by tags, unique tag exhausted, no space', () => {
     const { cluster } = evacuationOf(
       ['TAGS', 'NOT', 'ROOM', 'UNREAD'].reduce(
         (all, name) => all.withStream(name, ['n1', 'n2', 'n3'], { config: name !== 'UNREAD' }),
@@ -79,7 +79,7 @@ describe('the plan of an evacuation', () => {
     expect(phases(unique)).toMatchObject({ TAGS: { kind: 'stays', why: { kind: 'uniqueTag' } } });
   });
 
-  it('counts the room that those before take: what fits one by one may not fit together', () => {
+  it('counts the space taken by earlier moves, since streams that fit individually may not fit together', () => {
     const { cluster } = evacuationOf(
       ['A', 'B', 'C'].reduce((all, name) => all.withStream(name, ['n1', 'n2', 'n3'], { config: true }), five),
     );
@@ -95,7 +95,7 @@ describe('the plan of an evacuation', () => {
   it.each([
     ['2.14.10', { kind: 'stays', why: { kind: 'noneFits' } }],
     ['2.15.3', { kind: 'waits', why: 'turn' }],
-  ])('at the limit of HA assets an only copy leaves from 2.15 on: %s', (version, phase) => {
+  ])('moves an R1 stream at the HA asset limit from 2.15 on: %s', (version, phase) => {
     const streams = five.withStream('ONE', ['n1'], { config: true }).withStream('THREE', ['n1', 'n2', 'n3'], {
       config: true,
     });
@@ -106,7 +106,7 @@ describe('the plan of an evacuation', () => {
     });
   });
 
-  it('also counts what a stream without a limit holds now', () => {
+  it('counts the current size of a stream without a limit', () => {
     const { cluster } = evacuationOf(five.withStream('BIG', ['n1', 'n2', 'n3'], { config: true }));
     const state = { ...cluster.streams[0]!.state!, bytes: 2e10 };
     expect(phases(changed(cluster, {}, { BIG: { state } }))).toEqual({
@@ -114,7 +114,7 @@ describe('the plan of an evacuation', () => {
     });
   });
 
-  it('leaves an only copy where it is while a server is so old that it could lose it after the move', () => {
+  it('leaves an R1 stream in place while a server is old enough to lose it after the move', () => {
     const { rows } = evacuationOf(
       five
         .changeServer('n5', { version: '2.10.8' })
@@ -127,7 +127,7 @@ describe('the plan of an evacuation', () => {
     ]);
   });
 
-  it('lets a stream wait while it has no leader, or a copy of it lacks messages', () => {
+  it('makes a stream wait while it has no leader or a replica lacks messages', () => {
     const late = five.withStream('S', ['n1', 'n2', 'n3'], { config: true, positions: { n2: 1 }, rows: { n2: behind } });
     expect(evacuationOf(late).rows[0]?.phase).toEqual({ kind: 'waits', why: 'incomplete' });
     const headless = five.withStream('S', ['n1', 'n2', 'n3'], { config: true, leader: null });
@@ -135,17 +135,17 @@ describe('the plan of an evacuation', () => {
   });
 });
 
-describe('an evacuation that runs', () => {
+describe('a running evacuation', () => {
   const stream = five.withStream('S', ['n1', 'n2', 'n3'], { config: true });
 
-  it('is found by a page that did not begin it: by what the leader desires, and by more copies than configured', () => {
+  it("is detected by a page that did not start it, from the leader's desired peers or surplus replicas", () => {
     const { cluster } = evacuationOf(stream);
     const { group } = cluster.streams[0]!;
     const desired = (names: readonly string[]) => ({
       S: { group: { ...group, desired: { replicas: names.map(serverName), status: 'catchup', description: null } } },
     });
     expect(phases(changed(cluster, {}, desired(['n2', 'n3', 'n4'])))['S']).toMatchObject({ kind: 'moves' });
-    // Another change, such as of the replicas: it stays a member.
+    // A different change, such as scaling the replicas: the server remains a peer.
     expect(phases(changed(cluster, {}, desired(['n1', 'n2', 'n3', 'n4', 'n5'])))['S']).toEqual({
       kind: 'waits',
       why: 'changing',
@@ -164,7 +164,7 @@ describe('an evacuation that runs', () => {
     });
   });
 
-  it('keeps a stream whose copy is gone until the new one is complete: up to 2.10 it goes first', () => {
+  it('keeps listing a stream until its new replica is in sync, since up to 2.10 the old one is removed first', () => {
     const run = aRun({ streams: [keyOf('S')] });
     const filling = stream.changeStream('S', {
       on: ['n2', 'n3', 'n4'],
@@ -180,7 +180,7 @@ describe('an evacuation that runs', () => {
     expect(done.verdict).toEqual({ kind: 'safe' });
   });
 
-  it('shows what was sent as moving, and what failed with its outcome', () => {
+  it('shows sent moves as moving, and failed ones with their outcome', () => {
     const sent = evacuationOf(stream, aRun({ sent: [keyOf('S')] }));
     expect(sent.rows[0]?.phase).toEqual({ kind: 'moves', desired: null, filling: null });
     const outcome = { kind: 'failed', code: 10_005, description: 'no suitable peers' } as const;

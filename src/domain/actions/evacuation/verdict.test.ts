@@ -11,12 +11,12 @@ const { cluster } = evacuationOf(
 const verdict = (of: EvacuationCluster) => evacuation(of, serverName('n1'), domainName(''), null).verdict;
 const n1 = cluster.servers.find(({ name }) => name === serverName('n1'))!;
 
-describe('whether a server may be stopped', () => {
+describe('stopping a server', () => {
   it('is safe when it holds nothing and leads nothing', () => {
     expect(verdict(cluster)).toEqual({ kind: 'safe' });
   });
 
-  it('is not while it leads the meta group, or counts a copy or a consumer that nobody else knows of', () => {
+  it('is not safe while it is the meta leader, or counts a replica or consumer that no other server knows of', () => {
     expect(verdict(changed(cluster, { n1: { metaRole: 'leader' } }))).toMatchObject({ kind: 'left', leadsMeta: true });
     const totals = (change: object) => changed(cluster, { n1: { totals: { ...n1.totals!, ...change } } });
     expect(verdict(totals({ consumers: 2 }))).toMatchObject({ kind: 'left', consumers: 2 });
@@ -30,7 +30,7 @@ describe('whether a server may be stopped', () => {
     ['its totals are not known', changed(cluster, { n1: { totals: null } })],
     ['nobody says who leads the meta group', changed(cluster, { n1: { metaRole: 'unknown' } })],
     ['the link is down', { ...cluster, link: 'reconnecting' as const }],
-  ])('is not known when %s', (_, of) => {
+  ])('is of unknown safety when %s', (_, of) => {
     expect(verdict(of)).toEqual({ kind: 'notKnown' });
   });
 });

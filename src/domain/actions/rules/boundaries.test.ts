@@ -24,16 +24,16 @@ function permit(model: ClusterModel, command: Command, change: Partial<PermitCon
   return planCommand(model, command, { ...context, apiPrefix, ...change }).permit;
 }
 
-/** All answered once; then some have fallen silent. */
+/** All servers responded once, then some stopped responding. */
 const after = (whole: TestCluster, left: TestCluster) =>
   modelOf([live(), ...whole.poll(0), ...left.rounds(50, 1), ...left.poll(100)], 200);
 
-/** Every size of a group, with every number of dead members but all. */
+/** Every group size, with every number of dead peers short of all. */
 const sizes = [1, 2, 3, 4, 5, 6, 7].flatMap((of) => namesOf(of).map((_, dead) => ({ of, dead, up: of - dead })));
 const majority = (of: number) => Math.floor(of / 2) + 1;
 
-describe('a dead server of a meta group', () => {
-  it.each(sizes.filter(({ dead }) => dead > 0))('of $of, $up of them answering', ({ of, dead, up }) => {
+describe('removing a dead server from a meta group', () => {
+  it.each(sizes.filter(({ dead }) => dead > 0))('of $of with $up responding', ({ of, dead, up }) => {
     const whole = aCluster().withServers(...namesOf(of));
     const left = whole.kill(...namesOf(dead, up + 1));
     const command: Command = {
@@ -47,7 +47,7 @@ describe('a dead server of a meta group', () => {
   });
 });
 
-describe('a dead server of a meta group whose leader still says that it leads', () => {
+describe('removing a dead server from a meta group whose leader still claims leadership', () => {
   const whole = aCluster().withServers(...namesOf(5));
   const model = after(whole, whole.kill('n5'));
   const meta = model.metas.get(domain)!;
@@ -57,10 +57,10 @@ describe('a dead server of a meta group whose leader still says that it leads', 
   it.each([
     [{ have: 3, need: 3, of: 5 }, false, allowed],
     [{ have: 2, need: 3, of: 5 }, false, refused('noQuorum')],
-    // A rescue lowers what is needed; without the dead one it stays as low.
+    // A rescue lowers the quorum, and it stays as low without the dead server.
     [{ have: 2, need: 2, of: 5 }, true, allowed],
     [{ have: 1, need: 2, of: 5 }, true, refused('noQuorum')],
-    // Without a rescue the group of four needs three.
+    // Without a rescue, the group of four needs three.
     [{ have: 2, need: 2, of: 5 }, false, refused('noQuorum')],
     [{ have: null, need: 3, of: 5 }, false, refused('dataTooOld')],
   ])('with %j (rescued: %s)', (quorum, rescue, expected) => {
@@ -70,16 +70,19 @@ describe('a dead server of a meta group whose leader still says that it leads', 
 });
 
 describe('the leader of a stream', () => {
-  it.each(sizes.filter(({ of }) => of <= 5))('of $of copies, $up of them answering, steps down', ({ of, dead, up }) => {
-    const whole = aCluster()
-      .withServers(...namesOf(7))
-      .withStream('S', namesOf(of), { config: true });
-    const left = whole.kill(...namesOf(dead, up + 1));
-    const isSafe = of > 1 && up > 1 && (up > majority(of) || up === of);
-    const got = permit(after(whole, left), { kind: 'streamStepDown', stream, preferred: null });
-    expect(got.kind).toBe(isSafe ? 'allowed' : 'refused');
-    if (of > 2 && up === majority(of)) expect(got).toEqual(refused('noSpareVote'));
-  });
+  it.each(sizes.filter(({ of }) => of <= 5))(
+    'with $of replicas, $up of them responding, is asked to step down',
+    ({ of, dead, up }) => {
+      const whole = aCluster()
+        .withServers(...namesOf(7))
+        .withStream('S', namesOf(of), { config: true });
+      const left = whole.kill(...namesOf(dead, up + 1));
+      const isSafe = of > 1 && up > 1 && (up > majority(of) || up === of);
+      const got = permit(after(whole, left), { kind: 'streamStepDown', stream, preferred: null });
+      expect(got.kind).toBe(isSafe ? 'allowed' : 'refused');
+      if (of > 2 && up === majority(of)) expect(got).toEqual(refused('noSpareVote'));
+    },
+  );
 
   const three = aCluster()
     .withServers(...namesOf(4))
@@ -95,14 +98,14 @@ describe('the leader of a stream', () => {
     ],
     ['are not heard by the leader', { rows: { n2: { active: 20_000 } } }, refused('preferredUnfit')],
     ['wait to be taken in', { rows: { n2: { pending: true } } }, refused('preferredUnfit')],
-  ])('gives way to those that %s', (_, change, expected) => {
-    // That it catches up is seen from the second poll on.
+  ])('is asked to hand over to peers that %s', (_, change, expected) => {
+    // Catching up is only detected from the second poll on.
     const [before, now] = [{ ...change, positions: { n2: 10 } }, change].map((one) => three.changeStream('S', one));
     const model = modelOf([live(), ...before!.poll(0), ...now!.poll(5000)], 5200);
     expect(permit(model, to('n2'))).toEqual(expected);
   });
 
-  it('gives way to none that is dead, that leads, or that is no member', () => {
+  it('cannot hand over to a dead server, itself or a non-peer', () => {
     const four = three.withStream('S', namesOf(4), { config: true });
     expect(permit(after(four, four.kill('n2')), to('n2'))).toEqual(refused('preferredUnfit'));
     for (const other of ['n1', 'n4', 'n9'])
@@ -110,9 +113,9 @@ describe('the leader of a stream', () => {
   });
 });
 
-describe('a rescue of a meta group', () => {
+describe('a meta group rescue', () => {
   const command: Command = { kind: 'metaRescue', domain, checks: rescueChecks };
-  /** Silent from 100 ms on, seen at 200. */
+  /** Not responding from 100 ms on, observed at 200 ms. */
   function lostFor(ms: number, of = 5, up = 2) {
     const whole = aCluster().withServers(...namesOf(of));
     const left = whole.kill(...namesOf(of - up, up + 1)).withMetaLeader(null);
@@ -125,12 +128,12 @@ describe('a rescue of a meta group', () => {
     return replay.then(later, left.poll(later - 100));
   }
 
-  it('is for one that was lost for ten minutes, not a moment less', () => {
+  it('requires a full ten minutes without a leader', () => {
     expect(permit(lostFor(rescueAfter - 1), command)).toEqual(refused('tooSoon'));
     expect(permit(lostFor(rescueAfter), command)).toEqual(allowed);
   });
 
-  it.each(sizes.filter(({ of }) => of > 1))('of $of, $up of them answering, waits as long', ({ of, up }) => {
+  it.each(sizes.filter(({ of }) => of > 1))('of $of with $up responding waits just as long', ({ of, up }) => {
     const reason = up < majority(of) ? 'tooSoon' : 'quorumThere';
     expect(permit(lostFor(rescueAfter - 1, of, up), command)).toEqual(refused(reason));
     expect(permit(lostFor(rescueAfter, of, up), command)).toEqual(allowed);
@@ -148,7 +151,7 @@ const told: PreflightResult = { kind: 'consumer', facts };
 const client = { kind: 'client', own: false, client: null } as const;
 
 type Gate = readonly [since: string, below: string, command: Command, looked: PreflightResult];
-/** What is not sent to servers below a version. */
+/** Requests that require a minimum server version. */
 const gates: readonly Gate[] = [
   ['2.11.0', '2.10.29', { kind: 'metaStepDown', domain, preferred }, noPreflightResult],
   [
@@ -173,7 +176,7 @@ const gates: readonly Gate[] = [
   ['2.14.0', '2.13.9', { kind: 'consumerReset', consumer, sequence: null }, told],
 ];
 
-describe.each(gates)('a request that servers know from %s on', (since, below, command, looked) => {
+describe.each(gates)('a request supported from %s on', (since, below, command, looked) => {
   const five = namesOf(5).reduce(
     (all, name) => all.changeServer(name, { tags: name === 'n5' ? [] : ['a'], version: since }),
     aCluster()
@@ -192,7 +195,7 @@ describe.each(gates)('a request that servers know from %s on', (since, below, co
   });
 });
 
-/** Permitted by what is known now, each of them. */
+/** Commands that are all permitted in the current state. */
 const every = (
   [
     [{ kind: 'metaStepDown', domain, preferred: null }, noPreflightResult],
@@ -219,7 +222,7 @@ describe.each(every)('$command.kind', ({ command, looked }) => {
   const change = (more: Partial<PermitContext>) =>
     permit(modelOf(polled, 200), command, { preflight: looked, ...more });
 
-  it('is permitted by what is young enough, to the millisecond', () => {
+  it('is permitted while the data is fresh enough, to the millisecond', () => {
     const ends = [...modelOf(polled, 200).rounds.values()].map(({ endedAt }) => endedAt);
     expect(change({})).toEqual(allowed);
     expect(change({ now: at(Math.min(...ends) - at(0) + defaultMaxAge) })).toEqual(allowed);
@@ -227,7 +230,7 @@ describe.each(every)('$command.kind', ({ command, looked }) => {
   });
 
   it.each(['stale', 'reconnecting', 'refused'] as const)(
-    'is refused while the link is %s, and to readers always',
+    'is refused while the connection is %s, and always for read-only users',
     (link) => {
       const off = modelOf([...polled, { kind: 'link', at: at(150), link }], 200);
       expect(permit(off, command, { preflight: looked })).toEqual(refused('linkNotLive'));

@@ -57,10 +57,10 @@ const verdict = (command: AssetCommand, looked: PreflightResult, before = told()
   verdictOf(model, plan(command, before), looked);
 const gone: PreflightResult = { kind: 'consumerGone' };
 
-describe('the deletion of a consumer', () => {
+describe('deleting a consumer', () => {
   const command = { kind: 'consumerDelete', consumer } as const;
 
-  it('counts what is still to come, and rests on that very consumer and its own leader', () => {
+  it('counts the remaining messages and is tied to that exact consumer and its leader', () => {
     expect(plan(command)).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n2', asked: 'then' },
@@ -70,7 +70,7 @@ describe('the deletion of a consumer', () => {
     });
   });
 
-  it('may be asked for of one that does not answer, and not of one that is gone or of the servers', () => {
+  it('is allowed for an unresponsive consumer, but not a deleted or internal one', () => {
     expect(plan(command, { kind: 'nothing' })).toMatchObject({
       permit: { kind: 'allowed' },
       effect: { ackPending: null },
@@ -79,11 +79,11 @@ describe('the deletion of a consumer', () => {
     expect(plan(command, told({ internal: true })).permit).toEqual(refused('systemMade'));
   });
 
-  it('is done when it is gone, also where a client has made another one since', () => {
+  it('is done when the consumer is gone, even if a client has recreated it', () => {
     expect(verdict(command, gone)).toEqual({ kind: 'done', result: { kind: 'consumerDeleted', isBack: false } });
     expect(verdict(command, told({ created: 'later' }))).toMatchObject({ kind: 'done', result: { isBack: true } });
     expect(verdict(command, told()).kind).toBe('open');
-    // One that was never read cannot be told from another.
+    // A consumer that was never read cannot be distinguished from a new one.
     expect(verdict(command, told(), { kind: 'nothing' }).kind).toBe('open');
   });
 });
@@ -93,7 +93,7 @@ describe('a pause', () => {
   const command = { kind: 'consumerPause', consumer, until } as const;
   const resume = { ...command, until: null };
 
-  it('is sent as a moment, and resumed without one', () => {
+  it('is sent with an end time, and resumed without one', () => {
     expect(plan(command)).toMatchObject({
       request: { body: '{"pause_until":"2040-01-02T03:04:05.250Z"}' },
       effect: { kind: 'consumerPauses', left: until - 1_000, pausedUntil: null },
@@ -107,7 +107,7 @@ describe('a pause', () => {
     });
   });
 
-  it('is refused for servers that leave it unanswered, for the past, and where nothing would change', () => {
+  it('is refused on servers that would not respond, for a past time, and when nothing would change', () => {
     expect(plan(command, told(), old).permit).toEqual(refused('versionTooOld'));
     expect(plan({ ...command, until: serverMs(999) }).permit).toEqual(refused('untilPassed'));
     expect(plan(resume).permit).toEqual(refused('unchanged'));
@@ -115,7 +115,7 @@ describe('a pause', () => {
     expect(plan(command, { kind: 'nothing' }).permit).toEqual(refused('consumerUnread'));
   });
 
-  it('is done when its leader tells of it', () => {
+  it('is done when the consumer leader reports it', () => {
     expect(verdict(command, told({ paused: true, pauseUntil: until }))).toMatchObject({
       result: { kind: 'paused', until },
     });
@@ -139,7 +139,7 @@ describe('a reset', () => {
     const from = told({ deliverPolicy: 'by_start_sequence', startSequence: 20 });
     expect(plan({ ...command, sequence: 19 }, from).permit).toEqual(refused('resetNotAllowed'));
     expect(plan({ ...command, sequence: 20 }, from).permit).toEqual({ kind: 'allowed' });
-    // Not before its first message since then.
+    // Not earlier than the first message after its start time.
     const late = { ...facts, deliverPolicy: 'by_start_time' };
     const since = (first: number | null): PreflightResult => ({ kind: 'consumer', facts: late, first });
     expect(plan({ ...command, sequence: 19 }, since(20)).permit).toEqual(refused('resetNotAllowed'));
@@ -149,7 +149,7 @@ describe('a reset', () => {
     expect(plan(command, told(), old).permit).toEqual(refused('versionTooOld'));
   });
 
-  it('is seen by deliveries that are counted anew, or go back, and not by deliveries that go on', () => {
+  it('is verified when delivery counts restart or go back, not when they advance', () => {
     const spot = (consumerSeq: number, streamSeq: number) => ({ consumerSeq, streamSeq });
     expect(verdict(command, told({ delivered: spot(0, 4) }))).toMatchObject({ result: { kind: 'reset', next: 5 } });
     expect(verdict(command, told({ delivered: spot(40, 9) })).kind).toBe('done');
@@ -161,7 +161,7 @@ describe('a reset', () => {
     expect(verdict({ ...command, sequence: 50 }, fresh, fresh).kind).toBe('open');
   });
 
-  it('is seen where older deliveries were stored over it: nothing is pending, and nothing was acknowledged', () => {
+  it('is verified when older deliveries were stored over it, with nothing outstanding or acknowledged', () => {
     const never = { ackFloor: { consumerSeq: 0, streamSeq: 0 } };
     const before = told({ ...never, ackPending: 4 });
     expect(verdict(command, told({ ...never, ackPending: 0 }), before).kind).toBe('done');
@@ -171,17 +171,17 @@ describe('a reset', () => {
   });
 });
 
-describe('the end of a pin', () => {
+describe('unpinning a client', () => {
   const command = { kind: 'consumerUnpin', consumer, group: 'a' } as const;
 
-  it('is of a group that is pinned, to that very client', () => {
+  it('requires a pinned group and is tied to that exact client', () => {
     expect(plan(command)).toMatchObject({ basis: { asked: 'then\none' }, request: { body: '{"group":"a"}' } });
     expect(plan({ ...command, group: 'b' }).permit).toEqual(refused('notPinned'));
     expect(plan({ ...command, group: 'c' }).permit).toEqual(refused('notPinned'));
     expect(plan(command, told({ priorityPolicy: 'overflow' })).permit).toEqual(refused('notPinned'));
   });
 
-  it('is done when another client is pinned, or none', () => {
+  it('is done when a different client or none is pinned', () => {
     const pinned = (client: string | null) => told({ priorityGroups: [{ name: 'a', client, since: null }] });
     expect(verdict(command, pinned('two'))).toMatchObject({ result: { kind: 'unpinned', client: 'two' } });
     expect(verdict(command, pinned(null))).toMatchObject({ result: { client: null } });

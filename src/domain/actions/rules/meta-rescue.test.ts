@@ -16,7 +16,7 @@ const rescue = (checks: Extract<Command, { kind: 'metaRescue' }>['checks'] = res
   checks,
 });
 const late = rescueAfter + 20_000;
-/** Lost at 100 ms, and still so at `ms`. */
+/** Quorum is lost at 100 ms and still lost at `ms`. */
 function planAt(ms: number, command = rescue(), now: TestCluster = two) {
   const replay = new Replay();
   replay.then(50, five.poll(0));
@@ -30,8 +30,8 @@ function planAt(ms: number, command = rescue(), now: TestCluster = two) {
 }
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
-describe('a rescue of the meta group', () => {
-  it('is permitted after ten minutes without a leader, with everything seen to', () => {
+describe('a meta group rescue', () => {
+  it('is permitted after ten minutes without a leader, with all checks confirmed', () => {
     expect(planAt(late)).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: null, members: ['n1', 'n2'] },
@@ -50,18 +50,18 @@ describe('a rescue of the meta group', () => {
     expect(changesPeers(rescue())).toBe(true);
   });
 
-  it('is refused sooner, and until all that only a person can see to is confirmed', () => {
+  it('is refused earlier, and until all manual checks are confirmed', () => {
     expect(planAt(rescueAfter - 10_000).permit).toEqual(refused('tooSoon'));
     expect(planAt(late, rescue(['off', 'stayOff'])).permit).toEqual(refused('notFenced'));
   });
 
-  it('is refused with a leader, or where an election can still be won', () => {
+  it('is refused when there is a leader or an election can still succeed', () => {
     expect(planAt(late, rescue(), five).permit).toEqual(refused('hasLeader'));
     const three = five.kill('n4', 'n5').withMetaLeader(null);
     expect(planAt(late, rescue(), three).permit).toEqual(refused('quorumThere'));
   });
 
-  it('is refused right after somebody led, however long ago another leader died', () => {
+  it('is refused right after there was a leader, however long ago an earlier one died', () => {
     const context = { readOnly: false, maxAge: defaultMaxAge, apiPrefix: () => null };
     const led = five.kill('n1').withMetaLeader('n2');
     const replay = new Replay();
@@ -81,7 +81,7 @@ describe('a rescue of the meta group', () => {
     expect(planCommand(lost, rescue(), { ...context, now: at(late + 30_050) }).permit).toEqual(refused('tooSoon'));
   });
 
-  it('counts the votes of empty members where a majority answers and nobody leads for ten minutes', () => {
+  it('counts the votes of empty peers when a majority responds but there is no leader for ten minutes', () => {
     const replay = new Replay();
     replay.then(50, five.poll(0));
     const three = five.kill('n4', 'n5').withMetaLeader(null);
@@ -105,7 +105,7 @@ describe('a rescue of the meta group', () => {
     expect(planAt(late, rescue(), old).permit).toEqual(refused('versionTooOld'));
   });
 
-  it('is done when one of those that are left leads', () => {
+  it('is done when one of the survivors is leader', () => {
     const plan = planAt(late);
     const read = (cluster: TestCluster) => verdictOf(modelOf(cluster.poll(late), late + 50), plan);
     expect(read(two)).toEqual({ kind: 'open', reason: 'leaderless' });

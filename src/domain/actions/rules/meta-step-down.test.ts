@@ -17,40 +17,40 @@ const permit = (observations: readonly Observation[], change: Partial<PermitCont
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('the permit for a meta step-down', () => {
-  it('is given when a leader claims itself and another member answers', () => {
+  it('is granted when a server claims leadership and another peer responds', () => {
     expect(permit(three.poll(0))).toEqual({ kind: 'allowed' });
     expect(permit([...three.poll(0), ...three.kill('n2').poll(100)])).toEqual({ kind: 'allowed' });
   });
 
-  it('is refused to readers before anything else', () => {
+  it('is refused for read-only users before any other check', () => {
     expect(permit([], { readOnly: true })).toEqual(refused('readOnly'));
   });
 
-  it('is refused without a live link', () => {
+  it('is refused without a live connection', () => {
     const off: Observation = { kind: 'link', at: at(100), link: 'stale' };
     expect(permit([...three.poll(0), off])).toEqual(refused('linkNotLive'));
   });
 
-  it('is refused without a leader, and while the leader is silent', () => {
+  it('is refused without a leader or while the leader is not responding', () => {
     expect(permit(three.withMetaLeader(null).poll(0))).toEqual(refused('noLeader'));
     expect(permit([])).toEqual(refused('noLeader'));
     expect(permit([...three.poll(0), ...three.kill('n1').poll(100)])).toEqual(refused('leaderSilent'));
   });
 
-  it('is refused on data older than two rounds', () => {
+  it('is refused on data older than two polls', () => {
     const rounds = three.rounds(2_000, 6);
     expect(permit([...three.poll(0), ...rounds], {}, 10_900)).toEqual({ kind: 'allowed' });
     expect(permit([...three.poll(0), ...rounds], {}, 12_100)).toEqual(refused('dataTooOld'));
   });
 
-  it('is refused when the rounds themselves have stopped', () => {
+  it('is refused when polling has stopped', () => {
     const model = modelOf([...three.poll(0), ...three.rounds(2_000, 1), ...three.statsz(9_000)], 9_100);
     expect(permitMetaStepDown(model, command, { ...context, now: at(9_100), maxAge: 5_000 })).toEqual(
       refused('dataTooOld'),
     );
   });
 
-  it('is refused when nobody could take over', () => {
+  it('is refused when no peer could take over', () => {
     expect(permit(aCluster().withServers('n1').poll(0))).toEqual(refused('noOtherMember'));
     const cut: TestCluster = aCluster()
       .withServers('n1', 'n2')
@@ -58,16 +58,16 @@ describe('the permit for a meta step-down', () => {
     expect(permit(cut.poll(0))).toEqual(refused('noOtherMember'));
   });
 
-  it('is refused when a server that answers is too old, or its version unreadable', () => {
+  it('is refused when a responding server is too old or its version cannot be parsed', () => {
     expect(permit(three.changeServer('n3', { version: '2.8.4' }).poll(0))).toEqual(refused('versionTooOld'));
     expect(permit(three.changeServer('n3', { version: 'custom' }).poll(0))).toEqual(refused('versionTooOld'));
   });
 });
 
-describe('the plan of a meta step-down', () => {
+describe('the plan for a meta step-down', () => {
   const model = modelOf([live(), ...three.poll(0)], 200);
 
-  it('names the leader, who could take over, and the request with an empty body', () => {
+  it('lists the leader, the candidates and the request with an empty body', () => {
     expect(metaStepDown.plan(model, command, context)).toEqual({
       command,
       permit: { kind: 'allowed' },
@@ -79,7 +79,7 @@ describe('the plan of a meta step-down', () => {
     });
   });
 
-  it('of another domain goes to that domain, quoted for the shell', () => {
+  it('targets another domain when given one, quoted for the shell', () => {
     const plan = metaStepDown.plan(
       model,
       { kind: 'metaStepDown', domain: domainName("a'b; c"), preferred: null },
@@ -98,7 +98,7 @@ describe('a preferred leader', () => {
   const prefer = (name: string) => ({ ...command, preferred: serverName(name) });
   const model = modelOf([live(), ...three.poll(0)], 200);
 
-  it('is asked for by the versions that know it, and named on the command line', () => {
+  it('is requested on versions that support it and included in the command line', () => {
     const plan = metaStepDown.plan(model, prefer('n2'), context);
     expect(plan).toMatchObject({
       permit: { kind: 'allowed' },
@@ -107,7 +107,7 @@ describe('a preferred leader', () => {
     });
   });
 
-  it('is refused below 2.11, for the leader itself and for one that does not answer', () => {
+  it('is refused below 2.11, for the current leader and for an unresponsive server', () => {
     const old = modelOf([live(), ...three.changeServer('n3', { version: '2.10.27' }).poll(0)], 200);
     expect(permitMetaStepDown(old, prefer('n2'), context)).toEqual(refused('versionTooOld'));
     expect(permitMetaStepDown(model, prefer('n1'), context)).toEqual(refused('preferredUnfit'));
@@ -115,7 +115,7 @@ describe('a preferred leader', () => {
     expect(permitMetaStepDown(dead, prefer('n2'), context)).toEqual(refused('preferredUnfit'));
   });
 
-  it('has to be the one that leads then', () => {
+  it('must be the new leader for verification to pass', () => {
     const plan = metaStepDown.plan(model, prefer('n2'), context);
     const then = (leader: string | null) =>
       verdictOf(modelOf([live(), ...three.withMetaLeader(leader).poll(300)], 500), plan);
@@ -126,7 +126,7 @@ describe('a preferred leader', () => {
   });
 });
 
-describe('a leader in a cluster or with a tag', () => {
+describe('a leader placement by cluster or tag', () => {
   const super4 = aCluster()
     .withServer('e1', { cluster: 'EAST', tags: ['az:a', 'ssd'] })
     .withServer('e2', { cluster: 'EAST', tags: ['az:b', 'ssd'] })
@@ -137,7 +137,7 @@ describe('a leader in a cluster or with a tag', () => {
   const planned = (cluster: TestCluster, wish: Parameters<typeof metaStepDown.plan>[1]) =>
     metaStepDown.plan(modelOf([live(), ...cluster.poll(0)], 200), wish, context);
 
-  it('is offered where some who could lead are there, and others are not', () => {
+  it('is offered when it matches some candidates but not all', () => {
     expect(planned(super4, command).effect).toMatchObject({
       places: [
         { kind: 'cluster', name: 'EAST' },
@@ -150,7 +150,7 @@ describe('a leader in a cluster or with a tag', () => {
     expect(planned(old, command).effect).toMatchObject({ places: [{ kind: 'cluster' }, { kind: 'cluster' }] });
   });
 
-  it('is asked for by its placement, and its members alone are the candidates', () => {
+  it('is sent as a placement, and only matching peers are candidates', () => {
     expect(planned(super4, inCluster('WEST'))).toMatchObject({
       permit: { kind: 'allowed' },
       effect: { candidates: ['w1', 'w2'] },
@@ -165,14 +165,14 @@ describe('a leader in a cluster or with a tag', () => {
     });
   });
 
-  it('is refused where nobody could lead, and with a tag below 2.11', () => {
+  it('is refused when no candidate matches, and for a tag below 2.11', () => {
     expect(planned(super4, inCluster('NORTH')).permit).toEqual(refused('nobodyThere'));
     const old = super4.changeServer('w2', { version: '2.10.27' });
     expect(planned(old, withTag('az:a')).permit).toEqual(refused('versionTooOld'));
     expect(planned(old, inCluster('WEST')).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('has to be there then', () => {
+  it('must match the new leader for verification to pass', () => {
     const plan = planned(super4, inCluster('WEST'));
     const then = (leader: string) =>
       verdictOf(modelOf([live(), ...super4.withMetaLeader(leader).poll(300)], 500), plan);

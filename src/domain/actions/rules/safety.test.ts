@@ -11,14 +11,14 @@ import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import { planCommand } from './actions';
 
 /*
- * What a permit rests on is what servers say. Here the cluster is known as it is, and whatever is permitted has to be safe
- * there: reckoned anew, by the servers that run and the messages that they hold.
+ * A permit is based on what servers report. Here the true cluster state is known, and every permitted action must be
+ * safe in it, computed independently from the running servers and the messages they hold.
  */
 
 const domain = domainName('');
 const majority = (of: number) => Math.floor(of / 2) + 1;
 
-/** Is it permitted, at the end of a history? */
+/** Checks whether a command is permitted at the end of a history. */
 function judge({ polls }: PolledScenario) {
   const ms = (polls.length - 1) * 2000 + 200;
   const model = modelOf([live(), ...polls.flat()], ms);
@@ -34,37 +34,34 @@ const othersOf = ({ on }: StreamSpec, name: string | null) => on.filter((other) 
 const upOf = (one: TestCluster, all: readonly string[]) => all.filter((name) => isUp(one, name));
 const sparesOf = (one: TestCluster, { on }: StreamSpec) => upOf(one, names).filter((name) => !on.includes(name));
 
-/** How often each was permitted: a property of nothing is none. */
+/** How often each command was permitted, so the properties are not vacuously true. */
 const counts = new Map<string, number>();
 function allowed(kind: string, is: boolean): boolean {
   if (is) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   return is;
 }
 
-describe('whatever happens to a cluster', () => {
-  /** Enough that each is permitted now and then. */
+describe('for any cluster history', () => {
+  /** Enough runs for each command to be permitted at least once. */
   const many = { numRuns: 150 };
 
-  test.prop([histories], many)(
-    'a copy is removed only where it is dead, and nothing of the stream with it',
-    (history) => {
-      const may = judge(history);
-      const { cluster: one } = history;
-      for (const stream of one.streams)
-        for (const server of names) {
-          const command = { kind: 'streamPeerRemove', stream: keyOf(stream), server: serverName(server) } as const;
-          if (!allowed(command.kind, may(command))) continue;
-          expect(stream.on).toContain(server);
-          expect(isUp(one, server)).toBe(false);
-          expect(othersOf(stream, server).length).toBeGreaterThan(0);
-          expect(othersOf(stream, server).every((other) => isReplicaInSync(one, stream, other))).toBe(true);
-          expect(leaderOf(one, stream)).not.toBeNull();
-          expect(sparesOf(one, stream)).not.toEqual([]);
-        }
-    },
-  );
+  test.prop([histories], many)('a replica is removed only if it is dead and no stream data is lost', (history) => {
+    const may = judge(history);
+    const { cluster: one } = history;
+    for (const stream of one.streams)
+      for (const server of names) {
+        const command = { kind: 'streamPeerRemove', stream: keyOf(stream), server: serverName(server) } as const;
+        if (!allowed(command.kind, may(command))) continue;
+        expect(stream.on).toContain(server);
+        expect(isUp(one, server)).toBe(false);
+        expect(othersOf(stream, server).length).toBeGreaterThan(0);
+        expect(othersOf(stream, server).every((other) => isReplicaInSync(one, stream, other))).toBe(true);
+        expect(leaderOf(one, stream)).not.toBeNull();
+        expect(sparesOf(one, stream)).not.toEqual([]);
+      }
+  });
 
-  test.prop([histories], many)('a copy is moved only where it runs, is led, and has a place to go', (history) => {
+  test.prop([histories], many)('a replica is moved only if it is running, has a leader and has a target', (history) => {
     const may = judge(history);
     const { cluster: one } = history;
     for (const stream of one.streams)
@@ -79,7 +76,7 @@ describe('whatever happens to a cluster', () => {
   });
 
   test.prop([histories], many)(
-    'a stream leader steps down only where another can be elected and serves at once',
+    'a stream leader steps down only if another can be elected and serve immediately',
     (history) => {
       const may = judge(history);
       const { cluster: one } = history;
@@ -100,7 +97,7 @@ describe('whatever happens to a cluster', () => {
   );
 
   test.prop([histories], many)(
-    'copies are dropped only down to whole ones, and added only where servers are',
+    'a stream scales down only to in-sync replicas, and up only if servers are available',
     (history) => {
       const may = judge(history);
       const { cluster: one } = history;
@@ -120,7 +117,7 @@ describe('whatever happens to a cluster', () => {
   );
 
   test.prop([histories], many)(
-    'a server is removed only where it is dead, can be spared, and takes no stream with it',
+    'a server is removed only if it is dead, can be spared, and takes no stream with it',
     (history) => {
       const may = judge(history);
       const { cluster: one } = history;
@@ -142,7 +139,7 @@ describe('whatever happens to a cluster', () => {
     },
   );
 
-  test.prop([histories], many)('a meta leader steps down only where another can be elected', (history) => {
+  test.prop([histories], many)('a meta leader steps down only if another can be elected', (history) => {
     const { cluster: one } = history;
     const command = { kind: 'metaStepDown', domain, preferred: null } as const;
     if (!allowed(command.kind, judge(history)(command))) return;
@@ -152,7 +149,7 @@ describe('whatever happens to a cluster', () => {
   });
 
   test.prop([histories], many)(
-    'a server is emptied only where all is whole, and each of its copies has a place to go',
+    'a server is evacuated only if everything is in sync and each of its replicas has a target',
     (history) => {
       const may = judge(history);
       const { cluster: one } = history;
@@ -169,7 +166,7 @@ describe('whatever happens to a cluster', () => {
     },
   );
 
-  it('each of them was permitted now and then', () => {
+  it('each command was permitted at least once', () => {
     expect([...counts.keys()].sort()).toEqual(
       [
         ...['metaStepDown', 'serverEvacuate', 'serverRemove', 'streamMove', 'streamPeerRemove', 'streamScale'],

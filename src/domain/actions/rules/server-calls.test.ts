@@ -52,8 +52,8 @@ const plan = (
 const model = modelOf([live(), ...three.poll(0)], 200);
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
-describe('a call to a client of a server', () => {
-  it('goes to that run of the server, and names the client', () => {
+describe('an action on a client connection', () => {
+  it('targets that server process and names the client', () => {
     expect(preflightOf(model, close)).toEqual({ kind: 'client', server: 'n2-run1', cid: 7 });
     expect(plan(close, found(started(1)))).toMatchObject({
       permit: { kind: 'allowed' },
@@ -64,13 +64,13 @@ describe('a call to a client of a server', () => {
     expect(changesPeers(close)).toBe(false);
   });
 
-  it('is refused for a connection of this console, for one that is gone, and while it cannot be read', () => {
+  it("is refused for the console's own connection, a closed one, or one that cannot be read", () => {
     expect(plan(close, found(started(1), true)).permit).toEqual(refused('ownConnection'));
     expect(plan(close, found(null)).permit).toEqual(refused('clientGone'));
     expect(plan(close, { kind: 'nothing' }).permit).toEqual(refused('clientUnread'));
   });
 
-  it('is refused to readers, of a server that is not there, and below 2.10', () => {
+  it('is refused for read-only users, for a missing server, and below 2.10', () => {
     expect(plan(close, found(started(1)), three, { readOnly: true }).permit).toEqual(refused('readOnly'));
     const elsewhere: Command = { ...close, server: serverName('n9') };
     expect(plan(elsewhere, found(started(1)))).toMatchObject({ permit: refused('serverSilent'), request: null });
@@ -78,7 +78,7 @@ describe('a call to a client of a server', () => {
     expect(plan(close, found(started(1)), old).permit).toEqual(refused('versionTooOld'));
   });
 
-  it('is done when the connection is gone, also where another one has its number', () => {
+  it('is done when the connection is gone, even if another reuses its id', () => {
     const begun = plan(close, found(started(1)));
     expect(verdictOf(model, begun, found(null))).toMatchObject({ kind: 'done', result: { kind: 'clientGone' } });
     expect(verdictOf(model, begun, found(started(2)))).toMatchObject({ kind: 'done' });
@@ -89,8 +89,8 @@ describe('a call to a client of a server', () => {
   });
 });
 
-describe('a reload of a configuration', () => {
-  it('is compared by the moment of the load, and by the digest of the text where there is one', () => {
+describe('a configuration reload', () => {
+  it('is verified by load time, and by the configuration digest if there is one', () => {
     const begun = plan(reload, loaded(1, 'a'));
     expect(begun).toMatchObject({
       permit: { kind: 'allowed' },
@@ -105,7 +105,7 @@ describe('a reload of a configuration', () => {
     expect(result(loaded(2, null), old)).toEqual({ kind: 'done', result: { kind: 'reloaded', changed: null } });
   });
 
-  it('is refused while nobody knows what is loaded', () => {
+  it('is refused while the loaded configuration is unknown', () => {
     expect(plan(reload, { kind: 'nothing' }).permit).toEqual(refused('configUnread'));
   });
 });

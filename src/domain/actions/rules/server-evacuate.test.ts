@@ -19,8 +19,8 @@ const plan = (cluster: TestCluster, change: Partial<PermitContext> = {}, command
   planCommand(modelAt(cluster.poll(0)), command, { ...context, ...change });
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
-describe('one request that empties a server', () => {
-  it('is permitted where each of its streams has another server to go to', () => {
+describe('evacuating a server in one request', () => {
+  it('is permitted when each of its streams has a target server', () => {
     expect(changesPeers(evacuate('n2'))).toBe(true);
     expect(plan(five)).toMatchObject({
       permit: { kind: 'allowed' },
@@ -32,19 +32,19 @@ describe('one request that empties a server', () => {
     });
   });
 
-  it('is refused where a stream would lose a copy, or stay', () => {
+  it('is refused when a stream would lose a replica or stay behind', () => {
     const wide = five.withStream('WIDE', ['n1', 'n2', 'n3', 'n4', 'n5'], { config: true });
     expect(plan(wide).permit).toEqual(refused('streamsStay'));
     expect(plan(wide, {}, evacuate('n9')).permit).toEqual(refused('notAMember'));
   });
 
-  it('is refused while a configuration was not read: whether it fits elsewhere is not known', () => {
+  it('is refused while a configuration is unread, since the stream may not fit elsewhere', () => {
     expect(plan(five.withStream('UNREAD', ['n2', 'n3', 'n4'], { config: false })).permit).toEqual(
       refused('dataTooOld'),
     );
   });
 
-  it('is refused while the server counts more streams than were read of it', () => {
+  it('is refused while the server counts more streams than were read from it', () => {
     const model = modelAt(five.poll(0));
     const n2 = model.servers.get(serverName('n2'))!;
     const more = { ...n2, totals: { ...n2.totals!, streams: 3 } };
@@ -52,7 +52,7 @@ describe('one request that empties a server', () => {
     expect(planCommand({ ...model, servers }, evacuate('n2'), context).permit).toEqual(refused('dataTooOld'));
   });
 
-  it('is refused while a copy of anything is behind, or a change of members is under way', () => {
+  it('is refused while any replica lags or a membership change is in progress', () => {
     const behind = five.changeStream('THREE', {
       ...{ positions: { n3: 1 }, rows: { n3: { current: false, lag: 50 } } },
     });
@@ -61,20 +61,20 @@ describe('one request that empties a server', () => {
     expect(plan(more).permit).toEqual(refused('changing'));
   });
 
-  it('is refused for a server that does not answer, and without a meta leader', () => {
+  it('is refused for an unresponsive server and without a meta leader', () => {
     const dead = [...five.poll(0), ...five.kill('n2').rounds(2000, 3), ...five.kill('n2').poll(8000)];
     const now = { ...context, now: at(8200) };
     expect(planCommand(modelAt(dead, 8200), evacuate('n2'), now).permit).toEqual(refused('copySilent'));
     expect(plan(five.withMetaLeader(null)).permit).toEqual(refused('noMetaLeader'));
   });
 
-  it('is refused to readers, of data that is too old, and where a server does not know the request', () => {
+  it('is refused for read-only users, on stale data, and when a server does not support the request', () => {
     expect(plan(five, { readOnly: true }).permit).toEqual(refused('readOnly'));
     expect(plan(five, { now: at(200 + 10 * defaultMaxAge) }).permit).toEqual(refused('dataTooOld'));
     expect(plan(five.changeServer('n4', { version: '2.14.0' })).permit).toEqual(refused('versionTooOld'));
   });
 
-  it('goes through the domain of a leaf node', () => {
+  it("is routed through a leaf node's domain", () => {
     const command: Command = { kind: 'serverEvacuate', domain: domainName('edge'), server: serverName('n2') };
     expect(plan(five, {}, command)).toMatchObject({
       permit: refused('noMetaLeader'),
@@ -83,7 +83,7 @@ describe('one request that empties a server', () => {
     });
   });
 
-  it('is done once the server itself counts no stream and no consumer; open while members still change', () => {
+  it('is done once the server counts no streams or consumers, and open while peers still change', () => {
     const begun = plan(five);
     const away = aCluster()
       .withServers('n1', 'n2', 'n3', 'n4', 'n5')

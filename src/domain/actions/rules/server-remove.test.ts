@@ -25,8 +25,8 @@ const after = (cluster: TestCluster, ...killed: string[]) => {
 };
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
-describe('the removal of a server', () => {
-  it('is permitted for a dead one while enough members answer', () => {
+describe('removing a server', () => {
+  it('is permitted for a dead server while enough peers respond', () => {
     expect(plan(after(servers(5), 'n5'), remove('n5'))).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', members: ['n1', 'n2', 'n3', 'n4', 'n5'] },
@@ -36,22 +36,22 @@ describe('the removal of a server', () => {
     });
   });
 
-  it('is permitted for one dead member of four with three answering, and of three with two', () => {
+  it('is permitted for one dead peer with three of four or two of three responding', () => {
     expect(plan(after(servers(4), 'n4'), remove('n4')).permit).toEqual({ kind: 'allowed' });
     expect(plan(after(servers(3), 'n3'), remove('n3')).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('is refused while the server answers, and for one that is no member', () => {
+  it('is refused while the server responds, and for a non-peer', () => {
     expect(plan(servers(5).poll(0), remove('n5')).permit).toEqual(refused('serverAnswers'));
     expect(plan(servers(5).poll(0), remove('n9')).permit).toEqual(refused('notAMember'));
   });
 
-  it('is refused for one that missed a single round: it may be slow', () => {
+  it('is refused after a single missed poll, since the server may just be slow', () => {
     const slow = [...servers(5).poll(0), ...servers(5).kill('n5').poll(100)];
     expect(plan(slow, remove('n5')).permit).toEqual(refused('dataTooOld'));
   });
 
-  it('is refused for one that is silent here and that the meta leader hears: it runs', () => {
+  it('is refused for an unresponsive server that the meta leader has contact with, since it is running', () => {
     const left = servers(5).kill('n5').withMetaRow('n5', { active: 300, current: true });
     const heard = [...servers(5).poll(0), ...left.rounds(2000, 3), ...left.poll(8000)];
     const model = modelOf([live(), ...heard], 8200);
@@ -62,19 +62,19 @@ describe('the removal of a server', () => {
     expect(planCommand(dead, remove('n5'), now).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('is refused where too few members answer, now or after it', () => {
+  it('is refused when too few peers respond, now or after the removal', () => {
     expect(plan(after(servers(5), 'n3', 'n4', 'n5'), remove('n5')).permit).toMatchObject({ kind: 'refused' });
     expect(plan(after(servers(4), 'n3', 'n4'), remove('n4')).permit).toMatchObject({ kind: 'refused' });
   });
 
-  it('is refused without a leader, to readers, and on old data', () => {
+  it('is refused without a leader, for read-only users and on stale data', () => {
     const leaderless = [...servers(5).poll(0), ...servers(5).kill('n5').withMetaLeader(null).poll(100)];
     expect(plan(leaderless, remove('n5')).permit).toEqual(refused('noMetaLeader'));
     expect(plan(after(servers(5), 'n5'), remove('n5'), { readOnly: true }).permit).toEqual(refused('readOnly'));
     expect(plan(after(servers(5), 'n5'), remove('n5'), { now: at(20_000) }).permit).toEqual(refused('dataTooOld'));
   });
 
-  it('is refused while a stream changes its members that has a copy there, or is to get one', () => {
+  it('is refused during a membership change of a stream that has or will get a replica there', () => {
     const busy = (...on: string[]) => servers(5).withStream('S', on, { replicas: 3, config: true });
     expect(plan(after(busy('n1', 'n2', 'n3', 'n5'), 'n5'), remove('n5')).permit).toEqual(refused('changing'));
     expect(plan(after(busy('n1', 'n2', 'n3', 'n4'), 'n5'), remove('n5')).permit).toEqual({ kind: 'allowed' });
@@ -92,7 +92,7 @@ describe('the removal of a server', () => {
     expect(plan(towards('n1', 'n2', 'n4'), remove('n5')).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('counts the streams that get a new copy, and those that nobody could take', () => {
+  it('counts the streams that get a new replica and those with no target', () => {
     const five = servers(5)
       .withStream('A', ['n3', 'n4', 'n5'], { config: true })
       .withStream('B', ['n1', 'n2', 'n3', 'n4', 'n5'], { config: true })
@@ -100,7 +100,7 @@ describe('the removal of a server', () => {
     expect(plan(after(five, 'n5'), remove('n5')).effect).toMatchObject({ rebuilt: 2, short: 1, lost: [] });
   });
 
-  it('is refused until just the streams that are lost with it are given up', () => {
+  it('is refused until the loss of exactly the affected streams is accepted', () => {
     const single = servers(5).withStream('ONLY', ['n5'], { config: true }).withStream('ELSEWHERE', ['n2']);
     const dead = after(single, 'n5');
     expect(plan(dead, remove('n5'))).toMatchObject({
@@ -111,7 +111,7 @@ describe('the removal of a server', () => {
     expect(plan(dead, remove('n5', { ...nothing, streams: 2 })).permit).toEqual(refused('streamsLost'));
   });
 
-  it('counts a stream as lost, too, whose other copies are all on servers that do not answer', () => {
+  it('also counts a stream as lost if all its other replicas are on unresponsive servers', () => {
     const seven = servers(7)
       .withStream('DEAD', ['n6', 'n7'], { config: true })
       .withStream('LED', ['n1', 'n6', 'n7'], { config: true });
@@ -124,7 +124,7 @@ describe('the removal of a server', () => {
     expect(plan(after(seven, 'n7'), remove('n7'))).toMatchObject({ permit: { kind: 'allowed' }, effect: { lost: [] } });
   });
 
-  describe('of a replicated stream without a leader', () => {
+  describe('with a leaderless replicated stream', () => {
     const members = ['n5', 'n6', 'n7'];
     const lost = [{ account: 'APP', name: 'S' }];
     const removal = (positions: Readonly<Record<string, number>>) => {
@@ -132,17 +132,17 @@ describe('the removal of a server', () => {
       return plan(after(seven, 'n5', 'n6'), remove('n5'));
     };
 
-    it('loses it where the copy that answers lacks what dead ones have', () => {
+    it('counts it as lost if the responding replica lacks data that dead ones have', () => {
       for (const left of [0, 400])
         expect(removal({ n7: left })).toMatchObject({ permit: refused('streamsLost'), effect: { lost, rebuilt: 0 } });
     });
 
-    it('gives it a new copy where the one that answers has all that is known of any', () => {
+    it('gives it a new replica if the responding one has all known data', () => {
       expect(removal({})).toMatchObject({ permit: { kind: 'allowed' }, effect: { lost: [], rebuilt: 1 } });
       expect(removal({ n6: 900 })).toMatchObject({ permit: { kind: 'allowed' }, effect: { lost: [], rebuilt: 1 } });
     });
 
-    it('gives it a new copy, too, where another one was removed before, and no server could take its place', () => {
+    it('gives it a new replica if another was removed earlier and could not be replaced', () => {
       const short = servers(7).withStream('S', ['n5', 'n7'], { replicas: 3, config: true });
       expect(plan(after(short, 'n5'), remove('n5'))).toMatchObject({
         permit: { kind: 'allowed' },
@@ -150,7 +150,7 @@ describe('the removal of a server', () => {
       });
     });
 
-    it('gives it a new copy, too, while it still counts one on a server that was removed before', () => {
+    it('gives it a new replica while it still lists one on a previously removed server', () => {
       const seven = servers(7).withStream('S', members, { config: true, positions: { n6: 900 } });
       const left = seven.withMembers(['n1', 'n2', 'n3', 'n4', 'n5', 'n7']).kill('n5', 'n6');
       expect(plan([...after(seven, 'n5', 'n6'), ...left.poll(150)], remove('n5'))).toMatchObject({
@@ -159,7 +159,7 @@ describe('the removal of a server', () => {
       });
     });
 
-    it('loses it where nobody knows how much a dead copy has', () => {
+    it("counts it as lost if a dead replica's position is unknown", () => {
       const left = servers(7).withStream('S', members, { leader: null, config: true }).kill('n5', 'n6');
       const lostRows = left.withMetaRow('n5', { active: 8000, current: false });
       const unheard = plan([...lostRows.rounds(0, 2), ...lostRows.poll(100)], remove('n5'));
@@ -167,7 +167,7 @@ describe('the removal of a server', () => {
     });
   });
 
-  it('is refused until each account whose streams are not known is given up', () => {
+  it('is refused until the risk is accepted for each account with unknown streams', () => {
     const single = servers(5).withStream('S', ['n1']);
     const dead = after(single, 'n5');
     const access: Observation = { kind: 'access', at: at(120), account: accountId('APP'), access: 'none' };
@@ -188,7 +188,7 @@ describe('the removal of a server', () => {
     const opened = [...unheard.rounds(0, 2), ...unheard.poll(80), access, names];
     const giving = (...accounts: string[]) => remove('n5', { streams: 0, accounts });
 
-    it('may lose streams of accounts that no server has loaded, until these are given up', () => {
+    it('is refused until the possible loss of streams in unloaded accounts is accepted', () => {
       expect(plan(opened, giving())).toMatchObject({
         permit: refused('streamsUnknown'),
         effect: { lost: [], unknownAccounts: ['*'] },
@@ -196,7 +196,7 @@ describe('the removal of a server', () => {
       expect(plan(opened, giving('*')).permit).toEqual({ kind: 'allowed' });
     });
 
-    it('loses no others where all copies that the server said it had are known', () => {
+    it('risks no other streams when every replica that the server reported is known', () => {
       const watched = [...after(known, 'n5'), { ...access, at: at(120) }, { ...names, at: at(125) }];
       expect(plan(watched, giving())).toMatchObject({ permit: { kind: 'allowed' }, effect: { unknownAccounts: [] } });
       const more = watched.map((observation): Observation => {
@@ -207,7 +207,7 @@ describe('the removal of a server', () => {
     });
   });
 
-  it('of a vote without a name goes by its peer', () => {
+  it('uses the peer ID for a peer without a name', () => {
     const target = { kind: 'peer', id: peerId('abcdefgh') } as const;
     const planned = plan(servers(3).poll(0), { kind: 'serverRemove', domain: hub, target, givenUp: nothing });
     expect(planned).toMatchObject({
@@ -220,7 +220,7 @@ describe('the removal of a server', () => {
     expect(dead.permit).toEqual({ kind: 'allowed' });
   });
 
-  it('by its peer costs the same as by its name', () => {
+  it('has the same effect by peer ID as by name', () => {
     const dead = after(
       servers(5).withStream('ONLY', ['n5'], { config: true }).withStream('R3', ['n3', 'n4', 'n5'], { config: true }),
       'n5',
@@ -233,7 +233,7 @@ describe('the removal of a server', () => {
     expect(byPeer.effect).toEqual({ ...byName.effect, target });
   });
 
-  describe('that the others know by its id alone, since they were started after its death', () => {
+  describe('that the others know only by ID because they started after it died', () => {
     const id = peerOf('n5');
     const byId: Command = { kind: 'serverRemove', domain: hub, target: { kind: 'peer', id }, givenUp: nothing };
     const giving = (streams: number, accounts = ['APP']): Command => ({ ...byId, givenUp: { streams, accounts } });
@@ -255,7 +255,7 @@ describe('the removal of a server', () => {
     });
     const listed = [access('prefix'), names('ONLY', 'WIDE', 'ELSEWHERE')];
 
-    it('names the streams that nobody reports, and is refused until they are given up', () => {
+    it('lists the unreported streams and is refused until their loss is accepted', () => {
       const seen = [...forgotten(held, 'n5'), ...listed];
       expect(plan(seen, byId)).toMatchObject({
         permit: refused('streamsLost'),
@@ -265,7 +265,7 @@ describe('the removal of a server', () => {
       expect(plan(seen, giving(1)).permit).toEqual({ kind: 'allowed' });
     });
 
-    it('is refused where the streams of an account cannot be listed, until that is given up', () => {
+    it("is refused when an account's streams cannot be listed, until that risk is accepted", () => {
       const seen = [...forgotten(held, 'n5'), access('none')];
       expect(plan(seen, giving(0, []))).toMatchObject({
         permit: refused('streamsUnknown'),
@@ -274,7 +274,7 @@ describe('the removal of a server', () => {
       expect(plan(seen, giving(0)).permit).toEqual({ kind: 'allowed' });
     });
 
-    it('loses replicated streams, too, that have no leader, and of whose dead copies nobody knows how much they had', () => {
+    it("also counts leaderless replicated streams as lost if their dead replicas' positions are unknown", () => {
       const seven = servers(7)
         .withStream('DEAD', ['n6', 'n5'])
         .withStream('LEFT', ['n1', 'n5', 'n6'], { leader: null })
@@ -286,7 +286,7 @@ describe('the removal of a server', () => {
       });
     });
 
-    it('has the name of which its id is the hash, and is asked for by its id all the same', () => {
+    it('resolves the name that hashes to the ID, but still sends the request by ID', () => {
       const known = plan([...held.poll(0), ...forgotten(held, 'n5')], remove('n5', { ...nothing, streams: 1 }));
       expect(known).toMatchObject({
         permit: { kind: 'allowed' },
@@ -297,7 +297,7 @@ describe('the removal of a server', () => {
     });
   });
 
-  it('is refused for one that was never heard here, and that the meta leader hears: it runs', () => {
+  it('is refused for a never-seen server that the meta leader has contact with, since it is running', () => {
     const left = servers(5).kill('n5').withMetaRow('n5', { active: 300, current: true });
     const unheard = [...left.rounds(0, 2), ...left.poll(100)];
     expect(plan(unheard, remove('n5')).permit).toEqual(refused('heardElsewhere'));
@@ -305,7 +305,7 @@ describe('the removal of a server', () => {
     expect(plan([...lost.rounds(0, 2), ...lost.poll(100)], remove('n5')).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('is done when the leader no longer lists it', () => {
+  it('is done when the leader no longer lists the server', () => {
     const begun = plan(after(servers(5), 'n5'), remove('n5'));
     const dead = servers(5).kill('n5');
     const read = (cluster: TestCluster) =>
@@ -318,7 +318,7 @@ describe('the removal of a server', () => {
     expect(read(dead.withMetaLeader(null))).toEqual({ kind: 'open', reason: 'leaderless' });
   });
 
-  it('is one change of members among others: one at a time', () => {
+  it('counts as a membership change, of which only one runs at a time', () => {
     expect(changesPeers(remove('n5'))).toBe(true);
   });
 });

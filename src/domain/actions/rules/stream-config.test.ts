@@ -55,10 +55,10 @@ const consumer = consumerKey(stream, consumerName('C'));
 const consumerCreate = { kind: 'consumerCreate', stream, config: '{"durable_name":"C"}' } as const;
 const consumerUpdate = { kind: 'consumerUpdate', consumer, config: '{"durable_name":"C"}' } as const;
 
-describe('the creation of a stream', () => {
+describe('creating a stream', () => {
   const free = streamHeld({ present: null, created: '', name: 'N', changes: [], differing: [] });
 
-  it('looks for one of its name, and rests on the meta leader and that there is none', () => {
+  it('checks for the name, and depends on the meta leader and the name being free', () => {
     expect(preflightOf(model, create)).toMatchObject({
       kind: 'streamAgainst',
       stream: streamKey(domain, account, streamName('N')),
@@ -71,7 +71,7 @@ describe('the creation of a stream', () => {
     });
   });
 
-  it('is refused for a name in use, a configuration that no server takes, and one that could not be held against anything', () => {
+  it('is refused for a name in use, an invalid configuration, or one that could not be checked', () => {
     expect(plan(create, streamHeld()).permit).toEqual(refused('nameInUse'));
     const problems = [{ rule: 'subjectsOverlapStream', field: 'subjects.0' }];
     expect(plan(create, streamHeld({ present: null, problems }))).toMatchObject({
@@ -85,7 +85,7 @@ describe('the creation of a stream', () => {
     expect(plan(create, { kind: 'nothing' }).permit).toEqual(refused('configUnread'));
   });
 
-  it('is done when it is told as asked for; fields that a server dropped are named at once', () => {
+  it('is done when reported as requested, and immediately lists fields that the server dropped', () => {
     const before = plan(create, free);
     expect(verdictOf(model, before, free)).toEqual({ kind: 'open', reason: 'timeout' });
     expect(verdictOf(model, before, streamHeld({ differing: [] }))).toEqual({
@@ -101,8 +101,8 @@ describe('the creation of a stream', () => {
   });
 });
 
-describe('the change of a stream', () => {
-  it('rests on the configuration as it was', () => {
+describe('updating a stream', () => {
+  it('depends on the previous configuration', () => {
     expect(plan(update, streamHeld())).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', asked: 'then\n{"name":"S"}' },
@@ -111,7 +111,7 @@ describe('the change of a stream', () => {
     });
   });
 
-  it('is refused where nothing would change, or what would is wrong', () => {
+  it('is refused when nothing would change or the change is invalid', () => {
     expect(plan(update, streamHeld({ changes: [] })).permit).toEqual(refused('unchanged'));
     expect(plan(update, streamHeld({ problems: [{ rule: 'x', field: 'y' }] })).permit).toEqual(
       refused('configInvalid'),
@@ -120,13 +120,13 @@ describe('the change of a stream', () => {
     expect(plan(update, { kind: 'nothing' }).permit).toEqual(refused('configUnread'));
   });
 
-  it('is refused when somebody changed the configuration that it was made of', () => {
+  it('is refused when the base configuration has changed in the meantime', () => {
     const madeOf = (present: string) => ({ ...update, present });
     expect(plan(madeOf('{"name":"S"}'), streamHeld()).permit).toEqual({ kind: 'allowed' });
     expect(plan(madeOf('{"name":"S","max_age":1}'), streamHeld()).permit).toEqual(refused('changedMeanwhile'));
   });
 
-  it('of the copies is a change of members, with what that needs, and done when they are', () => {
+  it('is a membership change when it affects replicas, with the same checks and verification', () => {
     const more = { moves: true, replicas: 5 };
     const wider = plan(update, streamHeld(more));
     expect(wider.permit).toEqual(refused('tooFewServers'));
@@ -142,8 +142,8 @@ describe('the change of a stream', () => {
   });
 });
 
-describe('the change of the placement of an only copy', () => {
-  it('is a move, and refused while a server could lose it after one', () => {
+describe('changing the placement of an R1 stream', () => {
+  it('is a move, and is refused while a server could lose the stream afterwards', () => {
     const held = streamHeld({ moves: true, replicas: 1, replicasNow: 1 });
     const permitOf = (version: string) => {
       const single = three.changeServer('n2', { version }).withStream('S', ['n1'], { config: true });
@@ -154,8 +154,8 @@ describe('the change of the placement of an only copy', () => {
   });
 });
 
-describe('a consumer that is made or changed', () => {
-  it('is sent under its name, and refused without one', () => {
+describe('creating or updating a consumer', () => {
+  it('uses its name in the request and is refused without one', () => {
     expect(preflightOf(model, consumerCreate)).toMatchObject({ kind: 'consumerAgainst', consumer });
     expect(plan(consumerCreate, consumerHeld({ present: null, name: 'C' }))).toMatchObject({
       permit: { kind: 'allowed' },
@@ -165,7 +165,7 @@ describe('a consumer that is made or changed', () => {
     expect(plan(consumerCreate, consumerHeld()).permit).toEqual(refused('nameInUse'));
   });
 
-  it('is changed where it is there and something differs', () => {
+  it('updates only an existing consumer with a different configuration', () => {
     expect(plan(consumerUpdate, consumerHeld())).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { asked: 'then\n{"name":"S"}' },

@@ -65,7 +65,7 @@ describe('a purge', () => {
     });
   });
 
-  it('counts at most, where sequences are missing in between, and nothing that was not counted', () => {
+  it('gives an upper bound when sequences have gaps, and no count when matches were not counted', () => {
     expect(planned(purge({ upToSequence: 31 }), contentOf({ deleted: 5 })).effect).toMatchObject({ isExact: false });
     expect(planned(purge({ filter: 'S.*' }), contentOf({ matching: null })).effect).toMatchObject({ messages: null });
   });
@@ -83,7 +83,7 @@ describe('a purge', () => {
     expect(planned(purge(change), contentOf(state)).permit).toEqual(refused(reason));
   });
 
-  it('is refused of what was not read, is gone, or is kept by the servers', () => {
+  it('is refused for a stream that is unread, deleted or server-managed', () => {
     expect(planned(purge(), { kind: 'nothing' }).permit).toEqual(refused('configUnread'));
     expect(planned(purge(), { kind: 'streamGone' }).permit).toEqual(refused('notReported'));
     const mqtt = streamKey(domainName(''), accountId('APP'), streamName('$MQTT_sess'));
@@ -93,7 +93,7 @@ describe('a purge', () => {
     );
   });
 
-  it('is done when what was there is gone, whatever has come since, and of that very stream', () => {
+  it('is done when the original messages are gone from that same stream, regardless of new ones', () => {
     const done = (change: Partial<Purge>, state: Partial<StreamContent>) =>
       verdictOf(model, planned(purge(change), contentOf({ firstMatching: 12 })), contentOf(state)).kind;
     expect(done({}, { firstSeq: 101, lastSeq: 150, messages: 50 })).toBe('done');
@@ -108,7 +108,7 @@ describe('a purge', () => {
   });
 });
 
-describe('the deletion of a message', () => {
+describe('deleting a message', () => {
   const command = { kind: 'messageDelete', stream, sequence: 7, erase: false } as const;
   const found = (change: Partial<StreamContent> = {}): PreflightResult => ({
     kind: 'message',
@@ -117,7 +117,7 @@ describe('the deletion of a message', () => {
   });
   const gone: PreflightResult = { kind: 'message', content, message: null };
 
-  it('says whether the bytes are overwritten, and rests on that very message', () => {
+  it('specifies whether the bytes are overwritten and is tied to that exact message', () => {
     expect(preflightOf(model, command)).toEqual({ kind: 'message', stream, sequence: 7 });
     expect(planned(command, found())).toMatchObject({
       permit: { kind: 'allowed' },
@@ -128,7 +128,7 @@ describe('the deletion of a message', () => {
     expect(erased).toMatchObject({ request: { body: '{"seq":7}' }, cli: 'nats stream rmm S 7 --force' });
   });
 
-  it('is refused where there is none, or none may go', () => {
+  it('is refused when the message does not exist or deletion is not allowed', () => {
     expect(planned(command, gone).permit).toEqual(refused('messageGone'));
     expect(planned(command, { kind: 'nothing' }).permit).toEqual(refused('messageUnread'));
     expect(planned(command, found({ denyDelete: true })).permit).toEqual(refused('deleteDenied'));
@@ -136,7 +136,7 @@ describe('the deletion of a message', () => {
     expect(planned({ ...command, sequence: 0 }, found()).permit).toEqual(refused('sequenceInvalid'));
   });
 
-  it('is done when there is no message at its sequence any more', () => {
+  it('is done when there is no longer a message at that sequence', () => {
     const plan = planned(command, found());
     expect(verdictOf(model, plan, gone)).toEqual({ kind: 'done', result: { kind: 'messageGone' } });
     expect(verdictOf(model, plan, found()).kind).toBe('open');

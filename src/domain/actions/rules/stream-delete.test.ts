@@ -24,8 +24,8 @@ const plan = (change: Partial<PermitContext> = {}) => planCommand(model, command
 const refused = (reason: string) => ({ kind: 'refused', reason });
 const gone: PreflightResult = { kind: 'streamGone' };
 
-describe('the deletion of a stream', () => {
-  it('counts what goes, and sends one request without a body', () => {
+describe('deleting a stream', () => {
+  it('counts what is deleted and sends one request without a body', () => {
     expect(plan()).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', members: ['n1', 'n2', 'n3'] },
@@ -36,24 +36,24 @@ describe('the deletion of a stream', () => {
     expect(changesPeers(command)).toBe(false);
   });
 
-  it('says that there may be more consumers than its copies that were read have named', () => {
+  it('warns that there may be more consumers than the polled replicas listed', () => {
     expect(plan().effect).toMatchObject({ consumers: 0 });
     const counted = modelOf(cluster.changeStream('S', { consumerCount: 2 }).poll(0), 200);
     expect(planCommand(counted, command, context).effect).toMatchObject({ consumers: 2, moreConsumers: true });
   });
 
-  it('is refused of a stream that nobody knows, or that is gone by now', () => {
+  it('is refused for an unknown or already deleted stream', () => {
     const stream = streamKey(domainName(''), accountId('APP'), streamName('T'));
     expect(planCommand(model, { ...command, stream }, context).permit).toEqual(refused('notReported'));
     expect(plan({ preflight: gone }).permit).toEqual(refused('notReported'));
   });
 
-  it('is refused where the account is not reached, and for a login that only reads', () => {
+  it('is refused when the account is unreachable and for a read-only user', () => {
     expect(plan({ apiPrefix: () => null })).toMatchObject({ permit: refused('noAccess'), request: null });
     expect(plan({ readOnly: true }).permit).toEqual(refused('readOnly'));
   });
 
-  it('is of that very stream: another one of the same name has another basis', () => {
+  it('is tied to that exact stream, so a recreated one has a different basis', () => {
     const later = aCluster()
       .withServers('n1', 'n2', 'n3')
       .withStream('S', ['n1', 'n2', 'n3'], { config: true, created: at(100) });
@@ -61,7 +61,7 @@ describe('the deletion of a stream', () => {
     expect(other.basis.asked).not.toBe(plan().basis.asked);
   });
 
-  it('goes on when another leads, which the journal tells of, and not when it is another stream', () => {
+  it('proceeds after a leader change, which the audit log records, but not if the stream was recreated', () => {
     const later = (change: Parameters<typeof cluster.changeStream>[1]) =>
       planCommand(modelOf(cluster.changeStream('S', change).poll(0), 200), command, context);
     expect(later({ leader: 'n2' }).basis.leader).toBe('n2');
@@ -69,7 +69,7 @@ describe('the deletion of a stream', () => {
     expect(isPlanStillValid(plan(), later({ created: at(100) }))).toBe(false);
   });
 
-  it('has come about when the account says that there is no such stream, and by nothing else', () => {
+  it('is verified only when the account reports that the stream does not exist', () => {
     expect(preflightOf(model, command)).toEqual({ kind: 'streamConfig', account: 'APP', domain: '', stream: 'S' });
     expect(verdictOf(model, plan(), gone)).toEqual({ kind: 'done', result: { kind: 'deleted' } });
     expect(verdictOf(model, plan())).toEqual({ kind: 'open', reason: 'timeout' });

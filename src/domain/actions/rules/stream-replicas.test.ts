@@ -32,8 +32,8 @@ const after = (cluster: TestCluster, killed: TestCluster) => [
 const dead = after(five, five.kill('n3'));
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
-describe('the removal of a dead copy', () => {
-  it('is permitted when the others are complete and another server could take it', () => {
+describe('removing a dead replica', () => {
+  it('is permitted when the others are in sync and another server could replace it', () => {
     expect(plan(dead, remove('n3'))).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', members: ['n1', 'n2', 'n3'] },
@@ -43,28 +43,28 @@ describe('the removal of a dead copy', () => {
     });
   });
 
-  it('is refused for a copy that answers: it is moved', () => {
+  it('is refused for a responding replica, which should be moved instead', () => {
     expect(plan(five.poll(0), remove('n3')).permit).toEqual(refused('copyAnswers'));
     expect(plan(five.poll(0), remove('n4')).permit).toEqual(refused('notACopy'));
   });
 
-  it('is refused for one that missed a single round: it may be slow', () => {
+  it('is refused after a single missed poll, since the server may just be slow', () => {
     expect(plan([...five.poll(0), ...five.kill('n3').poll(100)], remove('n3')).permit).toEqual(refused('dataTooOld'));
   });
 
-  it('is refused for one that is silent here and that its leader hears: it is there', () => {
+  it('is refused for an unresponsive replica that its leader has contact with, since it is running', () => {
     const left = five.kill('n3');
     const heard = modelOf([...five.poll(0), ...left.rounds(2000, 3), ...left.poll(8000)], 8200);
     expect(planCommand(heard, remove('n3'), { ...context, now: at(8200) }).permit).toEqual(refused('heardElsewhere'));
   });
 
-  it('is refused for the only copy, from a page that saw it alive and from one opened after the kill', () => {
+  it('is refused for an R1 stream, whether the page opened before or after the server died', () => {
     const single = five.withStream('S', ['n3'], { config: true });
     expect(plan(after(single, single.kill('n3')), remove('n3')).permit).toEqual(refused('notReported'));
     expect(plan(single.kill('n3').poll(0), remove('n3')).permit).toEqual(refused('notReported'));
   });
 
-  it('is refused where no server could take its place: up to 2.10 the copy would be gone all the same', () => {
+  it('is refused when no server could replace it, since up to 2.10 the replica would be removed anyway', () => {
     const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
     expect(plan(after(three, three.kill('n3')), remove('n3')).permit).toEqual(refused('noRoomElsewhere'));
   });
@@ -72,19 +72,19 @@ describe('the removal of a dead copy', () => {
   it.each([
     ['2.14.10', refused('noRoomElsewhere')],
     ['2.15.3', { kind: 'allowed' }],
-  ])('asks no limit of HA assets of who takes its place from 2.15 on: %s', (version, permit) => {
+  ])('ignores the HA asset limit for the replacement from 2.15 on: %s', (version, permit) => {
     const model = atAssetLimit(modelOf(dead, 200), version);
     expect(planCommand(model, remove('n3'), context).permit).toEqual(permit);
   });
 
-  it('is refused while another copy lacks messages, or does not answer', () => {
+  it('is refused while another replica lacks messages or is not responding', () => {
     const late = five.changeStream('S', { positions: { n2: 100 } });
     expect(plan(after(late, late.kill('n3')), remove('n3')).permit).toEqual(refused('othersIncomplete'));
     const wide = five.withStream('S', ['n1', 'n2', 'n3', 'n4', 'n5'], { config: true }).withServer('n6');
     expect(plan(after(wide, wide.kill('n3', 'n4')), remove('n3')).permit).toEqual(refused('othersIncomplete'));
   });
 
-  it('is refused without a meta leader, without access, and while the configuration is not known', () => {
+  it('is refused without a meta leader, without access, and while the configuration is unknown', () => {
     const leaderless = after(five, five.kill('n3').withMetaLeader(null));
     expect(plan(leaderless, remove('n3')).permit).toEqual(refused('noMetaLeader'));
     expect(plan(dead, remove('n3'), { apiPrefix: () => null }).permit).toEqual(refused('noAccess'));
@@ -93,8 +93,8 @@ describe('the removal of a dead copy', () => {
   });
 });
 
-describe('the move of a copy', () => {
-  it('is asked of the meta leader, for any account, and needs no access to it', () => {
+describe('moving a replica', () => {
+  it('is requested from the meta leader for any account, without needing access to it', () => {
     expect(plan(five.poll(0), move('n1'), { apiPrefix: () => null })).toMatchObject({
       permit: { kind: 'allowed' },
       effect: { kind: 'copyGoes', from: 'n1', leads: true, candidates: ['n4', 'n5'] },
@@ -107,7 +107,7 @@ describe('the move of a copy', () => {
     expect(older).not.toHaveProperty('olderCli');
   });
 
-  it('is permitted for the only copy, which keeps its data; not where a crash after it would take them', () => {
+  it('is permitted for an R1 stream, which keeps its data, unless a later crash would lose it', () => {
     const single = (version: string) =>
       five.changeServer('n5', { version }).withStream('S', ['n3'], { config: true }).poll(0);
     expect(plan(single('2.10.9'), move('n3')).permit).toEqual({ kind: 'allowed' });
@@ -117,7 +117,7 @@ describe('the move of a copy', () => {
     });
   });
 
-  it('is refused for a copy that does not answer, and where no server could take it', () => {
+  it('is refused for an unresponsive replica and when no server could take it', () => {
     expect(plan(dead, move('n3')).permit).toEqual(refused('copySilent'));
     const full = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
     expect(plan(full.poll(0), move('n1')).permit).toEqual(refused('noRoomElsewhere'));
@@ -125,7 +125,7 @@ describe('the move of a copy', () => {
   });
 });
 
-describe('where a copy goes', () => {
+describe('the target of a move', () => {
   const zones = { n1: 'az:a', n2: 'az:b', n3: 'az:c', n4: 'az:a', n5: 'az:b' };
   const tagged = (version = '2.15.1') =>
     Object.entries(zones).reduce(
@@ -134,7 +134,7 @@ describe('where a copy goes', () => {
     );
   const toZone = (tag: string) => ({ ...move('n1'), tag });
 
-  it('is chosen by a tag that some of those who could take it have, never by one that all have', () => {
+  it('is selected by a tag that some but not all candidates have', () => {
     expect(plan(tagged().poll(0), move('n1')).effect).toMatchObject({
       candidates: ['n4', 'n5'],
       tags: [
@@ -145,7 +145,7 @@ describe('where a copy goes', () => {
     expect(plan(five.poll(0), move('n1')).effect).toMatchObject({ tags: [] });
   });
 
-  it('is asked of the meta leader, also where the account could be asked: its own request takes no tags', () => {
+  it('is requested from the meta leader even if the account is reachable, since the account request takes no tags', () => {
     expect(plan(tagged().poll(0), move('n1')).request?.subject).toContain('EVACUATE');
     expect(plan(tagged().poll(0), toZone('az:b'))).toMatchObject({
       permit: { kind: 'allowed' },
@@ -157,11 +157,11 @@ describe('where a copy goes', () => {
     });
   });
 
-  it('is refused where nobody has the tag who could take it', () => {
+  it('is refused when no candidate has the tag', () => {
     expect(plan(tagged().poll(0), toZone('az:c')).permit).toEqual(refused('noRoomElsewhere'));
   });
 
-  it('cannot be chosen below 2.11 for a stream with a placement of its own: the tags might stay with it', () => {
+  it('cannot be selected below 2.11 for a stream with its own placement, since the tags might persist', () => {
     const model = modelOf(tagged('2.10.27').poll(0), 200);
     expect(planCommand(model, toZone('az:b'), context).permit).toEqual({ kind: 'allowed' });
     const pinned = [...model.streams.values()].map((one) => ({
@@ -175,7 +175,7 @@ describe('where a copy goes', () => {
     });
   });
 
-  it('is held against where it went', () => {
+  it('is verified against where the replica ended up', () => {
     const made = plan(tagged().poll(0), toZone('az:b'));
     const read = (on: readonly string[]) =>
       verdictOf(
@@ -187,10 +187,10 @@ describe('where a copy goes', () => {
   });
 });
 
-describe('the end of a change of copies', () => {
+describe('canceling a replica change', () => {
   const growing = five.changeStream('S', { on: ['n1', 'n2', 'n3', 'n4'], replicas: 3 });
 
-  it('is permitted while one is under way, and then nothing else is', () => {
+  it('is permitted while a change is in progress, when nothing else is', () => {
     expect(plan(growing.poll(0), cancel)).toMatchObject({
       permit: { kind: 'allowed' },
       request: { subject: ['$JS', 'API', 'ACCOUNT', 'STREAM', 'CANCEL_MOVE', 'APP', 'S'], body: '{}' },
@@ -204,8 +204,8 @@ describe('the end of a change of copies', () => {
   const headless = (positions: Record<string, number>) =>
     five.withStream('S', ['n1', 'n4'], { config: true, replicas: 1, leader: null, lastSeq: 500, positions });
 
-  it('needs no leader where what it would go back to answers: new copies are behind', () => {
-    // The new copy is empty, or its server fell silent before it had any.
+  it('needs no leader if the new replicas lag and the original ones respond', () => {
+    // The new replica is empty, or its server stopped responding before it had any data.
     expect(plan(headless({ n4: 0 }).poll(0), cancel).permit).toEqual({ kind: 'allowed' });
     const before = five.withStream('S', ['n1'], { config: true, lastSeq: 500 });
     const lost = [...before.poll(0), ...headless({}).kill('n4').poll(100)];
@@ -215,9 +215,9 @@ describe('the end of a change of copies', () => {
     expect(plan(after(lacking, lacking.kill('n3', 'n4')), cancel).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('is refused without a leader where it may go back to a server that does not answer', () => {
+  it('is refused without a leader if it could revert to an unresponsive server', () => {
     const uncertain = refused('returnUncertain');
-    // Both may be the old copy; then the old one is gone; then the page never heard the other server.
+    // Three cases: either could be the old replica; the old one is down; the page never saw the other server.
     expect(plan(after(headless({}), headless({}).kill('n4')), cancel).permit).toEqual(uncertain);
     expect(
       plan(after(headless({ n4: 7 }), headless({ n4: 7 }).kill('n1').withMetaLeader('n2')), cancel).permit,
@@ -228,14 +228,14 @@ describe('the end of a change of copies', () => {
     expect(plan(after(lacking, lacking.kill('n2', 'n3')), cancel).permit).toEqual(uncertain);
   });
 
-  it('is not verified while nobody leads', () => {
+  it('is not verified while there is no leader', () => {
     const begun = plan(headless({ n4: 0 }).poll(0), cancel);
     const back = five.withStream('S', ['n1'], { config: true, lastSeq: 500, leader: null });
     const read = verdictOf(modelOf([...headless({ n4: 0 }).poll(0), ...back.poll(300)], 500), begun);
     expect(read).toEqual({ kind: 'open', reason: 'leaderless' });
   });
 
-  it('is done when the stream has its configured copies again', () => {
+  it('is done when the stream is back to its configured replicas', () => {
     const begun = plan(growing.poll(0), cancel);
     const read = (cluster: TestCluster) => verdictOf(modelOf([...growing.poll(0), ...cluster.poll(300)], 500), begun);
     expect(read(growing)).toEqual({ kind: 'open', reason: 'running' });
@@ -243,34 +243,34 @@ describe('the end of a change of copies', () => {
   });
 });
 
-describe('a change of copies', () => {
+describe('a replica change', () => {
   const moved = plan(five.poll(0), move('n1'));
   const then = (cluster: TestCluster) => verdictOf(modelOf([...five.poll(0), ...cluster.poll(300)], 500), moved);
 
-  it('is done when the configured number of copies is there, complete, without the one that went', () => {
+  it('is done when the configured number of replicas is in sync and the old one is gone', () => {
     const members = ['n2', 'n3', 'n4'];
     const done = five.changeStream('S', { on: members, leader: 'n2' });
     expect(then(done)).toEqual({ kind: 'done', result: { kind: 'copies', members } });
   });
 
-  it('goes on while the new copy lacks messages, whatever the leader says of it', () => {
+  it('is still running while the new replica lacks messages, whatever the leader reports', () => {
     const copying = five.changeStream('S', { on: ['n2', 'n3', 'n4'], leader: 'n2', positions: { n4: 14 } });
     expect(then(copying)).toEqual({ kind: 'open', reason: 'running' });
   });
 
-  it('has stopped where nobody leads while there are more copies than configured', () => {
+  it('is stalled when there is no leader and more replicas than configured', () => {
     const headless = five.changeStream('S', { on: ['n1', 'n2', 'n3', 'n4'], replicas: 3, leader: null });
     expect(then(headless)).toEqual({ kind: 'open', reason: 'leaderless' });
   });
 
-  it('goes on while there are more copies than configured, and was not seen while nothing differs', () => {
+  it('is running while there are more replicas than configured, and unobserved while nothing has changed', () => {
     const both = five.changeStream('S', { on: ['n1', 'n2', 'n3', 'n4'], replicas: 3 });
     expect(then(both)).toEqual({ kind: 'open', reason: 'running' });
     expect(then(five)).toEqual({ kind: 'open', reason: 'timeout' });
     expect(then(five.withoutStream('S'))).toMatchObject({ kind: 'open' });
   });
 
-  it('is one at a time; elections are not', () => {
+  it('runs one at a time, unlike elections', () => {
     expect([remove('n1'), move('n1'), cancel].map((command) => changesPeers(command))).toEqual([true, true, true]);
     expect(changesPeers({ kind: 'streamStepDown', stream, preferred: null })).toBe(false);
   });

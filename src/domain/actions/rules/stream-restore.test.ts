@@ -60,8 +60,8 @@ const command: Extract<Command, { kind: 'streamRestore' }> = {
 const plan = (of: PreflightResult, change: Partial<PermitContext> = {}) =>
   planCommand(model, command, { ...context, preflight: of, ...change });
 
-describe('the restore of a stream', () => {
-  it('looks for one of its name, and sends its configuration with the state of the backup', () => {
+describe('restoring a stream', () => {
+  it("checks for the name and sends the configuration with the backup's state", () => {
     expect(preflightOf(model, command)).toEqual({
       kind: 'streamAgainst',
       stream: streamKey(domain, account, streamName('N')),
@@ -82,12 +82,12 @@ describe('the restore of a stream', () => {
     expect(changesPeers(command)).toBe(false);
   });
 
-  it('is no command of the nats tool under another name', () => {
+  it('has no nats CLI equivalent under a different name', () => {
     const other = { ...command, original: 'OTHER' };
     expect(planCommand(model, other, { ...context, preflight: looked() }).cli).toBe('');
   });
 
-  it('replaces nothing, and is refused where making a stream is', () => {
+  it('replaces nothing and is refused whenever creating a stream would be', () => {
     expect(plan(looked(there, content)).permit).toEqual({ kind: 'refused', reason: 'nameInUse' });
     expect(plan(looked({ problems: [{ rule: 'subjectsOverlapStream', field: 'subjects' }] })).permit).toEqual({
       kind: 'refused',
@@ -97,7 +97,7 @@ describe('the restore of a stream', () => {
     expect(plan({ kind: 'nothing' })).toMatchObject({ permit: { reason: 'configUnread' }, request: null });
   });
 
-  it('waits until a server that was just started has looked for consumers that nobody assigned', () => {
+  it('waits until a just-started server has checked for unassigned consumers', () => {
     const cluster = aCluster().withServers('n1', 'n2', 'n3');
     const asked = (young: string, version: string, ms: number) =>
       planCommand(modelOf(cluster.withServer(young, { version, started: 0 }).poll(ms), ms + 200), command, {
@@ -108,16 +108,16 @@ describe('the restore of a stream', () => {
     for (const ms of [1_000, 20_000, 40_000])
       expect(asked('n3', '2.15.1', ms)).toEqual({ kind: 'refused', reason: 'serverYoung' });
     expect(asked('n3', '2.15.1', 46_000)).toEqual({ kind: 'allowed' });
-    // Before 2.15 a restore makes its consumers last.
+    // Before 2.15 a restore creates its consumers last.
     expect(asked('n3', '2.14.9', 1_000)).toEqual({ kind: 'allowed' });
   });
 
-  it('of a sealed stream brings it back sealed', () => {
+  it('keeps a sealed stream sealed', () => {
     const sealed = looked({ problems: [{ rule: 'sealedAtCreation', field: 'sealed' }] });
     expect(plan(sealed)).toMatchObject({ permit: { kind: 'allowed' }, effect: { problems: [] } });
   });
 
-  it('is done when it is there as asked for, with all that the backup holds', () => {
+  it("is done when the stream exists as requested with the backup's full contents", () => {
     const before = plan(looked());
     expect(verdictOf(model, before, looked())).toEqual({ kind: 'open', reason: 'timeout' });
     expect(verdictOf(model, before, looked(there))).toEqual({ kind: 'open', reason: 'timeout' });

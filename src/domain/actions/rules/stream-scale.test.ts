@@ -33,8 +33,8 @@ const plan = (cluster: TestCluster, replicas: number, change: Partial<PermitCont
   planned(cluster.poll(0), replicas, change);
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
-describe('a change of the number of copies', () => {
-  it('asks for the configuration of that stream, and changes members', () => {
+describe('changing the replica count', () => {
+  it("reads the stream's configuration and counts as a membership change", () => {
     expect(preflightOf(modelOf(three.poll(0), 200), to(5))).toEqual({
       kind: 'streamConfig',
       account: 'APP',
@@ -44,7 +44,7 @@ describe('a change of the number of copies', () => {
     expect(changesPeers(to(5))).toBe(true);
   });
 
-  it('sends the configuration back as it was read, digit by digit, with another number', () => {
+  it('sends the configuration back exactly as read, with only the count changed', () => {
     expect(plan(three, 5)).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', asked: '{"num_replicas":3,"max_age":9007199254740993,"name":"S"}' },
@@ -65,26 +65,26 @@ describe('a change of the number of copies', () => {
     });
   });
 
-  it('is refused, and nothing can be sent, while the configuration is not read', () => {
+  it('is refused and has no request while the configuration is unread', () => {
     expect(plan(three, 5, { preflight: { kind: 'nothing' } })).toMatchObject({
       permit: refused('configUnread'),
       request: null,
     });
   });
 
-  it('is refused to readers, without access, and to the number that there is or that cannot be', () => {
+  it('is refused for read-only users, without access, and for an unchanged or invalid count', () => {
     expect(plan(three, 5, { readOnly: true }).permit).toEqual(refused('readOnly'));
     expect(plan(three, 5, { apiPrefix: () => null })).toMatchObject({ permit: refused('noAccess'), request: null });
     for (const replicas of [0, 3, 6]) expect(plan(three, replicas).permit).toEqual(refused('sameReplicas'));
   });
 
-  it('is refused where fewer servers could take a copy than are wanted', () => {
+  it('is refused when fewer servers could hold a replica than requested', () => {
     const four = three.kill('n5');
     expect(planned([...three.poll(0), ...four.poll(100)], 5).permit).toEqual(refused('tooFewServers'));
     expect(planned([...three.poll(0), ...four.poll(100)], 4).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('is refused where those that could take a copy are alike in what all copies must differ in', () => {
+  it('is refused when the candidates share a value of the unique tag', () => {
     const zones = { n1: 'a', n2: 'b', n3: 'c', n4: 'd', n5: 'D' };
     const tagged = Object.entries(zones).reduce(
       (all, [name, zone]) => all.changeServer(name, { tags: [`az:${zone}`] }),
@@ -100,25 +100,25 @@ describe('a change of the number of copies', () => {
     expect(permit(5)).toEqual(refused('tooFewServers'));
   });
 
-  it('is refused at the limit of HA assets, which an only copy is not yet', () => {
+  it('is refused at the HA asset limit, which an R1 stream does not count toward yet', () => {
     const model = atAssetLimit(modelOf(single.poll(0), 200), '2.15.3');
     expect(planCommand(model, to(3), { ...context, preflight: read(1) }).permit).toEqual(refused('tooFewServers'));
   });
 
-  it('is refused while a copy is silent or lacks messages, but for the leader to stay alone', () => {
+  it('is refused while a replica is not responding or lacks messages, except to keep only the leader', () => {
     const dead = [...three.poll(0), ...three.kill('n3').poll(100)];
     expect(planned(dead, 5).permit).toEqual(refused('othersIncomplete'));
     expect(planned(dead, 2).permit).toEqual(refused('othersIncomplete'));
     expect(planned(dead, 1).permit).toEqual({ kind: 'allowed' });
   });
 
-  it('is refused without a leader, and while the members change', () => {
+  it('is refused without a leader and during a membership change', () => {
     expect(plan(three.changeStream('S', { leader: null }), 1).permit).toEqual(refused('noLeader'));
     const growing = three.changeStream('S', { on: ['n1', 'n2', 'n3', 'n4'], replicas: 3 });
     expect(plan(growing, 1).permit).toEqual(refused('changing'));
   });
 
-  it('is done when all copies are there, complete, and nothing else of the configuration is different', () => {
+  it('is done when all replicas are in sync and nothing else in the configuration has changed', () => {
     const before = plan(single, 3, { preflight: read(1) });
     expect(before.permit).toEqual({ kind: 'allowed' });
     const verdict = (cluster: TestCluster, looked: PreflightResult) =>
@@ -133,7 +133,7 @@ describe('a change of the number of copies', () => {
     expect(verdict(leaderless, read(3))).toEqual({ kind: 'open', reason: 'leaderless' });
   });
 
-  it('down to one is done only when the other copies are gone', () => {
+  it('to R1 is done only when the other replicas are gone', () => {
     const before = plan(three, 1);
     const verdict = (cluster: TestCluster) =>
       verdictOf(modelOf([...three.poll(0), ...cluster.poll(300)], 500), before, read(1));
@@ -142,8 +142,8 @@ describe('a change of the number of copies', () => {
   });
 });
 
-describe('a set of copies', () => {
-  it('is short when fewer are there than configured, and a leader has them', () => {
+describe('a stream', () => {
+  it('is under-replicated when it has a leader and fewer replicas than configured', () => {
     const shortIn = (cluster: TestCluster) => isUnderReplicated(modelOf(cluster.poll(0), 200).streams.get(stream)!);
     expect(shortIn(three)).toBe(false);
     expect(shortIn(three.changeStream('S', { on: ['n1', 'n2'] }))).toBe(true);

@@ -27,8 +27,8 @@ const plan = (
 const refused = (reason: string) => ({ kind: 'refused', reason });
 const of = (cluster: TestCluster) => plan(cluster.poll(0)).permit;
 
-describe('the permit for a step-down of a stream leader', () => {
-  it('is given when other members answer and hold the data', () => {
+describe('the permit for a stream leader step-down', () => {
+  it('is granted when other peers respond and hold the data', () => {
     expect(plan(three.poll(0))).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', members: ['n1', 'n2', 'n3'] },
@@ -38,7 +38,7 @@ describe('the permit for a step-down of a stream leader', () => {
     });
   });
 
-  it('is refused to readers, off the link and without access to the account', () => {
+  it('is refused for read-only users, without a connection and without account access', () => {
     expect(plan(three.poll(0), { readOnly: true }).permit).toEqual(refused('readOnly'));
     const off: Observation = { kind: 'link', at: at(100), link: 'stale' };
     expect(plan([...three.poll(0), off]).permit).toEqual(refused('linkNotLive'));
@@ -48,40 +48,40 @@ describe('the permit for a step-down of a stream leader', () => {
     });
   });
 
-  it('is refused for a single copy, for one nobody reports and for one without a leader', () => {
+  it('is refused for an R1, unreported or leaderless stream', () => {
     expect(of(three.withStream('S', ['n1']))).toEqual(refused('oneCopy'));
     expect(of(three.withoutStream('S'))).toEqual(refused('notReported'));
     expect(of(three.changeStream('S', { leader: null }))).toEqual(refused('noLeader'));
   });
 
-  it('is refused while the leader is silent', () => {
+  it('is refused while the leader is not responding', () => {
     const dead = [...three.poll(0), ...three.kill('n1').poll(100)];
     expect(plan(dead).permit).toEqual(refused('leaderSilent'));
   });
 
-  it('is refused when as many members answer as an election needs: that of a single further one would fail', () => {
+  it('is refused when only a bare quorum responds, since one more failure would break the election', () => {
     const dead = [...three.poll(0), ...three.kill('n3').poll(100)];
     expect(plan(dead).permit).toEqual(refused('noSpareVote'));
   });
 
-  it('is refused when the leader hears none of the others', () => {
+  it('is refused when the leader has no contact with any other peer', () => {
     const rows = { n2: peerRow('n2', { active: 30_000 }), n3: peerRow('n3', { active: 30_000 }) };
     expect(of(three.changeStream('S', { rows }))).toEqual(refused('noOtherMember'));
   });
 
-  it('is refused on data older than two rounds, even while liveness goes on', () => {
+  it('is refused on data older than two polls, even while liveness checks continue', () => {
     const rounds = three.rounds(2_000, 9);
     expect(plan([...three.poll(0), ...rounds], {}, 10_900).permit).toEqual({ kind: 'allowed' });
     expect(plan([...three.poll(0), ...rounds], {}, 18_900).permit).toEqual(refused('dataTooOld'));
     expect(plan(three.poll(0), {}, 13_000).permit).toEqual(refused('dataTooOld'));
   });
 
-  it('is refused while the members change', () => {
+  it('is refused during a membership change', () => {
     const growing = three.changeStream('S', { on: ['n1', 'n2', 'n3', 'n4'], replicas: 3, config: true });
     expect(of(growing)).toEqual(refused('changing'));
   });
 
-  it('takes a preferred server from 2.11 on, and only one that could lead', () => {
+  it('accepts a preferred server from 2.11 on, and only an eligible one', () => {
     const wish = (name: string) => ({ ...command, preferred: serverName(name) });
     expect(plan(three.poll(0), {}, 200, wish('n3'))).toMatchObject({
       permit: { kind: 'allowed' },
@@ -101,16 +101,16 @@ describe('the permit for a step-down of a stream leader', () => {
   });
 });
 
-describe('a step-down of a stream leader', () => {
+describe('a stream leader step-down', () => {
   const before = plan(three.poll(0));
   const then = (cluster: TestCluster) => verdictOf(modelAt([...three.poll(0), ...cluster.poll(300)], 500), before);
 
-  it('is done when another member says that it leads', () => {
+  it('is done when another peer claims leadership', () => {
     const done = { kind: 'done', result: { kind: 'leads', leader: 'n2' } };
     expect(then(three.changeStream('S', { leader: 'n2' }))).toEqual(done);
   });
 
-  it('is open while the old one leads, or nobody, and when the stream is gone', () => {
+  it('stays open with the old leader, no leader, or a deleted stream', () => {
     expect(then(three)).toEqual({ kind: 'open', reason: 'timeout' });
     expect(then(three.changeStream('S', { leader: null }))).toEqual({ kind: 'open', reason: 'leaderless' });
     expect(verdictOf(modelAt(three.withoutStream('S').poll(0), 200), before)).toMatchObject({ kind: 'open' });

@@ -7,7 +7,7 @@ import type { Command } from '../commands/command';
 
 const domain = domainName('');
 
-/** Each command that names something, with the names that the tool has to read. */
+/** Each command that takes names, with the names that the CLI must receive. */
 function commandsOf(name: string): readonly (readonly [Command, readonly string[]])[] {
   const stream = streamKey(domain, accountId('APP'), streamName(name));
   const consumer = consumerKey(stream, consumerName(name));
@@ -34,18 +34,18 @@ function commandsOf(name: string): readonly (readonly [Command, readonly string[
   ];
 }
 
-describe('the command for the nats tool reaches it with its names, and nothing else runs', () => {
+describe('a nats CLI command passes its names intact and runs nothing else', () => {
   it.each(hostileNames)('%j', (name) => {
     for (const [command, names] of commandsOf(name)) {
       const text = natsCliCommand(name, command);
-      // Pasted, a control character acts on the terminal before a shell reads it.
+      // When pasted, a control character acts on the terminal before the shell reads it.
       expect(text).not.toMatch(/\p{Cc}/u);
       for (const shell of ['sh', 'bash'] as const)
         expect(parseCliArguments(shellArguments(text, shell)).names, text).toEqual(expect.arrayContaining([...names]));
     }
   });
 
-  it('names the domain, where a stream of the same name in another one would be meant without', () => {
+  it('includes the domain, without which it could target a same-named stream in another domain', () => {
     const stream = streamKey(domainName('hub'), accountId('APP'), streamName('S'));
     const consumer = consumerKey(stream, consumerName('C'));
     expect(natsCliCommand('S', { kind: 'streamDelete', stream })).toBe('nats --js-domain=hub stream rm S --force');
@@ -57,7 +57,7 @@ describe('the command for the nats tool reaches it with its names, and nothing e
     );
   });
 
-  it('is none where no argument can hold a name', () => {
+  it('is empty when a name cannot be passed as an argument', () => {
     for (const [command] of commandsOf('a\0b')) expect(natsCliCommand('a\0b', command)).toBe('');
   });
 });

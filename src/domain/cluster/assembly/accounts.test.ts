@@ -27,19 +27,19 @@ const renamed = (name: string, ms = 0) =>
   });
 
 describe('an account', () => {
-  it('is known from any server that names it, sorted by id', () => {
+  it('is known from any server that reports it, sorted by id', () => {
     const cluster = three.withStream('Z', ['n2'], { account: 'ZED' }).withStream('B', ['n3'], { account: 'BEE' });
     expect(accounts(cluster.poll(0)).map(({ id }) => id)).toEqual(['APP', 'BEE', 'ZED']);
   });
 
-  it('is known from being asked for its access, before it has a stream', () => {
+  it('is known from an access probe before it has a stream', () => {
     expect(accounts([...three.poll(0), access(1, 'none', accountId('NEW'))])).toMatchObject([
       { id: 'APP', access: 'unknown' },
       { id: 'NEW', name: 'NEW', access: 'none' },
     ]);
   });
 
-  it('is known from memory, by the name that it had', () => {
+  it('is remembered under its previous name', () => {
     const replay = new Replay();
     replay.then(100, renamed('Friendly'));
     const later = new Replay(replay.picture.inventory);
@@ -50,49 +50,49 @@ describe('an account', () => {
     expect(accounts(renamed('Friendly'))).toMatchObject([{ id: 'APP', name: 'Friendly' }]);
   });
 
-  it('keeps its friendly name where one domain tells it and another does not', () => {
+  it('keeps its friendly name when only one domain reports it', () => {
     const edge = three.withServer('leaf', { domain: 'EDGE' }).withStream('E', ['leaf']);
     const plain = edge.poll(0).filter((it) => it.kind !== 'placement' || it.reply.server.name === 'leaf');
     const friendly = renamed('Friendly').filter(({ kind }) => kind === 'placement');
     expect(accounts([...plain, ...friendly])).toMatchObject([{ id: 'APP', name: 'Friendly' }]);
   });
 
-  it('has the access that was found out last', () => {
+  it('has the most recently determined access', () => {
     const [account] = accounts([...three.poll(0), access(9, 'none'), access(1, 'prefix')]);
     expect(account?.access).toBe('none');
   });
 });
 
-describe('the streams of an account', () => {
+describe('the stream list of an account', () => {
   const dead = (ms: number) => three.kill('n3').poll(ms);
   const streams = (observations: readonly Observation[], ms = 100) => accounts(observations, ms)[0]?.streams;
 
-  it('are complete while every server that stores answers', () => {
+  it('is complete while every JetStream server responds', () => {
     expect(streams(three.poll(0))).toBe('complete');
   });
 
-  it('are unknown while one is silent, and while one was never heard', () => {
+  it('is unknown while a server is not responding or has never been seen', () => {
     expect(streams([...three.poll(0), ...dead(2_000)], 2_100)).toBe('unknown');
     expect(streams(dead(0))).toBe('unknown');
   });
 
-  it('do not depend on servers without JetStream', () => {
+  it('does not depend on servers without JetStream', () => {
     const edge = three.withServer('edge', { jetstream: false });
     expect(streams([...edge.poll(0), ...edge.kill('edge').poll(2_000)], 2_100)).toBe('complete');
   });
 
-  it('are complete again once the account listed them after the silence began', () => {
+  it('is complete again once the account lists its streams after the outage began', () => {
     const silent = [...three.poll(0), ...dead(2_000), access(1, 'prefix')];
     expect(streams([...silent, names(2_050, 'S')], 2_100)).toBe('complete');
     expect(streams([...silent, names(10, 'S')], 2_100)).toBe('unknown');
   });
 
-  it('are not complete by a list of an account that lost its access since', () => {
+  it('is not completed by a listing from an account that has since lost access', () => {
     const silent = [...three.poll(0), ...dead(2_000), access(1, 'prefix'), names(2_050, 'S'), access(2_060, 'none')];
     expect(streams(silent, 2_100)).toBe('unknown');
   });
 
-  it('need a list from after the last of several silences', () => {
+  it('needs a listing from after the latest of several outages', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0), [access(1, 'prefix')]);
     replay.then(2_100, three.kill('n3').poll(2_000), [names(2_050, 'S')]);
@@ -104,7 +104,7 @@ describe('the streams of an account', () => {
     expect(replay.model.accounts.get(app)?.streams).toBe('unknown');
   });
 
-  it('are unknown while it is not known who answers, and before anybody was heard', () => {
+  it('is unknown while server presence is unknown, and before any server is seen', () => {
     const off: Observation = { kind: 'link', at: at(50), link: 'stale' };
     expect(streams([...three.poll(0), off])).toBe('unknown');
     expect(streams([access(1, 'prefix'), names(2, 'S')])).toBe('unknown');

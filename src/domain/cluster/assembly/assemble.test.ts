@@ -22,7 +22,7 @@ describe('a healthy cluster', () => {
   const cluster = three.withStream('ORDERS', ['n1', 'n2', 'n3']).withStream('LOCAL', ['n2']);
   const healthy = model(cluster.poll(0), 1_000);
 
-  it('has its leader by self-claim and a full quorum', () => {
+  it('has a self-reported leader and a full quorum', () => {
     expect(stream(healthy, 'ORDERS')).toMatchObject({
       health: 'healthy',
       mark: 'ok',
@@ -32,7 +32,7 @@ describe('a healthy cluster', () => {
     });
   });
 
-  it('reports a single copy as its own leader without spare', () => {
+  it('reports an R1 stream as its own leader with no fault tolerance', () => {
     expect(stream(healthy, 'LOCAL')).toMatchObject({
       health: 'healthy',
       spare: 0,
@@ -40,7 +40,7 @@ describe('a healthy cluster', () => {
     });
   });
 
-  it('takes followers lamps from the leader and never from the noise of other followers', () => {
+  it("takes follower indicators from the leader, never from other followers' unreliable data", () => {
     const copies = stream(healthy, 'ORDERS')?.replicas;
     expect(copies?.map(({ contact, log, store }) => [contact.kind, log.kind, store.kind])).toEqual([
       ['self', 'leader', 'leader'],
@@ -49,7 +49,7 @@ describe('a healthy cluster', () => {
     ]);
   });
 
-  it('has a led meta group and a good summary', () => {
+  it('has a meta leader and a healthy summary', () => {
     expect(healthy.metas.get(domainName(''))).toMatchObject({
       mark: 'ok',
       leadership: { kind: 'led', by: 'n1' },
@@ -82,11 +82,11 @@ describe('a leader that was killed', () => {
     });
   });
 
-  it('leaves its single copies unreachable, not vanished', () => {
+  it('leaves its R1 streams listed as unavailable', () => {
     expect(stream(after, 'LOCAL')).toMatchObject({ health: 'unreachable', source: 'remembered', mark: 'crit' });
   });
 
-  it('shows the silent server as unknown, with when it was last heard', () => {
+  it('is shown as unknown, with the time it was last seen', () => {
     const dead = after.servers.get(serverName('n1'));
     expect(dead).toMatchObject({
       mark: 'unknown',

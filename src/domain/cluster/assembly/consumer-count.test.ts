@@ -10,7 +10,7 @@ const three = aCluster()
   .withStream('S', members);
 type Lives = Readonly<Record<string, readonly string[]>>;
 
-/** A poll in which each copy counts the consumers that live there; `named`: and says which. */
+/** A poll in which each replica counts its local consumers. With `named`, it also lists them. */
 function poll(ms: number, lives: Lives, named: boolean, created = 0): readonly Observation[] {
   const counting = (observation: Observation): Observation => {
     if (observation.kind !== 'placement') return observation;
@@ -33,66 +33,66 @@ function counted(reply: JszReply, own: readonly string[], named: boolean): JszRe
 const consumers = (...observations: (readonly Observation[])[]) =>
   streamIn(modelOf(observations.flat(), 4_100), 'S')?.consumers;
 
-// As measured on three servers: six consumers of one copy each, and one of three; the leader n1 has one of its own.
+// Measured on three servers: six R1 consumers and one R3. The leader n1 hosts one consumer.
 const measured: Lives = { n1: ['all'], n2: ['all', 'a', 'b'], n3: ['all', 'c', 'd', 'e', 'f'] };
 
 describe('the consumers of a stream', () => {
-  it('are those of all its copies, and not those that live with its leader', () => {
+  it("include those on all replicas, not only the leader's", () => {
     expect(consumers(poll(2_000, measured, true))).toEqual({ count: 7, complete: true });
   });
 
-  it('are at least as many as one copy counts while no copy has named them', () => {
+  it("are at least one replica's count while no replica has listed them", () => {
     expect(consumers(poll(2_000, measured, false))).toEqual({ count: 5, complete: false });
   });
 
-  it('stay complete through polls that only count them, while the counts stay', () => {
+  it('stay complete through count-only polls while the counts are unchanged', () => {
     expect(consumers(poll(0, measured, true), poll(2_000, measured, false))).toEqual({ count: 7, complete: true });
   });
 
-  it('are at least as many as the unchanged copies named once a count has moved', () => {
+  it('are at least those listed by the unchanged replicas once a count changes', () => {
     const more = { ...measured, n1: ['all', 'new'] };
     expect(consumers(poll(0, measured, true), poll(2_000, more, false))).toEqual({ count: 7, complete: false });
     const fewer = { ...measured, n3: ['all'] };
     expect(consumers(poll(0, measured, true), poll(2_000, fewer, false))).toEqual({ count: 3, complete: false });
   });
 
-  it('of none are complete without any name', () => {
+  it('are complete without a listing when there are none', () => {
     expect(consumers(poll(2_000, {}, false))).toEqual({ count: 0, complete: true });
   });
 
-  it('that the stream had before it was created again do not count', () => {
+  it('exclude those from before the stream was recreated', () => {
     expect(consumers(poll(0, measured, true), poll(2_000, measured, false, 1_900))).toEqual({
       count: 5,
       complete: false,
     });
   });
 
-  it('of a single copy are what it counts', () => {
+  it("are the replica's own count for an R1 stream", () => {
     const alone = aCluster().withServers('n1').withStream('S', ['n1']);
     expect(streamIn(modelOf(alone.poll(0), 100), 'S')?.consumers).toEqual({ count: 0, complete: true });
   });
 
-  it('are not complete while a member was never heard', () => {
+  it('are incomplete while a peer has never been seen', () => {
     const heard = poll(2_000, measured, true).filter(
       (observation) => observation.kind !== 'placement' || observation.reply.server.name !== 'n3',
     );
     expect(consumers(heard)).toEqual({ count: 3, complete: false });
   });
 
-  it('that lived with a server that is silent now still count', () => {
+  it('include those on a server that has stopped responding', () => {
     const dead = three.kill('n3').liveness(2_000);
     const row = streamIn(modelOf([...poll(0, measured, true), ...dead], 2_100), 'S');
     expect(row).toMatchObject({ health: 'reduced', consumers: { count: 7, complete: true } });
   });
 
-  it('are not known of a stream that no copy was reported of', () => {
+  it('are unknown when no replica was reported', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     const later = new Replay(replay.picture.inventory);
     expect(later.stream('S')).toMatchObject({ source: 'remembered', consumers: null });
   });
 
-  it('make another row only when their number is another', () => {
+  it('produce a new row only when their count changes', () => {
     const replay = new Replay();
     const row = (ms: number, lives: Lives) => {
       replay.then(ms + 100, poll(ms, lives, true));

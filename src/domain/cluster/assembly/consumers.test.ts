@@ -8,7 +8,7 @@ import type { Observation } from '../../replies/observation';
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const members = ['n1', 'n2', 'n3'];
 
-/** One poll with the consumer as each server that runs sees it. */
+/** One poll with the consumer as each running server sees it. */
 function poll(ms: number, up: readonly string[], leader: string): readonly Observation[] {
   const seenBy = (name: string): ReportedConsumer =>
     aConsumer('C', {
@@ -30,7 +30,7 @@ function poll(ms: number, up: readonly string[], leader: string): readonly Obser
 const only = (observations: readonly Observation[], ms: number) => [...modelOf(observations, ms).consumers.values()][0];
 
 describe('a consumer', () => {
-  it('has its positions from its leader, which need not be that of its stream', () => {
+  it('takes its positions from its own leader, which may differ from the stream leader', () => {
     expect(only(poll(0, members, 'n2'), 100)).toMatchObject({
       name: 'C',
       pending: 10,
@@ -45,7 +45,7 @@ describe('a consumer', () => {
     });
   });
 
-  it('has no pending count without an answering leader: followers say 0', () => {
+  it('has no unprocessed count without a responding leader, because followers report 0', () => {
     const after = only([...poll(0, members, 'n2'), ...poll(2_000, ['n1', 'n3'], 'n2')], 2_100);
     expect(after).toMatchObject({
       pending: null,
@@ -59,12 +59,12 @@ describe('a consumer', () => {
     expect(after).toMatchObject({ mark: 'crit', group: { quorum: { have: 1, need: 2, of: 3 } } });
   });
 
-  it('is kept through polls that did not ask for consumers', () => {
+  it('is kept through polls that did not request consumers', () => {
     const bare = three.withStream('S', members, { consumerCount: 1 }).poll(2_000);
     expect(only([...poll(0, members, 'n2'), ...bare], 2_100)).toMatchObject({ name: 'C', asOf: at(20) });
   });
 
-  it('is gone when its copies count none any more, in whatever order that is heard', () => {
+  it('is removed when its replicas count no consumers, in any order of responses', () => {
     const none = three.withStream('S', members).poll(2_000);
     expect(only([...poll(0, members, 'n2'), ...none], 2_100)).toBeUndefined();
     expect(only([...none, ...poll(0, members, 'n2')], 2_100)).toBeUndefined();
@@ -77,7 +77,7 @@ describe('a consumer', () => {
   });
 });
 
-describe('a consumer with copies of its own number', () => {
+describe('a consumer with its own replica count', () => {
   const wide = three.withStream('S', members, { config: true });
   const single = (on: string, change: Partial<ReportedConsumer> = {}) =>
     aConsumer('ONE', {
@@ -99,7 +99,7 @@ describe('a consumer with copies of its own number', () => {
       .map((name) => cluster.changeStream('S', { consumers: name === on ? [detail] : [] }).placementOf(name, ms + 20)),
   ];
 
-  it('lives with one copy of its stream, which need not be the leader', () => {
+  it('lives on one stream replica, which need not be the leader', () => {
     expect(only(placed(0, 'n3'), 100)).toMatchObject({
       mark: 'ok',
       group: { leadership: { kind: 'led', by: 'n3' }, quorum: { have: 1, need: 1, of: 1 } },
@@ -107,7 +107,7 @@ describe('a consumer with copies of its own number', () => {
     });
   });
 
-  it('is lost with that copy while its stream goes on', () => {
+  it('is lost with that replica while its stream stays available', () => {
     const model = modelOf([...placed(0, 'n3'), ...wide.kill('n3').poll(2_000)], 2_100);
     expect([...model.streams.values()][0]).toMatchObject({ health: 'reduced' });
     expect([...model.consumers.values()][0]).toMatchObject({
@@ -117,23 +117,23 @@ describe('a consumer with copies of its own number', () => {
     });
   });
 
-  it('tells a stream that it counts in it, beside those that live with others', () => {
+  it('counts toward its stream together with consumers on other replicas', () => {
     const model = modelOf(placed(0, 'n3'), 100);
     expect([...model.streams.values()][0]?.consumers).toEqual({ count: 0, complete: false });
   });
 
-  it('that moved is led by the later of its records', () => {
+  it('takes its leader from the later record after moving', () => {
     const model = only([...placed(0, 'n3'), ...placed(2_000, 'n2')], 2_100);
     expect(model).toMatchObject({ group: { leadership: { kind: 'led', by: 'n2' } }, asOf: at(2_020) });
   });
 
-  it('of an earlier stream of the same name is not one of this stream', () => {
+  it('is not attributed to a recreated stream of the same name', () => {
     const reborn = wide.changeStream('S', { created: 1_000 });
     expect(only([...placed(0, 'n3'), ...reborn.poll(2_000)], 2_100)).toBeUndefined();
   });
 });
 
-describe('consumers that did not change', () => {
+describe('unchanged consumers', () => {
   const watch = () => {
     const replay = new Replay();
     replay.then(100, poll(0, members, 'n2'));
@@ -141,21 +141,21 @@ describe('consumers that did not change', () => {
   };
   const rows = (replay: Replay) => [...replay.model.consumers.values()];
 
-  it('are the same map while nothing came in', () => {
+  it('keep the same map when no data arrives', () => {
     const replay = watch();
     const { consumers } = replay.model;
     replay.then(200);
     expect(replay.model.consumers).toBe(consumers);
   });
 
-  it('are the same rows after a poll that told the same', () => {
+  it('keep the same rows after an identical poll', () => {
     const replay = watch();
     const before = rows(replay);
     replay.then(2_100, poll(2_000, members, 'n2'));
     expect(rows(replay)[0]).toBe(before[0]);
   });
 
-  it('are the same rows after a poll of the streams alone, also when the stream was written to', () => {
+  it('keep the same rows after a streams-only poll, even if the stream was written to', () => {
     const replay = watch();
     const before = rows(replay);
     replay.then(2_100, three.withStream('S', members, { lastSeq: 150, consumerCount: 1 }).poll(2_000));
@@ -163,7 +163,7 @@ describe('consumers that did not change', () => {
     expect(rows(replay)[0]).toBe(before[0]);
   });
 
-  it('are other rows when a server stops answering, and when their leader is another', () => {
+  it('get new rows when a server stops responding or the leader changes', () => {
     const replay = watch();
     const before = rows(replay);
     replay.then(2_100, three.kill('n2').liveness(2_000));
@@ -173,7 +173,7 @@ describe('consumers that did not change', () => {
     expect(rows(replay)[0]).toMatchObject({ group: { leadership: { kind: 'led', by: 'n3' } } });
   });
 
-  it('lose their quorum with the followers of their leader', () => {
+  it('lose quorum when their followers fail', () => {
     const replay = watch();
     replay.then(2_100, three.kill('n1', 'n3').liveness(2_000));
     expect(rows(replay)[0]).toMatchObject({ mark: 'crit', group: { leadership: { kind: 'noQuorum', last: 'n2' } } });
@@ -188,7 +188,7 @@ describe('consumers that did not change', () => {
     });
   });
 
-  it('go with their stream', () => {
+  it('are removed with their stream', () => {
     const replay = watch();
     replay.then(2_100, three.poll(2_000));
     expect(rows(replay)).toEqual([]);

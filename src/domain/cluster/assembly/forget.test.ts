@@ -54,20 +54,20 @@ const deletion = (ms: number): Observation => ({
 /** Two polls without the stream, long after the servers started. */
 const denied = [...gone.poll(6_000), ...gone.poll(8_000)];
 
-describe('a stream that was deleted', () => {
+describe('a deleted stream', () => {
   it('is forgotten when the deletion came after it was last seen', () => {
     expect(forgotten([deletion(101)])).toBe(true);
     expect(isDeleted(candidate, context([deletion(101)], 200))).toBe(true);
   });
 
-  it('is not by a deletion from before: it was created again since', () => {
+  it('is not forgotten after an earlier deletion, since it was recreated', () => {
     expect(forgotten([deletion(100)])).toBe(false);
     expect(forgotten([deletion(50)])).toBe(false);
   });
 });
 
 describe('a deletion in another domain', () => {
-  it('does not take the stream of the same name in this one', () => {
+  it('does not affect the stream of the same name in this domain', () => {
     const [edge, hub] = ['EDGE', ''].map((domain) => {
       const observation = deletion(101);
       if (observation.kind !== 'advisory' || observation.advisory.kind !== 'assetChanged') throw new Error('no change');
@@ -87,72 +87,72 @@ describe('a stream that its account does not list', () => {
     expect(forgotten([names(101, 'S')])).toBe(false);
   });
 
-  it('is not when the list is of another domain', () => {
+  it('is kept when the list is for another domain', () => {
     expect(forgotten([names(101)], { namesApply: false })).toBe(false);
   });
 });
 
-describe('a stream that its holder denies', () => {
-  it('is forgotten after two answers without it', () => {
+describe('a stream that its server no longer reports', () => {
+  it('is forgotten after two responses without it', () => {
     expect(forgotten(denied)).toBe(true);
   });
 
-  it('is not after one, nor while one of the two latest names it', () => {
+  it('is kept after only one, or while either of the latest two lists it', () => {
     expect(forgotten(gone.poll(8_000))).toBe(false);
     expect(forgotten([...three.poll(6_000), ...gone.poll(8_000)])).toBe(false);
   });
 
-  it('is not while the holder does not answer now', () => {
+  it('is kept while the server is not responding', () => {
     expect(forgotten([...denied, ...gone.kill('n1').liveness(9_000)])).toBe(false);
   });
 
-  it('is not while our own connection is down', () => {
+  it('is kept while our own connection is down', () => {
     expect(forgotten([...denied, { kind: 'link', at: at(9_000), link: 'stale' }])).toBe(false);
   });
 
-  it('is not by a holder that started less than a minute before: it lists its streams late', () => {
+  it('is kept if the server started less than a minute ago, since it lists its streams late', () => {
     const started = (ms: number) => gone.changeServer('n1', { started: ms });
     const twice = (ms: number) => [...started(ms).poll(6_000), ...started(ms).poll(8_000)];
     expect(forgotten(twice(6_020 - startupGracePeriod))).toBe(false);
     expect(forgotten(twice(6_019 - startupGracePeriod))).toBe(true);
   });
 
-  it('is not by two answers of which one is from before a restart', () => {
+  it('is kept if one of the two responses predates a restart', () => {
     const restarted = gone.restart('n1', -3_000_000);
     expect(forgotten([...gone.poll(6_000), ...restarted.poll(8_000)])).toBe(false);
     expect(forgotten([...gone.poll(6_000), ...restarted.poll(8_000), ...restarted.poll(9_000)])).toBe(true);
   });
 
-  it('is not while the age of the holder is unknown', () => {
+  it("is kept while the server's uptime is unknown", () => {
     const withoutAge = denied.filter(({ kind }) => kind !== 'statsz');
     expect(forgotten(withoutAge)).toBe(false);
   });
 
-  it('is not while another holder has not said so', () => {
+  it('is kept until every server that held it confirms', () => {
     const holders = [serverName('n1'), serverName('n2')];
     expect(forgotten(denied, { holders })).toBe(true);
     expect(forgotten([...denied, ...gone.kill('n2').liveness(9_000)], { holders })).toBe(false);
   });
 
-  it('is not when no holder is known', () => {
+  it('is kept when no server is known to hold it', () => {
     expect(forgotten(denied, { holders: [] })).toBe(false);
   });
 });
 
-describe('a stream whose holder left the cluster', () => {
+describe('a stream whose server left the cluster', () => {
   const dead = [...denied, ...gone.kill('n1').liveness(9_000)];
 
-  it('is forgotten once a leader lists the members without it, after it was last seen', () => {
+  it("is forgotten once a leader's peer list omits the server after the stream was last seen", () => {
     expect(forgotten(dead, {}, view(101, 'n2', 'n3'))).toBe(true);
     expect(forgotten(dead, {}, view(100, 'n2', 'n3'))).toBe(false);
   });
 
-  it('is not while its holder is a member, or no list is known', () => {
+  it('is kept while its server is a peer or no list is known', () => {
     expect(forgotten(dead, {}, view(101, 'n1', 'n2', 'n3'))).toBe(false);
     expect(forgotten(dead, {}, noView)).toBe(false);
   });
 
-  it('is not while another holder is silent', () => {
+  it('is kept while another of its servers is not responding', () => {
     const holders = [serverName('n1'), serverName('n2')];
     const both = [...denied, ...gone.kill('n1', 'n2').liveness(9_000)];
     expect(forgotten(both, { holders }, view(101, 'n2', 'n3'))).toBe(false);

@@ -14,10 +14,10 @@ const three = aCluster()
   .withMetaLeader('n1')
   .withStream('ORDERS', ['n1', 'n2', 'n3'], { config: true })
   .withStream('ONE', ['n3'], { config: true });
-/** From 2.14.10 and 2.15.3 on: the leader hears it, and nobody counts on it. */
+/** From 2.14.10 and 2.15.3 on, the leader has contact with it but marks it offline. */
 const leaving = three.withMetaRow('n3', { offline: true });
 
-/** n3 goes into lame duck mode, and goes on answering. */
+/** n3 enters lame duck mode and keeps responding. */
 function announced(): Replay {
   const replay = new Replay();
   replay.then(100, three.poll(0), [three.departureOf('n3', 50, 'lameduck')]);
@@ -33,13 +33,13 @@ const restartOf = ({ model }: Replay, since = serverMs(at(0) + 3_600_000)) =>
 const states = (replay: Replay) =>
   Object.fromEntries(restartOf(replay).steps.map(({ id, state }) => [id, state] as const));
 
-describe('a server in lame duck mode that goes on answering', () => {
-  it('stays one, whatever it answers', () => {
+describe('a server in lame duck mode that keeps responding', () => {
+  it('stays in lame duck mode, whatever it reports', () => {
     const server = serverOf(announced());
     expect(server).toMatchObject({ presence: { kind: 'answering', leaving: { since: at(50) } }, mark: 'busy' });
   });
 
-  it('is not there for what comes next, though its groups work by its votes', () => {
+  it('does not count toward fault tolerance, although its groups still use its vote', () => {
     const replay = announced();
     expect(metaOf(replay)).toMatchObject({ quorum: { have: 2, need: 2, of: 3 }, leadership: { kind: 'led' } });
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', spare: 0 });
@@ -53,7 +53,7 @@ describe('a server in lame duck mode that goes on answering', () => {
     expect(replay.model.findings.map(({ id }) => id)).toContain('serverLeaving:n3');
   });
 
-  it('does not stop a group before it exits', () => {
+  it('does not make a group unavailable until it exits', () => {
     const replay = announced();
     replay.then(8_100, leaving.kill('n2').rounds(6_000, 2), leaving.kill('n2').poll(8_000));
     expect(metaOf(replay)).toMatchObject({ quorum: { have: 1 }, leadership: { kind: 'led', by: 'n1' }, mark: 'warn' });
@@ -62,7 +62,7 @@ describe('a server in lame duck mode that goes on answering', () => {
     expect(metaOf(replay).leadership.kind).toBe('noQuorum');
   });
 
-  it('is no place for a copy, and takes over no leadership', () => {
+  it('is not a candidate for replicas or leadership', () => {
     const { model } = announced();
     const context = placementContext([...model.servers.values()]);
     const one = announced().stream('ONE')!;
@@ -71,7 +71,7 @@ describe('a server in lame duck mode that goes on answering', () => {
     expect(successors(announced().stream('ORDERS')!)).toEqual(['n2']);
   });
 
-  it('has its turn in a rolling restart until it is back as a new run', () => {
+  it('is the current server of a rolling restart until it has restarted', () => {
     const replay = announced();
     expect(restartOf(replay).current).toBe('n3');
     expect(states(replay)).toEqual({ whole: 'done', leaders: 'done', stop: 'busy', start: 'locked' });
@@ -85,7 +85,7 @@ describe('a server in lame duck mode that goes on answering', () => {
     expect(restartOf(replay).current).toBe('n2');
   });
 
-  it('keeps a rolling restart from being begun', () => {
+  it('blocks a rolling restart from starting', () => {
     const { model } = announced();
     expect(rollingRestart(evacuationClusterOf(model), hub, null, () => true).steps).toMatchObject([
       {
@@ -97,15 +97,15 @@ describe('a server in lame duck mode that goes on answering', () => {
   });
 });
 
-describe('a page that did not hear the announcement', () => {
-  it('is told by the meta leader, who hears the server and counts it as offline', () => {
+describe('a page that missed the announcement', () => {
+  it('infers lame duck mode when the meta leader has contact with the server but marks it offline', () => {
     const replay = new Replay();
     replay.then(100, leaving.poll(0));
     expect(serverOf(replay).presence).toEqual({ kind: 'answering', leaving: { since: null } });
     expect(restartOf(replay).current).toBe('n3');
   });
 
-  it('does not take a server for one that has just started, or that the leader does not hear', () => {
+  it('does not infer it for a server that just started or has no contact with the leader', () => {
     const back = leaving.restart('n3', 0);
     const replay = new Replay();
     replay.then(2_100, back.poll(2_000));
@@ -115,7 +115,7 @@ describe('a page that did not hear the announcement', () => {
     expect(serverOf(cut).presence).toEqual({ kind: 'answering' });
   });
 
-  it('believes the newest leader', () => {
+  it('trusts the newest leader', () => {
     const replay = new Replay();
     replay.then(100, leaving.poll(0));
     replay.then(2_100, three.withMetaLeader('n2').kill('n1').poll(2_000));

@@ -17,7 +17,7 @@ const metaOf = (model: ClusterModel) => {
 const meta = (observations: readonly Observation[], ms = 100) => metaOf(modelOf(observations, ms));
 const peer = (of: ReturnType<typeof meta>, name: string) => of.peers.find(({ server }) => server === name);
 
-/** A poll in which the records of the servers say something else of the meta group. */
+/** A poll with each server's meta group report overridden. */
 function saying(cluster: TestCluster, ms: number, change: (name: string) => Partial<MetaFacts> | null) {
   return cluster.poll(ms).map((observation): Observation => {
     if (observation.kind !== 'placement' && observation.kind !== 'statsz') return observation;
@@ -28,8 +28,8 @@ function saying(cluster: TestCluster, ms: number, change: (name: string) => Part
   });
 }
 
-describe('the leader of the meta group', () => {
-  it('is the one that names itself, with its followers as it sees them', () => {
+describe('the meta leader', () => {
+  it('is the server that claims leadership, with its view of the followers', () => {
     const led = meta(three.poll(0));
     expect(led).toMatchObject({ leadership: { kind: 'led', by: 'n1' }, mark: 'ok', asOf: at(20) });
     expect(led.peers.map(({ server, role, contact, log }) => [server, role, contact.kind, log.kind])).toEqual([
@@ -39,7 +39,7 @@ describe('the leader of the meta group', () => {
     ]);
   });
 
-  it('of two that name themselves is the one of the later record', () => {
+  it('is the one with the later record when two claim leadership', () => {
     const late = three.withMetaLeader('n2').statszOf('n2', 50);
     expect(meta([...three.poll(0), late]).leadership).toMatchObject({ kind: 'led', by: 'n2' });
     const early = three.withMetaLeader('n2').statszOf('n2', -50);
@@ -49,7 +49,7 @@ describe('the leader of the meta group', () => {
     ).toMatchObject({ kind: 'led', by: 'n1' });
   });
 
-  it('is nobody while none claims it, since it was lost', () => {
+  it('is missing from the time it was lost while no server claims leadership', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n1').poll(2_000));
@@ -60,7 +60,7 @@ describe('the leader of the meta group', () => {
     });
   });
 
-  it('is missing since the last one that was seen to lead, not since another one died as leader before it', () => {
+  it('is missing since the last observed leader, not since an earlier leader died', () => {
     const after = three.kill('n1').withMetaLeader('n2');
     const replay = new Replay();
     replay.then(100, three.poll(0));
@@ -71,7 +71,7 @@ describe('the leader of the meta group', () => {
 
   const off: Observation = { kind: 'link', at: at(2_500), link: 'reconnecting' };
 
-  it('is missing at most since the link came back, up to when somebody may have led unseen', () => {
+  it('is missing at most since the connection returned, as there may have been an unseen leader until then', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_600, [off]);
@@ -79,7 +79,7 @@ describe('the leader of the meta group', () => {
     expect(metaOf(replay.model).leadership).toEqual({ kind: 'electing', last: 'n1', since: at(1_200_000) });
   });
 
-  it('is so, too, where it was missing before the link went down', () => {
+  it('is also missing only since then if it was lost before the connection dropped', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n1').poll(2_000));
@@ -88,7 +88,7 @@ describe('the leader of the meta group', () => {
     expect(metaOf(replay.model).leadership).toEqual({ kind: 'electing', last: 'n1', since: at(1_200_000) });
   });
 
-  it('that lost its followers does not lead although it says so, and its rows say nothing', () => {
+  it('is not leader after losing its followers, despite its claim, and its rows are ignored', () => {
     const alone = meta([...three.poll(0), ...three.kill('n2', 'n3').poll(2_000)], 2_100);
     expect(alone).toMatchObject({ leadership: { kind: 'noQuorum', last: 'n1' }, mark: 'crit' });
     expect(alone.peers.map(({ contact, role }) => [contact.kind, role])).toEqual([
@@ -98,7 +98,7 @@ describe('the leader of the meta group', () => {
     ]);
   });
 
-  it('is not known while our connection is down, and stays the last known', () => {
+  it('is unknown while our connection is down, and the last leader is remembered', () => {
     const off: Observation = { kind: 'link', at: at(50), link: 'reconnecting' };
     expect(meta([...three.poll(0), off])).toMatchObject({
       leadership: { kind: 'unknown', last: 'n1' },
@@ -115,41 +115,41 @@ describe('the quorum of the meta group', () => {
     [['n4', 'n5'], { have: 3, need: 3, of: 5 }, 'warn'],
     [['n3', 'n4', 'n5'], { have: 2, need: 3, of: 5 }, 'crit'],
     [['n1'], { have: 4, need: 3, of: 5 }, 'busy'],
-  ])('without %j is %j, and %s', (dead, quorum, mark) => {
+  ])('without %j is %j, marked %s', (dead, quorum, mark) => {
     expect(meta([...five.poll(0), ...five.kill(...dead).poll(2_000)], 2_100)).toMatchObject({ quorum, mark });
   });
 
-  it('has the size that the leader says, not the number of servers that were seen', () => {
+  it('uses the size reported by the leader, not the number of servers seen', () => {
     const grown = three.withMembers(['n1', 'n2', 'n3', 'old1', 'old2']);
     expect(meta(grown.poll(0))).toMatchObject({ quorum: { have: 3, need: 3, of: 5 }, mark: 'warn' });
   });
 
-  it('does not count servers that answer and are no members', () => {
+  it('does not count responding servers that are not peers', () => {
     expect(meta(five.withMembers(['n1', 'n2', 'n3']).poll(0)).quorum).toEqual({ have: 3, need: 2, of: 3 });
   });
 
-  it('does not count a member whose JetStream is off', () => {
+  it('does not count a peer with JetStream disabled', () => {
     const off = saying(three, 0, (name) => (name === 'n3' ? null : {}));
     expect(meta(off)).toMatchObject({ quorum: { have: 2, need: 2, of: 3 }, mark: 'warn' });
   });
 
-  it('is by the names that were told where a record tells no size', () => {
+  it('falls back to the reported names when a record has no size', () => {
     expect(meta(saying(three, 0, () => ({ size: 0 }))).quorum).toEqual({ have: 3, need: 2, of: 3 });
   });
 
-  it('in a rescue is what the rescue lowered it to', () => {
+  it('is the lowered value during a rescue', () => {
     const rescued = saying(five.kill('n2', 'n3', 'n4', 'n5'), 0, () => ({ quorumNeeded: 1, rescue: true }));
     expect(meta(rescued)).toMatchObject({ quorum: { have: 1, need: 1, of: 5 }, rescue: true, mark: 'warn' });
   });
 });
 
-describe('the members of the meta group', () => {
-  it('are by the last leader list, also after that leader died', () => {
+describe('the peers of the meta group', () => {
+  it("come from the last leader's list, even after that leader died", () => {
     const after = meta([...five.poll(0), ...five.kill('n1').poll(2_000)], 2_100);
     expect(after.peers.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   });
 
-  it('are who is named by others where no leader was ever heard', () => {
+  it('are those listed by other servers if no leader was ever seen', () => {
     const two = three.kill('n1');
     expect(meta(two.poll(0)).peers.map(({ server, presence, ghost }) => [server, presence.kind, ghost])).toEqual([
       ['n1', 'neverHeard', true],
@@ -158,7 +158,7 @@ describe('the members of the meta group', () => {
     ]);
   });
 
-  it('have their peer id and name from whichever record told both', () => {
+  it('take their peer ID and name from any record that has both', () => {
     const known = meta(three.poll(0));
     expect(known.peers.map(({ peer: id }) => id)).toEqual([peerOf('n1'), peerOf('n2'), peerOf('n3')]);
     const nameless = three.withMetaRow('n3', { name: null });
@@ -168,7 +168,7 @@ describe('the members of the meta group', () => {
     expect(peer(metaOf(replay.model), 'n3')).toMatchObject({ peer: peerOf('n3'), contact: { kind: 'fresh' } });
   });
 
-  it('without a name anywhere keep their vote under the peer id', () => {
+  it('keep their vote under the peer ID when no name is known', () => {
     const ghost = { name: null, peer: peerId('x1y2z3a4'), active: null, current: false };
     const haunted = meta(three.withMembers(['n1', 'n2', 'n3', 'old']).withMetaRow('old', ghost).poll(0));
     expect(haunted.peers.at(-1)).toEqual({
@@ -184,11 +184,12 @@ describe('the members of the meta group', () => {
     });
   });
 
-  it('that died before the leader started have the name of which their id is the hash', () => {
+  it('that died before the leader started get the name that hashes to their ID', () => {
     const left = three.killAndForget('n3');
     const replay = new Replay();
     replay.then(100, three.poll(0));
-    // Nobody tells the name any more: it is known of the server itself, and after a reload of what it held.
+    // No server reports the name any more. It is known from the server itself or, after a reload, from the replicas it
+    // held.
     replay.then(60_100, left.restart('n1', 50_000).restart('n2', 50_000).poll(60_000));
     expect(peer(metaOf(replay.model), 'n3')).toMatchObject({ presence: { kind: 'silent' }, byId: true });
     const before = new Replay();
@@ -202,13 +203,13 @@ describe('the members of the meta group', () => {
     expect(metaOf(fresh.model).peers.at(-1)).toMatchObject({ server: null, peer: peerOf('n3'), byId: true });
   });
 
-  it('that are behind, late or lost have the mark of it', () => {
+  it('are marked when lagging, late or lost', () => {
     const marks = (row: Partial<PeerFacts>) => peer(meta(three.withMetaRow('n3', row).poll(0)), 'n3');
     expect(marks({ active: 4_000 })).toMatchObject({ mark: 'busy', contact: { kind: 'late' } });
     expect(marks({ active: 40_000 })).toMatchObject({ mark: 'warn', log: { kind: 'unknown' } });
   });
 
-  it('that lack entries are behind from the second poll on: the first may have landed in a write', () => {
+  it('count as lagging only from the second poll, since the first may have caught a write in flight', () => {
     const replay = new Replay();
     const poll = (ms: number, lag: number) => {
       replay.then(ms + 100, three.withMetaRow('n3', peerRow('n3', { lag, current: lag === 0 })).poll(ms));
@@ -220,13 +221,13 @@ describe('the members of the meta group', () => {
     expect(poll(6_000, 3)).toMatchObject({ mark: 'ok', log: { lasting: false } });
   });
 
-  it('of 2.10, whose followers list nobody, are those of the leader', () => {
+  it('come from the leader on 2.10, where followers list no peers', () => {
     const old = ['n1', 'n2', 'n3'].reduce((all, name) => all.changeServer(name, { version: '2.10.27' }), three);
     expect(meta(old.poll(0)).peers.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
   });
 });
 
-describe('what only JSZ tells of the meta group', () => {
+describe('meta group data that only JSZ reports', () => {
   const snapshot = { pendingEntries: 5, pendingBytes: 100, lastTime: null, lastDuration: 12 };
   const told = { pendingRequests: 7, snapshot, rescue: true, quorumNeeded: 2 };
   const jsz = saying(three, 0, () => told).filter(({ kind }) => kind === 'placement');
@@ -236,7 +237,7 @@ describe('what only JSZ tells of the meta group', () => {
     return { ...observation, reply: { ...observation.reply, meta } };
   });
 
-  it('stays through newer STATSZ, which do not tell it', () => {
+  it('survives newer STATSZ responses, which omit it', () => {
     expect(meta([live(), ...three.liveness(0), ...jsz, ...bare])).toMatchObject({
       pendingRequests: 7,
       snapshot,
@@ -246,7 +247,7 @@ describe('what only JSZ tells of the meta group', () => {
     });
   });
 
-  it('is not known from STATSZ alone', () => {
+  it('is unknown from STATSZ alone', () => {
     expect(meta([...three.liveness(0), ...bare])).toMatchObject({
       pendingRequests: null,
       snapshot: null,
@@ -255,7 +256,7 @@ describe('what only JSZ tells of the meta group', () => {
   });
 });
 
-describe('a meta group that did not change', () => {
+describe('an unchanged meta group', () => {
   it('is the same object', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));

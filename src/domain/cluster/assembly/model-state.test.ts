@@ -9,15 +9,15 @@ import { advanceModel, initialModelState } from './model-state';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('L', ['n3']);
 
-describe('a picture', () => {
-  it('before anything was heard is empty and unknown', () => {
+describe('the model', () => {
+  it('is empty and unknown before any data arrives', () => {
     const { model, inventory, diagnosis } = advanceModel(initialModelState(emptyInventory()), emptyFacts(), at(0));
     expect(model).toMatchObject({ link: 'connecting', findings: [], summary: { mark: 'unknown', servers: 0 } });
     expect(inventory).toEqual(emptyInventory());
     expect(diagnosis.findings).toBe(model.findings);
   });
 
-  it('carries what it saw into its inventory, so that a later picture knows it', () => {
+  it('records what it saw in its inventory for later models', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     const later = new Replay(replay.picture.inventory);
@@ -27,7 +27,7 @@ describe('a picture', () => {
     ]);
   });
 
-  it('has the findings of its diagnosis in its model, and the same objects while they stay', () => {
+  it('includes the findings of its diagnosis, keeping their identity while unchanged', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n3').poll(2_000));
@@ -39,7 +39,7 @@ describe('a picture', () => {
     expect(replay.model.findings).toBe(before);
   });
 
-  it('keeps what it saved over the findings: rows are not made again by them', () => {
+  it('keeps its cached rows when findings are added', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n3').liveness(2_000));
@@ -50,7 +50,7 @@ describe('a picture', () => {
     expect(replay.model.consumers).toBe(consumers);
   });
 
-  it('moves its own time on without any news', () => {
+  it('advances its time without new data', () => {
     const facts = fold([live(), ...three.poll(0)]);
     const first = advanceModel(initialModelState(emptyInventory()), facts, at(100));
     const second = advanceModel(first, facts, at(1_100));
@@ -59,14 +59,14 @@ describe('a picture', () => {
     expect(second.inventory).toBe(first.inventory);
   });
 
-  it('notices by time alone that nobody was heard for long', () => {
+  it('detects from time alone that its data is stale', () => {
     const facts = fold([live(), ...three.poll(0)]);
     const first = advanceModel(initialModelState(emptyInventory()), facts, at(100));
     expect(first.model.summary.mark).toBe('ok');
     expect(advanceModel(first, facts, at(20_000)).model.summary.mark).toBe('unknown');
   });
 
-  it('takes in an inventory that came late, and shows its streams', () => {
+  it('adopts a late inventory and shows its streams', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     const facts = fold([live(), ...three.withoutStream('L').poll(0)]);
@@ -78,7 +78,7 @@ describe('a picture', () => {
     ]);
   });
 
-  it('takes the number of copies from an inventory that came late, where no configuration is known', () => {
+  it('takes the replica count from a late inventory when no configuration is known', () => {
     const configured = new Replay();
     configured.then(100, three.changeStream('S', { config: true }).poll(0));
     const facts = fold([live(), ...three.poll(0)]);
@@ -90,7 +90,7 @@ describe('a picture', () => {
     expect(copies(recalled.model)).toContainEqual(['S', 3]);
   });
 
-  test.prop([history])('assembled twice from the same facts is the same in every part', (polls) => {
+  test.prop([history])('is identical in every part when built twice from the same facts', (polls) => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     const { model, inventory } = replay.picture;
@@ -101,7 +101,7 @@ describe('a picture', () => {
     expect(replay.picture.inventory).toBe(inventory);
   });
 
-  test.prop([history])('remembers exactly the streams that it shows, but for those known by name alone', (polls) => {
+  test.prop([history])('remembers exactly the streams it shows, except those known only by name', (polls) => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     const shown = [...replay.model.streams.values()].filter(({ asOf }) => asOf !== null).map(({ name }) => name);

@@ -19,19 +19,22 @@ describe('the model', () => {
       const all = polls.flat();
       return fc.tuple(fc.constant(polls), shuffled(all), fc.subarray([...all]));
     }),
-  ])('is the same for observations in any order and twice', ([polls, order, again]) => {
+  ])('is the same for reordered and duplicated observations', ([polls, order, again]) => {
     const now = polls.length * 2_000 - 1_500;
     expect(modelOf([...order, ...again], now)).toEqual(modelOf(polls.flat(), now));
   });
 
-  test.prop([history])('loses nothing with replies that two newer ones of their server replace', (polls) => {
-    const now = polls.length * 2_000 - 1_500;
-    const all = polls.flat();
-    const needed = all.filter((observation, index) => newerOfServer(observation, all.slice(index + 1)) < 2);
-    expect(modelOf(needed, now)).toEqual(modelOf(all, now));
-  });
+  test.prop([history])(
+    'is unaffected by dropping responses superseded by two newer ones from the same server',
+    (polls) => {
+      const now = polls.length * 2_000 - 1_500;
+      const all = polls.flat();
+      const needed = all.filter((observation, index) => newerOfServer(observation, all.slice(index + 1)) < 2);
+      expect(modelOf(needed, now)).toEqual(modelOf(all, now));
+    },
+  );
 
-  test.prop([history])('made step by step shows what it shows when made at once', (polls) => {
+  test.prop([history])('is the same whether built incrementally or at once', (polls) => {
     const replay = new Replay();
     polls.forEach((poll, index) => {
       const ms = index * 2_000 + 500;
@@ -42,7 +45,7 @@ describe('the model', () => {
     });
   });
 
-  test.prop([history])('keeps the identity of every row when nothing new came in', (polls) => {
+  test.prop([history])('keeps the identity of every row when no new data arrives', (polls) => {
     const facts = fold([live(), ...polls.flat()]);
     const now = polls.length * 2_000 - 1_500;
     const first = assemble(facts, emptyInventory(), null, at(now));
@@ -56,42 +59,48 @@ describe('the model', () => {
   });
 
   const lossy = history.chain((polls) => fc.tuple(fc.constant(polls.length), fc.subarray([...polls.flat()])));
-  test.prop([lossy])('never lets a silent server look well, whatever got lost', ([length, observations]) => {
-    const model = modelOf(observations, length * 2_000 - 1_500);
-    const isSilent = (name: ServerName | null) =>
-      name !== null && model.servers.get(name)?.presence.kind !== 'answering';
-    for (const stream of model.streams.values()) {
-      const { leadership } = stream.group;
-      expect(leadership.kind === 'led' && isSilent(leadership.by)).toBe(false);
-      for (const copy of stream.replicas.filter(({ server }) => isSilent(server))) {
-        expect(copy.mark).toBe('unknown');
-        expect(['unknown', 'atMost']).toContain(copy.store.kind);
-        expect(copy.log.kind).toBe('unknown');
+  test.prop([lossy])(
+    'never shows an unresponsive server as healthy, whichever responses are lost',
+    ([length, observations]) => {
+      const model = modelOf(observations, length * 2_000 - 1_500);
+      const isSilent = (name: ServerName | null) =>
+        name !== null && model.servers.get(name)?.presence.kind !== 'answering';
+      for (const stream of model.streams.values()) {
+        const { leadership } = stream.group;
+        expect(leadership.kind === 'led' && isSilent(leadership.by)).toBe(false);
+        for (const copy of stream.replicas.filter(({ server }) => isSilent(server))) {
+          expect(copy.mark).toBe('unknown');
+          expect(['unknown', 'atMost']).toContain(copy.store.kind);
+          expect(copy.log.kind).toBe('unknown');
+        }
+        if (stream.health === 'healthy') expect(stream.replicas.some(({ server }) => isSilent(server))).toBe(false);
       }
-      if (stream.health === 'healthy') expect(stream.replicas.some(({ server }) => isSilent(server))).toBe(false);
-    }
-    for (const meta of model.metas.values())
-      expect(meta.leadership.kind === 'led' && isSilent(meta.leadership.by)).toBe(false);
-  });
+      for (const meta of model.metas.values())
+        expect(meta.leadership.kind === 'led' && isSilent(meta.leadership.by)).toBe(false);
+    },
+  );
 
-  test.prop([history])('loses no stream from sight while a holder is silent, unless it was deleted', (polls) => {
-    const replay = new Replay();
-    polls.forEach((poll, index) => {
-      const before = replay.model;
-      const model = replay.then(index * 2_000 + 500, poll);
-      const deleted = poll.some(({ kind }) => kind === 'advisory');
-      for (const [key, row] of before.streams) {
-        const silent = row.replicas.some(
-          ({ server }) => server && model.servers.get(server)?.presence.kind === 'silent',
-        );
-        if (silent && !deleted) expect(model.streams.has(key)).toBe(true);
-      }
-    });
-  });
+  test.prop([history])(
+    'keeps a stream visible while a server holding it is not responding, unless it was deleted',
+    (polls) => {
+      const replay = new Replay();
+      polls.forEach((poll, index) => {
+        const before = replay.model;
+        const model = replay.then(index * 2_000 + 500, poll);
+        const deleted = poll.some(({ kind }) => kind === 'advisory');
+        for (const [key, row] of before.streams) {
+          const silent = row.replicas.some(
+            ({ server }) => server && model.servers.get(server)?.presence.kind === 'silent',
+          );
+          if (silent && !deleted) expect(model.streams.has(key)).toBe(true);
+        }
+      });
+    },
+  );
 });
 
-describe('quorum and next loss', () => {
-  test.prop([cluster, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'])])('match counting by hand', (all, killed) => {
+describe('quorum and fault tolerance', () => {
+  test.prop([cluster, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'])])('match a brute-force count', (all, killed) => {
     const model = modelOf([...all.poll(0), ...all.kill(...killed).poll(2_000)], 2_100);
     const dead = new Set(killed);
     for (const stream of model.streams.values()) {
@@ -106,7 +115,7 @@ describe('quorum and next loss', () => {
     if (killed.length < 5) expect(model.summary.nextLoss).toEqual(nextLossByHand(model, dead));
   });
 
-  test.prop([cluster])('of a whole cluster count every stream that survives any one loss', (all) => {
+  test.prop([cluster])('of a healthy cluster count every stream that survives any single failure', (all) => {
     const model = modelOf(all.poll(0), 100);
     const replicated = [...model.streams.values()].filter(({ replicas: copies }) => copies.length > 1);
     const survivors = replicated.filter(({ replicas: copies }) => copies.length - 1 >= quorumOf(copies.length));
@@ -114,7 +123,7 @@ describe('quorum and next loss', () => {
   });
 });
 
-/** How many later replies of the same kind and server there are. */
+/** Counts later responses of the same kind from the same server. */
 function newerOfServer(observation: Observation, later: readonly Observation[]): number {
   const name = serverOf(observation);
   return name === null
@@ -126,7 +135,7 @@ function serverOf(observation: Observation): ServerName | null {
   return observation.kind === 'statsz' || observation.kind === 'placement' ? observation.reply.server.name : null;
 }
 
-/** The largest number of members such that any so many may go: tried over all subsets. */
+/** The largest n such that any n peers can fail, found by trying all subsets. */
 function spareByHand(alive: readonly string[], works: (up: readonly string[]) => boolean): number {
   if (!works(alive)) return 0;
   const subsets = Array.from({ length: 2 ** alive.length }, (_, bits) =>
@@ -156,7 +165,7 @@ function stopsWithout(name: string, dead: ReadonlySet<string>) {
   };
 }
 
-/** All that a page shows; times and ages, which may lag while nothing changes, as whether they are known. */
+/** Everything a page shows. Times and ages may lag while nothing changes, so they are reduced to known or unknown. */
 function visible(model: ClusterModel) {
   const streams = [...model.streams].map(([key, row]) => [key, withoutTimes(row)] as const);
   return { streams: new Map(streams), servers: model.servers, summary: model.summary, accounts: model.accounts };
@@ -170,7 +179,7 @@ function withoutTimes(row: StreamModel) {
     contact: copy.contact.kind,
     presence: presenceClass(copy.presence),
   }));
-  // The moment a leader was lost is remembered from model to model.
+  // The time a leader was lost carries over from model to model.
   const lead = leadership.kind === 'led' ? leadership : { kind: leadership.kind };
   return { ...row, asOf: row.asOf !== null, copies, group: { ...group, leadership: lead } };
 }

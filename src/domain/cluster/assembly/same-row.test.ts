@@ -29,17 +29,17 @@ describe('the slack of asOf', () => {
     [15_000, 30_000],
     [30_000, 60_000],
     [600_000, 60_000],
-  ])('is for polls every %d ms: %d ms', (gap, slack) => {
+  ])('for polls every %d ms is %d ms', (gap, slack) => {
     expect(slackFor(gap)).toBe(slack);
   });
 
-  it('lets a row stay behind, but never ahead of the reply that it shows', () => {
+  it('lets a row lag behind the response it shows, but never run ahead', () => {
     expect(sameAsOf(at(0), at(10_000), 10_000)).toBe(true);
     expect(sameAsOf(at(0), at(10_001), 10_000)).toBe(false);
     expect(sameAsOf(at(1), at(0), 10_000)).toBe(false);
   });
 
-  it('does not take a row that was never heard for one that was', () => {
+  it('distinguishes a row that was never reported from one that was', () => {
     expect(sameAsOf(null, at(0), 10_000)).toBe(false);
     expect(sameAsOf(at(0), null, 10_000)).toBe(false);
     expect(sameAsOf(null, null, 10_000)).toBe(true);
@@ -47,17 +47,17 @@ describe('the slack of asOf', () => {
 });
 
 describe('a row stays the same', () => {
-  it('while all its values are equal, though their objects are others', () => {
+  it('when its values are equal but not identical objects', () => {
     expect(sameStream(row, rowOf(three), asOfSlack.least)).toBe(true);
     expect(same({ asOf: at(5_000), state: streamState(100), sources: [] })).toBe(true);
   });
 
-  it('when only the age of a contact grew within its class', () => {
+  it("when only a contact's age grew within its class", () => {
     expect(sameCopy({ contact: { kind: 'fresh', age: 2_000 } })).toBe(true);
     expect(sameCopy({ contact: { kind: 'late', age: 3_000 } })).toBe(false);
   });
 
-  it('when a silent server missed one more round beyond two', () => {
+  it('when an unresponsive server misses another poll beyond the second', () => {
     const silent = (missed: number) => ({ kind: 'silent', since: at(0), missed, announced: null }) as const;
     const copies = row.replicas.map((copy) => ({ ...copy, presence: silent(2) }));
     const later = copies.map((copy) => ({ ...copy, presence: silent(3) }));
@@ -67,7 +67,7 @@ describe('a row stays the same', () => {
   });
 });
 
-describe('a row is another one', () => {
+describe('a row changes', () => {
   it.each<[string, Partial<StreamModel>]>([
     ['health', { health: 'reduced' }],
     ['source', { source: 'remembered' }],
@@ -105,11 +105,11 @@ describe('a row is another one', () => {
     ['log', { log: { kind: 'unknown', lastEntries: null } }],
     ['store', { store: { kind: 'unknown' } }],
     ['own position', { state: streamState(99) }],
-  ])('when the %s of one copy differs', (_, change) => {
+  ])('when the %s of one replica differs', (_, change) => {
     expect(sameCopy(change)).toBe(false);
   });
 
-  it('when a copy that is behind moved on', () => {
+  it('when a lagging replica advances', () => {
     const behind = (messages: number) => ({ kind: 'behind', messages, catchUp: null }) as const;
     const copies = row.replicas.map((copy) => ({
       ...copy,
@@ -127,7 +127,7 @@ describe('a row is another one', () => {
   });
 
   it.each(['messages', 'bytes', 'firstSeq', 'lastSeq', 'subjects', 'deleted', 'consumers'] as const)(
-    'when %s of its state differ',
+    'when %s in its state differs',
     (field) => {
       const state = streamState(100);
       expect(sameState(state, { ...state })).toBe(true);
@@ -135,7 +135,7 @@ describe('a row is another one', () => {
     },
   );
 
-  it('when a time of its state differs', () => {
+  it('when a timestamp in its state differs', () => {
     const state = streamState(100);
     expect(sameState(state, { ...state, lastTime: serverMs(1) })).toBe(false);
     expect(sameState(state, { ...state, firstTime: serverMs(1) })).toBe(false);
@@ -143,13 +143,13 @@ describe('a row is another one', () => {
   });
 });
 
-describe('quiet streams', () => {
+describe('idle streams', () => {
   const rows = (replay: Replay, ms: number, cluster = three) => {
     replay.then(ms + 100, cluster.poll(ms));
     return replay.stream('S');
   };
 
-  it('polled every 15 s keep their row, and are renewed within a minute', () => {
+  it('polled every 15 s keep their row and are refreshed within a minute', () => {
     const replay = new Replay();
     const first = rows(replay, 0);
     expect(rows(replay, 15_000)).toBe(first);
@@ -168,7 +168,7 @@ describe('quiet streams', () => {
     expect(new Set(moments).size).toBeLessThan(moments.length / 2);
   });
 
-  it('show at once what changed, as of the reply that said so', () => {
+  it('show a change immediately, as of the response that reported it', () => {
     const replay = new Replay();
     rows(replay, 0);
     expect(rows(replay, 2_000, three.changeStream('S', { lastSeq: 101 }))).toMatchObject({
@@ -188,7 +188,7 @@ describe('quiet streams', () => {
     ['one more copy', three.withServers('n4').withStream('S', ['n1', 'n2', 'n3', 'n4']), { health: 'healthy' }],
     ['one copy less', three.changeStream('S', { on: ['n1', 'n2'] }), { health: 'reduced' }],
     ['another configuration', three.changeStream('S', { replicas: 5 }), { configuredReplicas: 5 }],
-  ])('are remade with %s', (_, changed, expected) => {
+  ])('are rebuilt with %s', (_, changed, expected) => {
     const replay = new Replay();
     const before = rows(replay, 0);
     const after = rows(replay, 2_000, changed);
@@ -198,7 +198,7 @@ describe('quiet streams', () => {
     expect([after?.replicas, after?.state, after?.asOf]).toEqual([fresh?.replicas, fresh?.state, fresh?.asOf]);
   });
 
-  it('are remade when a server stops answering, and when it answers again', () => {
+  it('are rebuilt when a server stops responding and when it responds again', () => {
     const replay = new Replay();
     rows(replay, 0);
     replay.then(2_100, three.kill('n2').liveness(2_000));
@@ -207,7 +207,7 @@ describe('quiet streams', () => {
     expect(replay.stream('S')).toMatchObject({ health: 'healthy' });
   });
 
-  it('are remade when a copy stays behind after the writing stopped: then it is not under way any more', () => {
+  it('are rebuilt when a replica still lags after writes stop, since nothing is in flight any more', () => {
     const written = (lastSeq: number, n3: number) => three.changeStream('S', { lastSeq, positions: { n3 } });
     const replay = new Replay();
     rows(replay, 0, written(100, 100));
@@ -215,7 +215,7 @@ describe('quiet streams', () => {
     expect(rows(replay, 2_000, written(1_100, 1_050))).toMatchObject({ health: 'catchingUp' });
   });
 
-  it('are not remade by the noise of followers', () => {
+  it('are not rebuilt because of unreliable follower data', () => {
     const replay = new Replay();
     const before = rows(replay, 0);
     const noisy = three.poll(2_000).map((observation) => {

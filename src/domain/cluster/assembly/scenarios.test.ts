@@ -22,7 +22,7 @@ const names = (ms: number, ...list: string[]): Observation => ({
 const presence = (replay: Replay, name: string) => replay.model.servers.get(serverName(name))?.presence;
 
 describe('a graceful stop', () => {
-  it('is seen at once and told from a crash', () => {
+  it('is detected immediately and distinguished from a crash', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(600, [three.departureOf('n2', 500)]);
@@ -30,7 +30,7 @@ describe('a graceful stop', () => {
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', spare: 0 });
   });
 
-  it('ends when the server comes back as a new run', () => {
+  it('ends when the server has restarted', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(600, [three.departureOf('n2', 500)]);
@@ -40,8 +40,8 @@ describe('a graceful stop', () => {
   });
 });
 
-describe('a server frozen and thawed', () => {
-  it('is silent after one missed round and back with the first answer', () => {
+describe('a server that is frozen and resumed', () => {
+  it('is not responding after one missed poll and back with its first response', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n3').liveness(2_000));
@@ -53,7 +53,7 @@ describe('a server frozen and thawed', () => {
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'healthy', mark: 'ok' });
   });
 
-  it('shows a silent copy as at most so many messages behind, as of its last word', () => {
+  it("has an upper bound on its replica's lag, as of its last report", () => {
     const written = three.changeStream('ORDERS', { lastSeq: 160 }).kill('n3');
     const model = modelOf([...three.poll(0), ...written.poll(2_000)], 2_100);
     const copy = streamIn(model, 'ORDERS')?.replicas.find(({ server }) => server === 'n3');
@@ -71,7 +71,7 @@ describe('a new connection', () => {
     return replay;
   };
 
-  it('does not make a server answer that was heard on the old one only', () => {
+  it('does not treat a server as responding if it was only seen on the old connection', () => {
     const replay = redialled();
     expect(presence(replay, 'n1')).toEqual({ kind: 'unknown' });
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'unknown', mark: 'unknown' });
@@ -80,13 +80,13 @@ describe('a new connection', () => {
     expect(presence(replay, 'n2')).toEqual({ kind: 'answering' });
   });
 
-  it('makes each server answer with its own first word', () => {
+  it('marks each server as responding on its own first response', () => {
     const replay = redialled();
     replay.then(3_300, three.statsz(3_250).slice(0, 1));
     expect(['n1', 'n2'].map((name) => presence(replay, name)?.kind)).toEqual(['answering', 'unknown']);
   });
 
-  it('is not assumed when the link was only stale', () => {
+  it('is not assumed when the connection was only stale', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(3_000, [{ kind: 'link', at: at(3_000), link: 'stale' }], [live(3_100)]);
@@ -95,7 +95,7 @@ describe('a new connection', () => {
 });
 
 describe('a restart', () => {
-  it('keeps streams that the new run does not list yet, as unknown and not as lost', () => {
+  it('keeps streams that the restarted server does not list yet as unknown, not lost', () => {
     const cluster = three.withStream('LOCAL', ['n2']);
     const replay = new Replay();
     replay.then(100, cluster.poll(0));
@@ -107,7 +107,7 @@ describe('a restart', () => {
     expect(replay.stream('LOCAL')).toMatchObject({ source: 'reported', health: 'healthy' });
   });
 
-  it('lets a stream go when its holder was up for a minute and answered twice without it', () => {
+  it('drops a stream once its server has been up for a minute and responded twice without it', () => {
     const cluster = three.withStream('LOCAL', ['n2']);
     const replay = new Replay();
     replay.then(100, cluster.poll(0));
@@ -118,7 +118,7 @@ describe('a restart', () => {
     expect(replay.picture.inventory.blocks.get('\nAPP')?.has(streamName('LOCAL'))).toBe(false);
   });
 
-  it('does not believe the older run, whose late reply comes after the first of the new one', () => {
+  it("ignores a late response from the old process that arrives after the new one's first", () => {
     const late = three.placementOf('n2', 1_000);
     const model = modelOf(
       [...three.restart('n2', 1_500).poll(2_000), { ...late, at: at(2_050) } as Observation],
@@ -131,7 +131,7 @@ describe('a restart', () => {
 describe('a page opened after the kill', () => {
   const cluster = three.withStream('LOCAL', ['n2']).kill('n2');
 
-  it('knows a stream of the dead server by STREAM.NAMES only, and calls it unreachable', () => {
+  it("knows the dead server's stream only from STREAM.NAMES, and marks it unavailable", () => {
     const model = modelOf([...cluster.poll(0), access(1), names(10, 'ORDERS', 'LOCAL')], 100);
     expect(streamIn(model, 'LOCAL')).toMatchObject({
       source: 'named',
@@ -142,23 +142,23 @@ describe('a page opened after the kill', () => {
     expect(model.summary).toMatchObject({ unreachable: 1, streams: 2, unseenAccounts: [] });
   });
 
-  it('says nothing worse than unknown of a name that is newer than the placement', () => {
+  it('marks a name that is newer than the placement data as unknown at worst', () => {
     const model = modelOf([...cluster.poll(0), access(1), names(90, 'ORDERS', 'NEW')], 100);
     expect(streamIn(model, 'NEW')).toMatchObject({ source: 'named', health: 'unknown', mark: 'unknown' });
   });
 
-  it('does not show a name that everybody has denied since', () => {
+  it('hides a name that every server has since reported not having', () => {
     const model = modelOf([...three.poll(0), access(1), names(10, 'ORDERS', 'LOCAL')], 100);
     expect(streamIn(model, 'LOCAL')).toBeUndefined();
   });
 
-  it('says that the streams of an account without access are not known', () => {
+  it('marks the streams of an account without access as unknown', () => {
     const model = modelOf(cluster.poll(0), 100);
     expect(model.accounts.get(accountId('APP'))).toMatchObject({ streams: 'unknown', access: 'unknown' });
     expect(model.summary).toMatchObject({ unseenAccounts: ['APP'] });
   });
 
-  it('does not take names from before the silence for a complete list', () => {
+  it('does not treat names from before the outage as a complete list', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0), [access(1), names(2, 'ORDERS')]);
     expect(replay.model.accounts.get(accountId('APP'))?.streams).toBe('complete');
@@ -168,7 +168,7 @@ describe('a page opened after the kill', () => {
     expect(replay.model.accounts.get(accountId('APP'))?.streams).toBe('complete');
   });
 
-  it('shows the dead server as a member that was never heard, and counts its vote', () => {
+  it('shows the dead server as a never-seen peer and counts its vote', () => {
     const model = modelOf(cluster.poll(0), 100);
     expect(model.servers.get(serverName('n2'))).toMatchObject({ presence: { kind: 'neverHeard' }, mark: 'unknown' });
     expect(model.metas.get(hub)).toMatchObject({ quorum: { have: 2, need: 2, of: 3 }, mark: 'warn' });
@@ -176,7 +176,7 @@ describe('a page opened after the kill', () => {
   });
 });
 
-describe('a stream deleted while a holder is silent', () => {
+describe('a stream deleted while its server is not responding', () => {
   const cluster = three.withStream('LOCAL', ['n2']);
   const opened = () => {
     const replay = new Replay();
@@ -186,20 +186,20 @@ describe('a stream deleted while a holder is silent', () => {
     return replay;
   };
 
-  it('stays unreachable however often the others answer without it', () => {
+  it('stays unavailable however often the others respond without it', () => {
     const replay = opened();
     for (let ms = 4_000; ms < 30_000; ms += 2_000) replay.then(ms + 100, cluster.kill('n2').poll(ms));
     expect(replay.stream('LOCAL')).toMatchObject({ health: 'unreachable', source: 'remembered' });
   });
 
-  it('goes with a newer complete list of its account that lacks it', () => {
+  it('is removed by a newer complete list for its account that omits it', () => {
     const replay = opened();
     replay.then(2_200, [access(2_110), names(2_120, 'ORDERS')]);
     expect(replay.stream('LOCAL')).toBeUndefined();
     expect(replay.stream('ORDERS')).toBeDefined();
   });
 
-  it('goes with the deletion advisory', () => {
+  it('is removed by the deletion advisory', () => {
     const replay = opened();
     const stream = streamName('LOCAL');
     const base = { kind: 'assetChanged', time: null, account: accountId('APP'), stream, action: 'deleted' } as const;
@@ -221,7 +221,7 @@ describe('two domains behind one system account', () => {
     .withStream('EDGE_ORDERS', ['leaf1', 'leaf2', 'leaf3']);
   const model = modelOf(cluster.poll(0), 100);
 
-  it('are two meta groups with a leader each, not a split', () => {
+  it('are two meta groups with a leader each, not a split brain', () => {
     expect([...model.metas.values()].map(({ domain, leadership, quorum }) => ({ domain, leadership, quorum }))).toEqual(
       [
         { domain: '', leadership: { kind: 'led', by: 'n1', since: null }, quorum: { have: 3, need: 2, of: 3 } },
@@ -235,7 +235,7 @@ describe('two domains behind one system account', () => {
     expect(streamIn(model, 'EDGE_ORDERS')).toBeUndefined();
   });
 
-  it('are not mixed up by a list of names, which speaks of the hub', () => {
+  it('are not confused by a name list that covers only the hub', () => {
     const replay = new Replay();
     replay.then(100, cluster.poll(0), [access(1)]);
     const dead = cluster.kill('leaf1', 'leaf2', 'leaf3');
@@ -245,7 +245,7 @@ describe('two domains behind one system account', () => {
 });
 
 describe('a server that was removed', () => {
-  it('leaves the picture once the leader no longer lists it, and does not before', () => {
+  it('leaves the model only once the leader no longer lists it', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n3').poll(2_000));
@@ -259,13 +259,13 @@ describe('a server that was removed', () => {
     expect(replay.model.metas.get(hub)).toMatchObject({ quorum: { have: 2, need: 2, of: 2 }, mark: 'ok' });
   });
 
-  it('that still runs is shown as no member', () => {
+  it('is shown as not a peer if it is still running', () => {
     const model = modelOf(three.withMembers(['n1', 'n2']).poll(0), 100);
     expect(model.servers.get(serverName('n3'))).toMatchObject({ metaRole: 'notMember', mark: 'warn' });
     expect(model.metas.get(hub)?.quorum).toEqual({ have: 2, need: 2, of: 2 });
   });
 
-  it('under a name nobody knows is a vote without a server', () => {
+  it('is a peer without a server if its name is unknown', () => {
     const ghost = { name: null, peer: peerId('x1y2z3a4'), active: null, current: false };
     const cluster = three.withMembers(['n1', 'n2', 'n3', 'old']).withMetaRow('old', ghost);
     const model = modelOf(cluster.poll(0), 100);
@@ -275,8 +275,8 @@ describe('a server that was removed', () => {
   });
 });
 
-describe('the word of those who do not lead', () => {
-  it('is ignored: lag without a leader is noise', () => {
+describe('reports from non-leaders', () => {
+  it('are ignored, because lag without a leader is meaningless', () => {
     const cluster = three.changeStream('ORDERS', { leader: null });
     const copies = streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')?.replicas;
     expect(copies?.map(({ role, log, contact }) => [role, log, contact])).toEqual(
@@ -284,7 +284,7 @@ describe('the word of those who do not lead', () => {
     );
   });
 
-  it('does not make a leader of the server that all others name', () => {
+  it('do not make a server leader just because all others name it', () => {
     const cluster = three.changeStream('ORDERS', { leader: 'n9', on: ['n1', 'n2', 'n3'] });
     expect(streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')).toMatchObject({
       health: 'electing',
@@ -292,13 +292,13 @@ describe('the word of those who do not lead', () => {
     });
   });
 
-  it('does not make a peer list of followers that have none, as in 2.10', () => {
+  it('do not yield a peer list when followers have none, as in 2.10', () => {
     const old = three.changeServer('n2', { version: '2.10.27' }).changeServer('n3', { version: '2.10.27' });
     const healthy = modelOf(old.changeServer('n1', { version: '2.10.27' }).poll(0), 100);
     expect(healthy.metas.get(hub)).toMatchObject({ quorum: { have: 3, need: 2, of: 3 }, mark: 'ok' });
   });
 
-  it('still tells how large a leaderless 2.10 group is', () => {
+  it('still give the size of a leaderless 2.10 group', () => {
     const all = three.withServers('n4', 'n5');
     const old = ['n1', 'n2', 'n3', 'n4', 'n5'].reduce(
       (cluster, name) => cluster.changeServer(name, { version: '2.10.27' }),
@@ -310,7 +310,7 @@ describe('the word of those who do not lead', () => {
 });
 
 describe('two servers that both claim to lead a stream', () => {
-  it('leave it to the one that leads since later', () => {
+  it('are resolved in favor of the more recently elected one', () => {
     const mine = three.changeStream('ORDERS', { leader: 'n1', leaderSince: 10 });
     const theirs = three.changeStream('ORDERS', { leader: 'n2', leaderSince: 20 });
     const replies = [theirs.placementOf('n2', 5), mine.placementOf('n1', 6), mine.placementOf('n3', 7)];
@@ -319,8 +319,8 @@ describe('two servers that both claim to lead a stream', () => {
   });
 });
 
-describe('a copy behind its leader', () => {
-  it('is catching up, with messages apart from entries', () => {
+describe('a replica behind its leader', () => {
+  it('is catching up, with lag in messages separate from lag in entries', () => {
     const rows = { n3: { lag: 43, current: false } };
     const early = three.changeStream('ORDERS', { lastSeq: 1_000, positions: { n3: 100 }, rows });
     const later = three.changeStream('ORDERS', { lastSeq: 1_000, positions: { n3: 500 }, rows });
@@ -346,12 +346,12 @@ describe('a copy behind its leader', () => {
     expect(stream?.replicas.find(({ server }) => server === 'n3')?.store).toMatchObject({ messages: 3 });
   });
 
-  it('that the leader does not hear any more reduces the stream although its server answers', () => {
+  it('degrades the stream once the leader loses contact, although its server responds', () => {
     const cut = three.changeStream('ORDERS', { rows: { n3: { active: 15_000 } } });
     expect(streamIn(modelOf(cut.poll(0), 100), 'ORDERS')).toMatchObject({ health: 'reduced', mark: 'warn' });
   });
 
-  it('that the leader only assigned is pending, has no vote, and is progress', () => {
+  it('that is only assigned is pending, has no vote and counts as catching up', () => {
     const scaled = three
       .withServer('n4')
       .withMetaLeader('n1')
@@ -362,17 +362,17 @@ describe('a copy behind its leader', () => {
   });
 });
 
-describe('a round that is under way', () => {
+describe('a poll in progress', () => {
   const at_ = (lastSeq: number) => three.changeStream('ORDERS', { lastSeq });
   const stores = (replay: Replay) => replay.stream('ORDERS')?.replicas.map(({ store }) => store.kind);
 
   it.each([
     ['the leader', ['n1', 'n2', 'n3']],
     ['a follower', ['n3', 'n2', 'n1']],
-  ])('does not take what was stored since the last one for lag, when %s answers first', (_, order) => {
+  ])('does not mistake messages stored since the last poll for lag when %s responds first', (_, order) => {
     const replay = new Replay();
     replay.then(100, at_(1_000).poll(0));
-    // Steady writing until then; the followers have answered a little later than their leader.
+    // Steady writes until now. The followers responded slightly later than their leader.
     const [first, ...rest] = ['n1', 'n2', 'n3'].map((name) =>
       at_(1_500).placementOf(name, name === 'n1' ? 5_000 : 5_060),
     );
@@ -384,7 +384,7 @@ describe('a round that is under way', () => {
     }
   });
 
-  it('does not call a copy complete either that is not, before the leader has answered', () => {
+  it('does not show a lagging replica as in sync before the leader responds', () => {
     const replay = new Replay();
     const behind = (lastSeq: number, n3: number) =>
       three.changeStream('ORDERS', { lastSeq, positions: { n3 }, rows: { n3: { lag: 7, current: false } } });
@@ -394,7 +394,7 @@ describe('a round that is under way', () => {
     expect(replay.stream('ORDERS')?.replicas[2]?.store).toMatchObject({ kind: 'behind', messages: 600 });
   });
 
-  it('trusts the leader that nothing is missing where it has answered twice', () => {
+  it('trusts the leader that nothing is missing when it has responded twice', () => {
     const replay = new Replay();
     replay.then(100, at_(1_000).poll(0));
     replay.then(2_100, at_(1_000).poll(2_000));
@@ -403,8 +403,8 @@ describe('a round that is under way', () => {
   });
 });
 
-describe('a server that answers a sign of life, but no longer on streams', () => {
-  /** The others are asked every 2 s, and store on. */
+describe('a server that responds to liveness checks but no longer to stream requests', () => {
+  /** The other servers are polled every 2 s and keep storing messages. */
   const hung = (hanging: string, seconds: number, lastSeq: (ms: number) => number) => {
     const replay = new Replay();
     for (const ms of [0, 2_000]) replay.then(ms + 100, three.poll(ms));
@@ -418,7 +418,7 @@ describe('a server that answers a sign of life, but no longer on streams', () =>
   const copy = (replay: Replay, name: string) =>
     replay.stream('ORDERS')?.replicas.find(({ server }) => server === name);
 
-  it('does not go on saying that its copy is complete', () => {
+  it('no longer has its replica shown as in sync', () => {
     const replay = hung('n3', 10, (ms) => 100 + ms);
     expect(presence(replay, 'n3')?.kind).toBe('answering');
     expect(copy(replay, 'n3')).toMatchObject({
@@ -429,7 +429,7 @@ describe('a server that answers a sign of life, but no longer on streams', () =>
     expect(replay.stream('ORDERS')?.health).toBe('unknown');
   });
 
-  it('does not either where nothing is stored meanwhile, and does once it has answered again', () => {
+  it('is not shown as in sync even without new messages, until it responds again', () => {
     const replay = hung('n3', 10, () => 100);
     expect(copy(replay, 'n3')).toMatchObject({ mark: 'unknown', store: { kind: 'unknown' } });
     replay.then(12_100, three.poll(12_000));
@@ -437,15 +437,15 @@ describe('a server that answers a sign of life, but no longer on streams', () =>
     expect(replay.stream('ORDERS')?.health).toBe('healthy');
   });
 
-  it('is none to compare with where it leads', () => {
+  it('is not used as the reference for lag if it is the leader', () => {
     const replay = hung('n1', 10, (ms) => 100 + ms);
     for (const name of ['n2', 'n3'])
       expect(copy(replay, name)).toMatchObject({ mark: 'unknown', store: { kind: 'unknown' } });
   });
 });
 
-describe('a stream with fewer members than configured', () => {
-  it('is reduced, by its configuration', () => {
+describe('a stream with fewer peers than configured', () => {
+  it('is degraded according to its configuration', () => {
     const cluster = three.changeStream('ORDERS', { on: ['n1', 'n2'], replicas: 3, config: true });
     expect(streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')).toMatchObject({
       health: 'reduced',
@@ -454,7 +454,7 @@ describe('a stream with fewer members than configured', () => {
     });
   });
 
-  it('keeps its configuration through replies that lack it, but not into a new incarnation', () => {
+  it('keeps its configuration through responses that omit it, but not when recreated', () => {
     const known = modelOf([...three.changeStream('ORDERS', { config: true }).poll(0), ...three.poll(2_000)], 2_100);
     expect(streamIn(known, 'ORDERS')?.config).toEqual(streamConfig({ name: 'ORDERS', replicas: 3 }));
     const reborn = three.changeStream('ORDERS', { created: 1_500 });
@@ -463,7 +463,7 @@ describe('a stream with fewer members than configured', () => {
   });
 });
 
-describe('a member without a record of its own', () => {
+describe('a peer without its own record', () => {
   const without = (change: (on: string) => Observation | null): readonly Observation[] => [
     ...three.liveness(0),
     ...three.statsz(10),
@@ -471,7 +471,7 @@ describe('a member without a record of its own', () => {
   ];
   const denies = (name: string) => (name === 'n3' ? three.withoutStream('ORDERS') : three).placementOf(name, 20);
 
-  it('takes part while its server was not asked yet', () => {
+  it('counts toward quorum while its server has not been polled yet', () => {
     const quiet = three.changeStream('ORDERS', { rows: { n3: { active: 5_000 } } });
     const model = modelOf(
       without((name) => (name === 'n3' ? null : quiet.placementOf(name, 20))),
@@ -480,11 +480,11 @@ describe('a member without a record of its own', () => {
     expect(streamIn(model, 'ORDERS')?.group.quorum).toEqual({ have: 3, need: 2, of: 3 });
   });
 
-  it('takes part while the leader hears its copy, though its server lists none: the replies are not of one moment', () => {
+  it('counts while the leader has contact, even if its server lists no replica, since responses are not simultaneous', () => {
     expect(streamIn(modelOf(without(denies), 100), 'ORDERS')?.group.quorum.have).toBe(3);
   });
 
-  it('does not take part when neither its server nor the leader knows of it', () => {
+  it('does not count when neither its server nor the leader knows about it', () => {
     const cut = three.changeStream('ORDERS', { rows: { n3: { active: 5_000 } } });
     const model = modelOf(
       without((name) => (name === 'n1' ? cut.placementOf(name, 20) : denies(name))),
@@ -494,8 +494,8 @@ describe('a member without a record of its own', () => {
   });
 });
 
-describe('what comes late', () => {
-  it('still completes a row: an older reply with the configuration', () => {
+describe('late data', () => {
+  it('completes a row when an older response has the configuration', () => {
     const replay = new Replay();
     replay.then(2_100, three.poll(2_000));
     replay.then(2_150);
@@ -504,7 +504,7 @@ describe('what comes late', () => {
     expect(replay.stream('ORDERS')?.config).toMatchObject({ replicas: 3 });
   });
 
-  it('still decides on a stream that is gone: the age of its holder', () => {
+  it("removes a missing stream once its server's uptime is known", () => {
     const replay = new Replay();
     replay.then(100, three.withStream('LOCAL', ['n2']).placement(0), three.liveness(50));
     replay.then(4_200, three.placement(2_000), three.placement(4_000), three.liveness(4_100));
@@ -514,8 +514,8 @@ describe('what comes late', () => {
   });
 });
 
-describe('without a live link', () => {
-  it('nothing is known of anybody, and the last values stay with their time', () => {
+describe('without a live connection', () => {
+  it('all state is unknown, and the last values stay with their timestamps', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(
@@ -538,20 +538,20 @@ describe('without a live link', () => {
     expect(replay.model.summary.mark).toBe('unknown');
   });
 
-  it('a round in which nobody answered, or that was interrupted, says nothing of single servers', () => {
+  it('a poll with no responses, or an interrupted one, says nothing about individual servers', () => {
     for (const round of [{ answered: [] }, { answered: three.kill('n2').up, interrupted: true }]) {
       const model = modelOf([...three.poll(0), ...three.liveness(2_000, round)], 2_100);
       expect(model.servers.get(serverName('n2'))?.presence).toEqual({ kind: 'answering' });
     }
   });
 
-  it('what was heard long ago is not known any more', () => {
+  it('old data expires to unknown', () => {
     expect(streamIn(modelOf(three.poll(0), 20_000), 'ORDERS')).toMatchObject({ health: 'unknown', mark: 'unknown' });
   });
 });
 
-describe('a server without clustering', () => {
-  it('leads its only copies and has no meta group', () => {
+describe('a standalone server', () => {
+  it('leads its R1 streams and has no meta group', () => {
     const single = aCluster().withServer('solo').withStream('ALONE', ['solo']);
     const bare = single.poll(0).map((observation): Observation => {
       if (observation.kind === 'statsz') return { ...observation, reply: { ...observation.reply, meta: null } };
@@ -572,14 +572,14 @@ describe('a server without clustering', () => {
 });
 
 describe('servers', () => {
-  it('have a message rate by their own clock, between two STATSZ of one run', () => {
+  it('have a message rate measured by their own clock between two STATSZ of the same process', () => {
     const model = modelOf([live(), ...three.statsz(0), ...three.statsz(10_000)], 10_100);
     expect(model.servers.get(serverName('n1'))).toMatchObject({ messageRate: { all: 1_000 }, loadAt: at(10_000) });
     const restarted = modelOf([...three.statsz(0), ...three.restart('n1', 5_000).statsz(10_000)], 10_100);
     expect(restarted.servers.get(serverName('n1'))?.messageRate).toBeNull();
   });
 
-  it('count what they lead, hold, and hold alone', () => {
+  it('count their leaderships, replicas and R1 streams', () => {
     const model = modelOf(three.withStream('LOCAL', ['n2']).poll(0), 100);
     expect(model.servers.get(serverName('n1'))).toMatchObject({
       leads: 1,
@@ -595,19 +595,19 @@ describe('servers', () => {
     });
   });
 
-  it('tell their start by their own clock', () => {
+  it('report their start time by their own clock', () => {
     const model = modelOf(three.poll(0), 100);
     expect(model.servers.get(serverName('n1'))?.started).toBe(serverMs(at(-3_600_000) + clockSkew));
   });
 });
 
-describe('a server that answers and whose word on its streams cannot be read', () => {
+describe('a responding server whose stream report cannot be read', () => {
   const unread = (observation: Observation) =>
     (observation.kind !== 'placement' && observation.kind !== 'summary') || observation.reply.server.name !== 'n1';
   const replay = new Replay();
   replay.then(100, three.withServers('n4').poll(0).filter(unread));
 
-  it('may lead: whether there is a leader is not known, and nobody is electing', () => {
+  it('may be the leader, so leadership is unknown rather than electing', () => {
     expect(presence(replay, 'n1')).toEqual({ kind: 'answering' });
     expect(replay.stream('ORDERS')).toMatchObject({
       health: 'unknown',
@@ -618,14 +618,14 @@ describe('a server that answers and whose word on its streams cannot be read', (
     expect(replay.model.summary).toMatchObject({ electing: 0, unknown: 1, surviveOne: 0, uncertain: 1 });
   });
 
-  it('holds and leads nobody knows how many, where the others count from zero', () => {
+  it('has unknown replica and leader counts, while other servers count from zero', () => {
     const server = (name: string) => replay.model.servers.get(serverName(name));
     expect(server('n1')).toMatchObject({ leads: null, replicaCount: null, singleReplicaCount: null });
     expect(server('n2')).toMatchObject({ leads: 0, replicaCount: 1, singleReplicaCount: 0 });
     expect(server('n4')).toMatchObject({ leads: 0, replicaCount: 0, singleReplicaCount: 0 });
   });
 
-  it('that has said it leads nothing of a stream leaves the others electing', () => {
+  it('leaves the stream electing once it has reported that it is not the leader', () => {
     const later = new Replay();
     const without = three.changeStream('ORDERS', { leader: null });
     later.then(100, without.poll(0));
@@ -633,7 +633,7 @@ describe('a server that answers and whose word on its streams cannot be read', (
   });
 });
 
-describe("a route that is cut between the page's server and another one", () => {
+describe("a broken route between the page's server and another", () => {
   const cluster = three
     .withServers('n4', 'n5')
     .withMetaLeader('n1')
@@ -643,7 +643,7 @@ describe("a route that is cut between the page's server and another one", () => 
     .withStream('BARE', ['n2', 'n5']);
 
   const heard = { active: 300, current: true };
-  /** n2 runs, leads and stores on; nobody passes on here what it says. */
+  /** n2 keeps running, leading and storing, but its responses do not reach the page. */
   const cut = (others: typeof three) => {
     const replay = new Replay();
     replay.then(100, cluster.poll(0));
@@ -651,7 +651,7 @@ describe("a route that is cut between the page's server and another one", () => 
     return (name: string) => replay.stream(name);
   };
 
-  it('takes no leader and no quorum away: that is not known', () => {
+  it('makes the state unknown rather than removing a leader or quorum', () => {
     const stream = cut(cluster.withMetaRow('n2', heard));
     expect(stream('LED')).toMatchObject({ health: 'unknown', group: { leadership: { kind: 'unknown', last: 'n2' } } });
     expect(stream('ONLY')).toMatchObject({ health: 'unknown', mark: 'unknown' });
@@ -659,7 +659,7 @@ describe("a route that is cut between the page's server and another one", () => 
     expect(cut(cluster.withMetaRow('n2', heard).kill('n5'))('BARE')?.group.quorum).toMatchObject({ have: null });
   });
 
-  it('is told from the death of that server: its leader does not hear that one', () => {
+  it('is distinguished from a dead server, which its leader has no contact with', () => {
     const stream = cut(cluster);
     expect(stream('LED')).toMatchObject({ health: 'electing' });
     expect(stream('ONLY')).toMatchObject({ health: 'unreachable' });

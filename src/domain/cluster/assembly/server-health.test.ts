@@ -7,7 +7,7 @@ const three = aCluster().withServers('n1', 'n2', 'n3');
 const sick = (cluster: TestCluster, ms: number) => cluster.healthOf('n3', ms, { text: 'b' }, { text: 'a' });
 const healthIn = ({ model }: Replay) => model.servers.get(serverName('n3'))?.health;
 
-it('is what the server said last, since it first said so', () => {
+it("is the server's latest health report, dated from when it first reported that state", () => {
   const replay = new Replay();
   replay.then(100, three.poll(0), [three.healthOf('n3', 50)]);
   expect(healthIn(replay)).toEqual({ ok: true, errors: [], count: 0, since: at(50), asOf: at(50) });
@@ -22,7 +22,7 @@ it('is what the server said last, since it first said so', () => {
   });
 });
 
-it('is not known of a server that has not said, does not answer, is another run, or has not said lately', () => {
+it('is unknown if the server has not reported, is not responding, has restarted, or has no recent report', () => {
   const told = [...three.poll(0), sick(three, 50)];
   const seen = (...later: readonly (readonly [number, TestCluster])[]) => {
     const replay = new Replay();

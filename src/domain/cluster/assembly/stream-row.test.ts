@@ -31,7 +31,7 @@ function row(observations: readonly Observation[], ms = 100): StreamModel {
 const then = (cluster: TestCluster, changed: TestCluster) => row([...cluster.poll(0), ...changed.poll(2_000)], 2_100);
 const copyOf = (stream: StreamModel, name: string) => stream.replicas.find(({ server }) => server === name);
 
-/** A poll in which the servers tell more of their streams. */
+/** A poll with extra details in the servers' stream reports. */
 function telling(
   cluster: TestCluster,
   ms: number,
@@ -100,7 +100,7 @@ describe('the health of a stream', () => {
     expect(make()).toMatchObject({ health, mark: conditionMark[health], spare });
   });
 
-  it('that is not known has no mark of any other', () => {
+  it('has its own mark when unknown', () => {
     expect(conditionMark.unknown).toBe('unknown');
     expect(Object.entries(conditionMark).flatMap(([condition, mark]) => (mark === 'ok' ? [condition] : []))).toEqual([
       'healthy',
@@ -108,12 +108,12 @@ describe('the health of a stream', () => {
     ]);
   });
 
-  it('is unknown for a stream that was reported before our connection went down', () => {
+  it('is unknown for a stream reported before our connection dropped', () => {
     const off: Observation = { kind: 'link', at: at(50), link: 'closed' };
     expect(row([...three.poll(0), off])).toMatchObject({ health: 'unknown', source: 'remembered', spare: null });
   });
 
-  it('is reduced with fewer votes than configured, but not while a reconfiguration runs', () => {
+  it('is degraded with fewer voting peers than configured, except during a reconfiguration', () => {
     const short = three.changeStream('S', { on: ['n1', 'n2'], replicas: 3, config: true });
     expect(row(short.poll(0))).toMatchObject({ health: 'reduced', group: { desired: null } });
     const desired = { replicas: members.map(serverName), status: 'catchup', description: 'of n3' };
@@ -123,14 +123,14 @@ describe('the health of a stream', () => {
     expect(row(moving)).toMatchObject({ health: 'catchingUp', group: { desired } });
   });
 
-  it('counts a busy copy as well: behind by less than a second of writes', () => {
+  it('treats a busy replica as healthy if it lags by less than a second of writes', () => {
     const positions = (lastSeq: number, n3: number) => three.changeStream('S', { lastSeq, positions: { n3 } });
     const slow = [...positions(100, 100).poll(0), ...positions(1_100, 700).poll(1_000)];
     expect(row([...slow, ...positions(2_100, 1_650).poll(2_000)], 2_100).health).toBe('healthy');
     expect(row([...slow, ...positions(2_100, 900).poll(2_000)], 2_100).health).toBe('catchingUp');
   });
 
-  it('is not told by a server that has just started, whose Raft group does not run yet', () => {
+  it('ignores a just-started server whose Raft group is not running yet', () => {
     const known = three.changeStream('S', { config: true });
     const leaderless = known.changeStream('S', { leader: null });
     const alone = { leader: serverName('n3'), raftGroup: null, replicas: [] };
@@ -143,7 +143,7 @@ describe('the health of a stream', () => {
     expect(replay.stream('S')).toMatchObject({ health: 'electing', group: { leadership: { last: 'n1' } } });
   });
 
-  it('is not that of a copy which did not take the burst that its leader took: the rate of the burst excuses none', () => {
+  it('is not healthy when a replica missed a burst that its leader stored, whatever the burst rate', () => {
     const positions = (lastSeq: number, n3: number) => three.changeStream('S', { lastSeq, positions: { n3 } });
     const before = positions(100, 100).poll(0);
     expect(row([...before, ...positions(40_100, 100).poll(1_000)], 1_100).health).toBe('catchingUp');
@@ -156,24 +156,24 @@ describe('the health of a stream', () => {
 });
 
 describe('the leader of a stream', () => {
-  it('is the one of several claimants that leads since latest, whoever answered last', () => {
+  it('is the most recently elected of several claimants, whichever responded last', () => {
     const own = (name: string, leaderSince: number) =>
       three.changeStream('S', { leader: name, leaderSince }).placementOf(name, 20);
     const both = row([...three.liveness(0), ...three.statsz(10), own('n1', 10), own('n2', 20), own('n3', 5)]);
     expect(both.group.leadership).toEqual({ kind: 'led', by: 'n2', since: 20 });
   });
 
-  it('is the last one known while there is none', () => {
+  it('is remembered while there is no leader', () => {
     const dead = then(three.changeStream('S', { leader: 'n2' }), three.changeStream('S', { leader: 'n2' }).kill('n2'));
     expect(dead.group.leadership).toEqual({ kind: 'electing', last: 'n2', since: at(20) });
   });
 
-  it('was lost when the last record came, where no one ever claimed it', () => {
+  it('is missing since the last record if no server ever claimed leadership', () => {
     const named = three.changeStream('S', { leader: 'n9' });
     expect(row(named.poll(0)).group.leadership).toEqual({ kind: 'electing', last: 'n9', since: at(20) });
   });
 
-  it('was lost by the last one that was seen to lead, not by another one that died as leader before it', () => {
+  it('is missing since the last observed leader, not since an earlier leader died', () => {
     const led = three.kill('n1').changeStream('S', { leader: 'n2' });
     const replay = new Replay();
     replay.then(100, three.poll(0));
@@ -182,7 +182,7 @@ describe('the leader of a stream', () => {
     expect(replay.stream('S')?.group.leadership).toEqual({ kind: 'electing', last: 'n2', since: at(1_202_020) });
   });
 
-  it('keeps the moment of its loss over many polls', () => {
+  it('keeps the time it was lost across many polls', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     for (const ms of [2_000, 4_000, 6_000]) replay.then(ms + 100, three.changeStream('S', { leader: null }).poll(ms));
@@ -191,18 +191,18 @@ describe('the leader of a stream', () => {
 });
 
 describe('the state of a stream', () => {
-  it('is that of its leader, though a follower is ahead in its own reply', () => {
+  it("is the leader's, even if a follower's own response is further ahead", () => {
     const ahead = three.changeStream('S', { positions: { n2: 150 } });
     expect(row(ahead.poll(0))).toMatchObject({ state: { lastSeq: 100 }, asOf: at(20) });
   });
 
-  it('is that of the most advanced answering copy without a leader', () => {
+  it("is the most advanced responding replica's when there is no leader", () => {
     const leaderless = three.changeStream('S', { leader: null, positions: { n2: 150, n3: 120 } });
     expect(row(leaderless.poll(0)).state?.lastSeq).toBe(150);
     expect(then(leaderless, leaderless.kill('n2')).state?.lastSeq).toBe(120);
   });
 
-  it('is the last known one when nobody has it', () => {
+  it('is the last known state when no server reports it', () => {
     const alone = three.withStream('S', ['n3']);
     expect(then(alone, alone.kill('n3'))).toMatchObject({
       source: 'remembered',
@@ -212,7 +212,7 @@ describe('the state of a stream', () => {
     });
   });
 
-  it('misses an origin that it never heard after a while, though nothing else changes', () => {
+  it('becomes stalled after a while if its upstream was never seen, even with no other change', () => {
     const mirror = { name: 'ORIGIN', lag: 0, active: null, error: null };
     const led = three.changeStream('S', { leaderSince: at(0) + clockSkew });
     const replay = new Replay();
@@ -226,7 +226,7 @@ describe('the state of a stream', () => {
     expect([2_000, 7_000, 12_000].map(intake)).toEqual(['open', 'open', 'stalled']);
   });
 
-  it('tells of its mirror and sources by the same record', () => {
+  it('takes the mirror and sources from the same record', () => {
     const mirror = { name: 'ORIGIN', lag: 5, active: 100, error: null };
     const told = row(telling(three, 0, (name) => (name === 'n1' ? { mirror, sources: [mirror] } : {})));
     expect(told).toMatchObject({ mirror, sources: [mirror] });
@@ -234,7 +234,7 @@ describe('the state of a stream', () => {
     expect(byFollower).toMatchObject({ mirror: null, sources: [] });
   });
 
-  it('tells the cluster by the group, else by the server that has it', () => {
+  it('takes the cluster from the group, or else from the server that holds it', () => {
     expect(row(three.poll(0)).cluster).toBe('C1');
     const bare = telling(three.withStream('S', ['n1']).changeServer('n1', { cluster: 'C9' }), 0, () => ({
       group: null,
@@ -246,26 +246,26 @@ describe('the state of a stream', () => {
 describe('the configuration of a stream', () => {
   const configured = (replicas: number) => three.changeStream('S', { config: true, replicas });
 
-  it('is the newest that any copy told', () => {
+  it('is the newest reported by any replica', () => {
     const older = configured(5).placementOf('n2', 5);
     expect(row([older, ...configured(3).poll(0)]).config).toEqual(streamConfig({ name: 'S', replicas: 3 }));
     const newer = configured(5).placementOf('n2', 50);
     expect(row([...configured(3).poll(0), newer]).configuredReplicas).toBe(5);
   });
 
-  it('of an earlier stream of this name does not count', () => {
+  it('is not inherited from an earlier stream of the same name', () => {
     const reborn = row([...configured(3).poll(0), ...three.changeStream('S', { created: 900 }).poll(1_000)], 1_100);
     expect(reborn).toMatchObject({ config: null, configuredReplicas: null, created: serverMs(900) });
   });
 
-  it('was created when it was restored, also while the copy that took the backup leads and tells of the original', () => {
+  it('has the restore time as creation time, even while the replica that received the backup leads and reports the original time', () => {
     const told = (server: string) => ({ created: serverMs(server === 'n1' ? 100 : 900) });
     const led = row(telling(three, 0, told));
     const handedOver = row(telling(three.changeStream('S', { leader: 'n2' }), 0, told));
     expect([led.created, handedOver.created]).toEqual([900, 900]);
   });
 
-  it('was created when the servers of this connection say, whatever those of an earlier one said', () => {
+  it('has the creation time reported on this connection, not on an earlier one', () => {
     const before = telling(three, 0, () => ({ created: serverMs(900) }));
     const lost: Observation = { kind: 'link', at: at(1_000), link: 'reconnecting' };
     const now = telling(three, 2_000, () => ({ created: serverMs(100) })).filter(
@@ -274,7 +274,7 @@ describe('the configuration of a stream', () => {
     expect(row([...before, lost, { ...lost, at: at(1_500), link: 'live' }, ...now], 2_100).created).toBe(100);
   });
 
-  it('is remembered as far as the number of copies goes', () => {
+  it('is remembered only as far as the replica count', () => {
     const replay = new Replay();
     replay.then(100, configured(3).poll(0));
     const later = new Replay(replay.picture.inventory);
@@ -283,8 +283,8 @@ describe('the configuration of a stream', () => {
   });
 });
 
-describe('the copies of a stream', () => {
-  it('have a lamp each, by the leader, by its row and by themselves', () => {
+describe('the replicas of a stream', () => {
+  it('get their indicators from the leader, its peer rows and their own reports', () => {
     const rows = { n2: { lag: 4, current: false }, n3: { active: 5_000 } };
     const stream = row(three.changeStream('S', { rows, positions: { n2: 60 } }).poll(0));
     expect(copyOf(stream, 'n1')).toMatchObject({
@@ -304,7 +304,7 @@ describe('the copies of a stream', () => {
     expect(copyOf(stream, 'n3')).toMatchObject({ contact: { kind: 'late' }, mark: 'busy' });
   });
 
-  it('without a leader have their own position and no lamp, and wait for one', () => {
+  it('without a leader have their own position, no indicators, and wait for an election', () => {
     const stream = row(three.changeStream('S', { leader: null, positions: { n2: 60 } }).poll(0));
     expect(copyOf(stream, 'n2')).toMatchObject({
       role: 'unknown',
@@ -316,7 +316,7 @@ describe('the copies of a stream', () => {
     });
   });
 
-  it('of whom the leader alone tells are unknown until their server does', () => {
+  it('reported only by the leader are unknown until their own server reports', () => {
     const stream = row([live(), ...three.liveness(0), ...three.statsz(10), three.placementOf('n1', 20)]);
     expect(copyOf(stream, 'n2')).toMatchObject({
       role: 'follower',
@@ -329,7 +329,7 @@ describe('the copies of a stream', () => {
     expect(stream.health).toBe('unknown');
   });
 
-  it('that nobody knows the name of come last, and never take part', () => {
+  it('with unknown names come last and never count toward quorum', () => {
     const ghost = { name: null, peer: peerOf('old'), active: 100 };
     const stream = row(
       three
@@ -341,13 +341,13 @@ describe('the copies of a stream', () => {
     expect(stream.group.quorum).toEqual({ have: 2, need: 2, of: 3 });
   });
 
-  it('that nobody knows the name of count without a leader, too', () => {
+  it('with unknown names are counted without a leader too', () => {
     const stream = row(three.killAndForget('n2', 'n3').changeStream('S', { leader: null }).poll(0));
     expect(stream.replicas.map(({ server, peer }) => server ?? peer)).toEqual(['n1', peerOf('n2'), peerOf('n3')]);
     expect(stream.group.quorum).toEqual({ have: 1, need: 2, of: 3 });
   });
 
-  it('on a silent server are behind by at most what was written since', () => {
+  it('on an unresponsive server lag by at most what was written since', () => {
     const written = three.changeStream('S', { lastSeq: 130 });
     expect(copyOf(then(three, written.kill('n2')), 'n2')).toMatchObject({
       presence: { kind: 'silent' },
@@ -357,7 +357,7 @@ describe('the copies of a stream', () => {
     });
   });
 
-  it('that the leader does not list do not take part, so that they make no quorum', () => {
+  it('that the leader does not list do not count toward quorum', () => {
     const two = three.changeStream('S', { on: ['n1', 'n2'] });
     const replies = (ms: number) => [two.placementOf('n1', ms), three.placementOf('n3', ms)];
     const dead = two.kill('n2');
@@ -369,7 +369,7 @@ describe('the copies of a stream', () => {
     expect(stream).toMatchObject({ health: 'noQuorum', group: { quorum: { have: 1, need: 2, of: 2 } } });
   });
 
-  it('whose server denies them take part only while the leader hears them', () => {
+  it('that their server does not report count only while the leader has contact', () => {
     const denied = (active: number) => {
       const listed = three.changeStream('S', { rows: { n3: { active } } });
       const replies = ['n1', 'n2'].map((name) => listed.placementOf(name, 20));

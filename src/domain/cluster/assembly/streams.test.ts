@@ -33,7 +33,7 @@ const deleted = (stream: string, ms: number, time?: number): Observation => ({
 const block = (replay: Replay, key: string) => blocksIn(replay.model).get(key);
 
 describe('the streams of one account', () => {
-  it('are taken over whole while nobody said anything of them', () => {
+  it('are reused as a block when nothing was reported about them', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     const [app, other] = [block(replay, '\nAPP'), block(replay, '\nOTHER')];
@@ -43,7 +43,7 @@ describe('the streams of one account', () => {
     expect(block(replay, '\nOTHER')).toBe(other);
   });
 
-  it('are made anew alone when a server told of this account alone', () => {
+  it('are the only ones rebuilt when a server reports on just that account', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     const [app, other] = [block(replay, '\nAPP'), block(replay, '\nOTHER')];
@@ -53,7 +53,7 @@ describe('the streams of one account', () => {
     expect(replay.stream('T')?.state?.lastSeq).toBe(101);
   });
 
-  it('are made anew when a server stops or starts to answer', () => {
+  it('are rebuilt when a server stops or starts responding', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     const other = block(replay, '\nOTHER');
@@ -61,7 +61,7 @@ describe('the streams of one account', () => {
     expect(block(replay, '\nOTHER')).not.toBe(other);
   });
 
-  it('keep the map of rows when a poll brought nothing new', () => {
+  it('keep the same row map when a poll brings nothing new', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     const { streams } = replay.model;
@@ -72,7 +72,7 @@ describe('the streams of one account', () => {
     expect(replay.stream('S')).toBe(streams.get(streamKey(domainName(''), app, streamName('S'))));
   });
 
-  it('are not taken over while one of them is only remembered: what is unknown may be decided by time', () => {
+  it('are not reused while one is only remembered, since time may resolve its unknown state', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     replay.then(2_100, many.kill('n2').poll(2_000));
@@ -82,7 +82,7 @@ describe('the streams of one account', () => {
     expect(replay.stream('T')).toMatchObject({ source: 'remembered', health: 'unreachable' });
   });
 
-  it('are the same with and without what an earlier model saved', () => {
+  it("are the same with and without the previous model's cache", () => {
     const observations = [live(), ...many.poll(0), ...many.changeStream('S', { lastSeq: 200 }).poll(2_000)];
     const first = assemble(fold(observations.slice(0, 9)), emptyInventory(), null, at(100));
     const saved = assemble(fold(observations), emptyInventory(), first, at(2_100));
@@ -94,14 +94,14 @@ describe('the streams of one account', () => {
 });
 
 describe('a stream of the same name', () => {
-  it('in another account is another stream', () => {
+  it('in another account is a different stream', () => {
     const twice = three.withStream('S', ['n2'], { account: 'OTHER', lastSeq: 7 });
     const model = modelOf(twice.poll(0), 100);
     expect(streamIn(model, 'S')).toMatchObject({ replicas: { length: 3 } });
     expect(streamIn(model, 'S', '', 'OTHER')).toMatchObject({ replicas: { length: 1 }, state: { lastSeq: 7 } });
   });
 
-  it('on another domain is another stream', () => {
+  it('in another domain is a different stream', () => {
     const edge = three.withServer('leaf', { domain: 'EDGE', cluster: 'EDGE' });
     const replies = [three.placementOf('n1', 20), edge.withStream('S', ['leaf']).placementOf('leaf', 20)];
     const model = modelOf([...edge.liveness(0), ...edge.statsz(10), ...replies], 100);
@@ -110,7 +110,7 @@ describe('a stream of the same name', () => {
   });
 });
 
-describe('a stream that nobody reports', () => {
+describe('a stream that no server reports', () => {
   const after = (cluster: TestCluster, ...more: readonly Observation[]) => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
@@ -119,24 +119,24 @@ describe('a stream that nobody reports', () => {
   };
   const silent = many.kill('n2');
 
-  it('goes when it was deleted after it was last seen, and not by an older deletion', () => {
+  it('is removed by a deletion after it was last seen, but not by an older one', () => {
     expect(after(silent, deleted('T', 50)).stream('T')).toBeUndefined();
     expect(after(silent, deleted('T', 10)).stream('T')).toMatchObject({ health: 'unreachable' });
     expect(after(silent, deleted('U', 50)).stream('T')).toMatchObject({ health: 'unreachable' });
   });
 
-  it('goes when its account lists its streams without it', () => {
+  it("is removed when its account's stream list omits it", () => {
     expect(after(silent, names(2_050, 'S')).stream('T')).toBeUndefined();
     expect(after(silent, names(2_050, 'S', 'T')).stream('T')).toMatchObject({ health: 'unreachable' });
     expect(after(silent, names(10, 'S')).stream('T')).toMatchObject({ health: 'unreachable' });
   });
 
-  it('does not go with the list of another account', () => {
+  it("is not removed by another account's list", () => {
     const other: Observation = { kind: 'names', at: at(2_050), account: accountId('OTHER'), names: [] };
     expect(after(silent, other).stream('T')).toMatchObject({ health: 'unreachable' });
   });
 
-  it('that is deleted while its holders answer goes before they say so', () => {
+  it('is removed on deletion, before its responding servers report it gone', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     replay.then(200, [deleted('T', 150)]);
@@ -144,7 +144,7 @@ describe('a stream that nobody reports', () => {
     expect(replay.stream('S')).toBeDefined();
   });
 
-  it('and is created again is shown from its first report', () => {
+  it('is shown from its first report when recreated', () => {
     const replay = new Replay();
     replay.then(100, many.poll(0));
     replay.then(200, [deleted('T', 150)]);
@@ -167,17 +167,17 @@ describe('a deleted stream that a follower still reports', () => {
     return replay;
   };
 
-  it('does not come back without a quorum', () => {
+  it('does not reappear as a stream without quorum', () => {
     expect(crossed().stream('S')).toBeUndefined();
   });
 
-  it('is not remembered once the follower has deleted it, too', () => {
+  it('is not remembered once the follower has deleted it too', () => {
     const replay = crossed();
     replay.then(2_100, without.poll(2_000));
     expect(replay.stream('S')).toBeUndefined();
   });
 
-  it('does not hide a new stream of its name', () => {
+  it('does not hide a new stream of the same name', () => {
     const replay = crossed();
     replay.then(500, many.changeStream('S', { created: 350 }).poll(400));
     expect(replay.stream('S')).toMatchObject({ health: 'healthy', created: 350 });
@@ -202,7 +202,7 @@ describe('a stream that its servers do not run', () => {
     },
   ];
 
-  it('cannot be reached, for the reason that they give', () => {
+  it('is unavailable, with the reason they give', () => {
     const seen = (...observations: readonly Observation[]) =>
       streamIn(modelOf([...three.poll(0), ...observations], 100), 'CNT');
     expect(seen(...told(10, 'CNT'))).toMatchObject({
@@ -214,7 +214,7 @@ describe('a stream that its servers do not run', () => {
     expect(seen(...told(10))).toBeUndefined();
   });
 
-  it('is so although a server without clustering lists it like an empty one, until somebody tells what is in it', () => {
+  it('stays unavailable when a standalone server lists it as empty, until its contents are reported', () => {
     const single = aCluster().withServer('hub', { jetstream: true });
     const listed = (ms: number, lastSeq: number) =>
       single
@@ -230,7 +230,7 @@ describe('a stream that its servers do not run', () => {
     expect(replay.stream('CNT')).toMatchObject({ offline: null, health: 'healthy' });
   });
 
-  /** As a server on its own answers. */
+  /** Converts the response to that of a standalone server. */
   function withoutCluster(observation: Extract<Observation, { kind: 'placement' }>): Observation {
     const accounts = observation.reply.accounts.map((account) => ({
       ...account,
@@ -243,11 +243,11 @@ describe('a stream that its servers do not run', () => {
   }
 });
 
-describe('a stream that only its account names', () => {
+describe('a stream that only its account lists', () => {
   const dead = three.kill('n3');
   const named = (observations: readonly Observation[], ms = 100) => streamIn(modelOf(observations, ms), 'HIDDEN');
 
-  it('is unreachable once everybody who answers was asked since', () => {
+  it('is unavailable once every responding server has been polled since', () => {
     expect(named([...dead.poll(0), names(10, 'S', 'HIDDEN')])).toEqual({
       key: streamKey(domainName(''), app, streamName('HIDDEN')),
       domain: '',
@@ -279,13 +279,13 @@ describe('a stream that only its account names', () => {
     });
   });
 
-  it('is unknown while somebody who answers was not asked since', () => {
+  it('is unknown while a responding server has not been polled since', () => {
     expect(named([...dead.poll(0), names(50, 'S', 'HIDDEN')])).toMatchObject({ health: 'unknown', mark: 'unknown' });
     const unasked = dead.poll(0).filter((it) => it.kind !== 'placement' || it.reply.server.name !== 'n2');
     expect(named([...unasked, names(10, 'S', 'HIDDEN')])).toMatchObject({ health: 'unknown' });
   });
 
-  it('stays unreachable when it is named again before the servers are asked again', () => {
+  it('stays unavailable when listed again before the next poll', () => {
     const replay = new Replay();
     replay.then(100, dead.poll(0), [names(10, 'S', 'HIDDEN')]);
     replay.then(10_100, dead.liveness(8_000), dead.statsz(8_010), dead.placement(8_020), [
@@ -299,25 +299,25 @@ describe('a stream that only its account names', () => {
     expect(named([...dead.poll(0), names(10, 'S', 'HIDDEN'), off])).toMatchObject({ health: 'unknown' });
   });
 
-  it('is not shown when everybody answers without it, or when it was deleted since', () => {
+  it('is hidden when all servers respond without it or it has since been deleted', () => {
     expect(named([...three.poll(0), names(10, 'S', 'HIDDEN')])).toBeUndefined();
     expect(named([...dead.poll(0), names(10, 'S', 'HIDDEN'), deleted('HIDDEN', 50)])).toBeUndefined();
     expect(named([...dead.poll(0), names(10, 'S', 'HIDDEN'), deleted('HIDDEN', 5)])).toBeDefined();
   });
 
-  it('does not depend on servers without JetStream, whether they answer or not', () => {
+  it('does not depend on servers without JetStream, responding or not', () => {
     const edge = three.withServer('edge', { jetstream: false });
     const silentEdge = [...edge.poll(0), ...edge.kill('edge').poll(2_000), names(2_005, 'S', 'HIDDEN')];
     expect(named(silentEdge, 2_100)).toBeUndefined();
   });
 
-  it('is of the account that listed it, also where no server has a stream of it', () => {
+  it('belongs to the account that listed it, even if no server has a stream in that account', () => {
     const empty = aCluster().withServers('n1', 'n2');
     const model = modelOf([...empty.kill('n2').poll(0), access('prefix'), names(10, 'HIDDEN')], 100);
     expect(streamIn(model, 'HIDDEN')).toMatchObject({ source: 'named', account: 'APP' });
   });
 
-  it('turns into what a server reports as soon as one does', () => {
+  it('switches to the reported data as soon as a server reports it', () => {
     const replay = new Replay();
     replay.then(100, dead.poll(0), [names(10, 'S', 'HIDDEN')]);
     const back = three.withStream('HIDDEN', ['n3']);
@@ -328,7 +328,7 @@ describe('a stream that only its account names', () => {
   });
 });
 
-describe('a list of names behind two domains that have the account', () => {
+describe('a name list for an account that exists in two domains', () => {
   const both = aCluster()
     .withServer('h1', { domain: 'hub' })
     .withServer('h2', { domain: 'hub' })
@@ -340,13 +340,13 @@ describe('a list of names behind two domains that have the account', () => {
     { ...names(10, ...list), domain: domainName(domain) } as Observation,
   ];
 
-  it('speaks of the domain that it is of, whatever the order of their names', () => {
+  it('applies to its own domain, however the domain names sort', () => {
     const model = modelOf([...both.kill('h2').poll(0), ...told('hub', 'AT_HUB', 'HIDDEN')], 100);
     expect(streamIn(model, 'HIDDEN', 'hub')).toMatchObject({ source: 'named', health: 'unreachable' });
     expect(streamIn(model, 'HIDDEN', 'EDGE')).toBeUndefined();
   });
 
-  it('lets no stream of the other domain go that it does not name', () => {
+  it("does not remove the other domain's streams by omitting them", () => {
     const replay = new Replay();
     replay.then(100, both.poll(0));
     const dead = both.kill('e1', 'e2').poll(2_000);
@@ -355,7 +355,7 @@ describe('a list of names behind two domains that have the account', () => {
     expect(replay.stream('AT_EDGE', 'EDGE')).toMatchObject({ health: 'unreachable' });
   });
 
-  it('is taken for that of the nameless domain while it does not say', () => {
+  it('is attributed to the unnamed domain when it specifies none', () => {
     const nameless = both.withServer('n1').withStream('S', ['n1']);
     const model = modelOf([...nameless.poll(0), names(50, 'S', 'NEW')], 100);
     expect(streamIn(model, 'NEW')).toMatchObject({ source: 'named' });
@@ -366,7 +366,7 @@ describe('the servers of a model', () => {
   const server = (observations: readonly Observation[], name: string, ms = 100) =>
     modelOf(observations, ms).servers.get(serverName(name));
 
-  it('that never spoke have nothing but their name, from whoever named them', () => {
+  it("have only a name, taken from other servers' reports, if they never responded", () => {
     expect(server(three.kill('n3').poll(0), 'n3')).toMatchObject({
       id: null,
       version: null,
@@ -381,16 +381,16 @@ describe('the servers of a model', () => {
     });
   });
 
-  it('have no role in the meta group while nobody leads it', () => {
+  it('have no meta role while there is no meta leader', () => {
     expect(server(three.withMetaLeader(null).poll(0), 'n1')).toMatchObject({ metaRole: 'unknown', mark: 'ok' });
   });
 
-  it('without JetStream are no member, and no warning', () => {
+  it('without JetStream are not peers and raise no warning', () => {
     const edge = three.withServer('edge', { jetstream: false });
     expect(server(edge.poll(0), 'edge')).toMatchObject({ metaRole: 'notMember', jetstream: false, mark: 'ok' });
   });
 
-  it('whose JetStream was switched off warn', () => {
+  it('raise a warning when JetStream was disabled', () => {
     const off = three.poll(0).map((observation): Observation => {
       if (observation.kind !== 'placement' || observation.reply.server.name !== 'n3') return observation;
       const { reply } = observation;
@@ -407,18 +407,18 @@ describe('the servers of a model', () => {
   };
   const rate = (...observations: readonly Observation[]) => server(observations, 'n1')?.messageRate;
 
-  it('have a rate only from two broadcasts of one run, and none when the counter went back', () => {
+  it('have a rate only from two broadcasts by the same process, and none if the counter decreased', () => {
     expect(rate(received(0, 100), received(2_000, 400))).toEqual({ all: 150, clients: null });
     expect(rate(received(2_000, 400))).toBeNull();
     expect(rate(received(0, 400), received(2_000, 100))).toBeNull();
     expect(rate(received(0, 100), received(2_000, 100))).toEqual({ all: 0, clients: null });
   });
 
-  it('tell messages of clients from those of routes, where their version counts them apart', () => {
+  it('separate client messages from route messages if their version counts them separately', () => {
     expect(rate(received(0, 100, 7), received(2_000, 400, 9))).toEqual({ all: 150, clients: 1 });
   });
 
-  it('that left lead nothing and keep what they held', () => {
+  it('that went down lead nothing and keep their replicas', () => {
     const cluster = three.withStream('T', ['n3']);
     const left = server([...cluster.poll(0), ...cluster.kill('n3').poll(2_000)], 'n3', 2_100);
     expect(left).toMatchObject({
@@ -431,10 +431,10 @@ describe('the servers of a model', () => {
   });
 });
 
-describe('the rounds of a model', () => {
+describe('the polls of a model', () => {
   const rounds = (observations: readonly Observation[], ms = 100) => modelOf(observations, ms).rounds;
 
-  it('are the latest of each request, with who stayed silent', () => {
+  it('are the latest for each request and list the servers that did not respond', () => {
     const polled = rounds([...three.poll(0), ...three.kill('n2').poll(2_000)], 2_100);
     expect(polled.get('liveness')).toMatchObject({
       endedAt: at(2_005),
@@ -445,12 +445,12 @@ describe('the rounds of a model', () => {
     expect([...polled.keys()]).toEqual([...polled.keys()].sort());
   });
 
-  it('say nothing of anybody when they were interrupted', () => {
+  it('say nothing about any server when interrupted', () => {
     const cut = rounds([...three.poll(0), ...three.liveness(2_000, { answered: [], interrupted: true })], 2_100);
     expect(cut.get('liveness')).toMatchObject({ interrupted: true, silent: [], answered: [] });
   });
 
-  it('tell what could not be read', () => {
+  it('list responses that could not be decoded', () => {
     const undecodable = [{ what: 'JSZ', reason: 'data: not an object', server: serverName('n2') }];
     expect(rounds([...three.poll(0), ...three.liveness(2_000, { undecodable })], 2_100).get('liveness')).toMatchObject({
       undecodable,

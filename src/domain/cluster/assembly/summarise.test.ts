@@ -12,7 +12,7 @@ const works = ({ group: { quorum } }: Pick<StreamModel, 'group'>) => quorum.have
 const isReplicated = ({ group, configuredReplicas: replicas }: StreamModel) =>
   group.quorum.of > 1 || (replicas ?? 1) > 1;
 
-/** The model after a history, and a way to see it once one more server is dead. */
+/** The model after a history, and a function that returns it with one more server dead. */
 function endOf({ polls, cluster }: PolledScenario) {
   const replay = new Replay();
   polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
@@ -24,7 +24,7 @@ function endOf({ polls, cluster }: PolledScenario) {
   return { model: replay.model, up: cluster.up, without };
 }
 
-/** How many streams of the first model do not appear as they should in the second. */
+/** Counts streams that are healthy in the first model but not in the second. */
 function countLost(
   before: ClusterModel,
   after: ClusterModel,
@@ -37,8 +37,8 @@ function countLost(
   }).length;
 }
 
-describe('the cost of the next loss', () => {
-  test.prop([anyScenario])('is what really stops when that one server is lost', (history) => {
+describe('the impact of the next failure', () => {
+  test.prop([anyScenario])('is what actually stops when that server fails', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const told = new Map(model.summary.nextLoss.map(({ server, stops }) => [server, stops]));
@@ -49,7 +49,7 @@ describe('the cost of the next loss', () => {
     for (const name of told.keys()) expect(up).toContain(name);
   });
 
-  test.prop([anyScenario])('of single copies is the number of streams that then nobody has', (history) => {
+  test.prop([anyScenario])('on R1 streams is the number that no server holds afterwards', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const told = new Map(model.summary.single.map(({ server, streams }) => [server, streams]));
@@ -64,7 +64,7 @@ describe('the cost of the next loss', () => {
     }
   });
 
-  test.prop([anyScenario])('of the meta group names exactly those without whom it has no quorum', (history) => {
+  test.prop([anyScenario])('on the meta group names exactly the servers it needs for quorum', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const has = ({ metas }: ClusterModel) =>
@@ -73,7 +73,7 @@ describe('the cost of the next loss', () => {
       expect([name, model.summary.metaNextLoss.includes(name)]).toEqual([name, has(model) && !has(without(name))]);
   });
 
-  test.prop([anyScenario])('spares the streams that survive the loss of any one server, and no others', (history) => {
+  test.prop([anyScenario])('spares exactly the streams that survive any single failure', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
     const after = up.map(without);
@@ -90,8 +90,8 @@ describe('the cost of the next loss', () => {
   });
 });
 
-describe('the counts of the headline', () => {
-  test.prop([anyScenario])('are the counts of the rows', (history) => {
+describe('the headline counts', () => {
+  test.prop([anyScenario])('match the rows', (history) => {
     const { model } = endOf(history);
     const rows = [...model.streams.values()];
     const withHealth = (health: StreamModel['health']) => rows.filter((row) => row.health === health).length;
@@ -107,16 +107,13 @@ describe('the counts of the headline', () => {
     });
   });
 
-  test.prop([anyScenario])(
-    'put every replicated stream into one of three: survives, does not, cannot be said',
-    (history) => {
-      const { replicated, surviveOne, uncertain } = endOf(history).model.summary;
-      const doomed = [...endOf(history).model.streams.values()].filter((row) => isReplicated(row) && row.spare === 0);
-      expect(surviveOne + uncertain + doomed.length).toBe(replicated);
-    },
-  );
+  test.prop([anyScenario])('classify every replicated stream as surviving, not surviving or unknown', (history) => {
+    const { replicated, surviveOne, uncertain } = endOf(history).model.summary;
+    const doomed = [...endOf(history).model.streams.values()].filter((row) => isReplicated(row) && row.spare === 0);
+    expect(surviveOne + uncertain + doomed.length).toBe(replicated);
+  });
 
-  test.prop([anyScenario])('name each server as answering, silent or unheard, once', (history) => {
+  test.prop([anyScenario])('list each server once, as responding, not responding or unknown', (history) => {
     const { servers, summary } = endOf(history).model;
     const answering = [...servers.values()].filter(({ presence }) => presence.kind === 'answering');
     const named = [
@@ -134,7 +131,7 @@ describe('the summary', () => {
   const after = (cluster: TestCluster, ...dead: readonly string[]) =>
     summaryOf([...cluster.poll(0), ...cluster.kill(...dead).poll(2_000)], 2_100);
 
-  it('sorts what may be lost by how much that is, then by name', () => {
+  it('sorts possible losses by size, then by name', () => {
     const cluster = three
       .withStream('A', ['n3'])
       .withStream('B', ['n3'])
@@ -147,7 +144,7 @@ describe('the summary', () => {
     ]);
   });
 
-  it('names silent servers with the longest silence first, and those never heard before them', () => {
+  it('lists never-seen servers first, then unresponsive ones by longest outage', () => {
     const four = three.withServers('n4');
     const replay = new Replay();
     replay.then(100, four.kill('n4').poll(0));
@@ -160,12 +157,12 @@ describe('the summary', () => {
     ]);
   });
 
-  it('is good only while everybody answers and every stream is well', () => {
+  it('is healthy only while every server responds and every stream is healthy', () => {
     expect(summaryOf(three.withStream('A', ['n1', 'n2', 'n3']).poll(0)).mark).toBe('ok');
     expect(summaryOf(three.poll(0)).mark).toBe('ok');
   });
 
-  it('is worse with each thing that is wrong', () => {
+  it('gets more severe with each problem', () => {
     const wide = three.withStream('A', ['n1', 'n2', 'n3']);
     expect(after(wide, 'n3').mark).toBe('warn');
     expect(after(wide.withStream('L', ['n3']), 'n3').mark).toBe('crit');
@@ -173,29 +170,29 @@ describe('the summary', () => {
     expect(summaryOf(wide.changeStream('A', { leader: null }).poll(0)).mark).toBe('busy');
   });
 
-  it('warns of a silent server even where nothing is stored on it', () => {
+  it('warns about an unresponsive server even if it stores nothing', () => {
     const other = three.withServer('edge', { jetstream: false }).withMetaLeader('n1');
     expect(after(other, 'edge')).toMatchObject({ mark: 'warn', silent: [{ server: 'edge' }], noQuorum: 0 });
   });
 
-  it('is unknown without a live link and without any server, whatever the rows say', () => {
+  it('is unknown without a live connection or without servers, whatever the rows say', () => {
     const off: Observation = { kind: 'link', at: at(50), link: 'stale' };
     expect(summaryOf([...three.poll(0), off]).mark).toBe('unknown');
     expect(summaryOf([]).mark).toBe('unknown');
   });
 
-  it('counts as stranded only what is unreachable because its holders are silent', () => {
+  it('counts as stranded only streams that are unavailable because their servers are not responding', () => {
     const cluster = three.withStream('A', ['n3']).withStream('B', ['n3']);
     expect(after(cluster, 'n3')).toMatchObject({ unreachable: 2, stranded: 2 });
   });
 
-  it('counts a stream that is known by name alone as stranded while somebody who may hold it is silent', () => {
+  it('counts a stream known only by name as stranded while a server that may hold it is not responding', () => {
     const names: Observation = { kind: 'names', at: at(10), account: accountId('APP'), names: [streamName('HIDDEN')] };
     const access: Observation = { kind: 'access', at: at(5), account: accountId('APP'), access: 'prefix' };
     expect(summaryOf([...three.kill('n3').poll(0), access, names])).toMatchObject({ unreachable: 1, stranded: 1 });
   });
 
-  it('tells of members that nobody can name, which may hold what is known by name alone', () => {
+  it('reports unnamed peers, which may hold streams known only by name', () => {
     const names: Observation = { kind: 'names', at: at(10), account: accountId('APP'), names: [streamName('HIDDEN')] };
     const access: Observation = { kind: 'access', at: at(5), account: accountId('APP'), access: 'prefix' };
     const five = three.withServers('n4', 'n5').killAndForget('n5');
@@ -203,19 +200,19 @@ describe('the summary', () => {
     expect(told).toMatchObject({ mark: 'crit', silent: [], unnamedPeers: [peerOf('n5')], unreachable: 1, stranded: 0 });
   });
 
-  it('names the accounts of which streams may be missing, and none while everybody answers', () => {
+  it('lists accounts that may have missing streams, and none while every server responds', () => {
     const cluster = three.withStream('A', ['n1']).withStream('B', ['n2'], { account: 'OTHER' });
     expect(summaryOf(cluster.poll(0)).unseenAccounts).toEqual([]);
     expect(after(cluster, 'n3').unseenAccounts).toEqual(['APP', 'OTHER']);
   });
 
-  it('does not name a server without a vote as one that the meta group could lose', () => {
+  it('does not list a non-peer as critical to the meta group', () => {
     const two = three.withMembers(['n1', 'n2']);
     expect(summaryOf(two.poll(0)).metaNextLoss).toEqual(['n1', 'n2']);
     expect(summaryOf(three.poll(0)).metaNextLoss).toEqual([]);
   });
 
-  it('does not name a member whose JetStream is off: it has no vote to lose', () => {
+  it('does not list a peer with JetStream disabled, since it has no vote to lose', () => {
     const five = aCluster().withServers('n1', 'n2', 'n3', 'n4').withMembers(['n1', 'n2', 'n3', 'n4']);
     const off = five.changeServer('n4', { jetstream: false });
     const summary = summaryOf(off.poll(0));

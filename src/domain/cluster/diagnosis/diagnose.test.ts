@@ -8,7 +8,7 @@ const three = aCluster()
   .withStream('L1', ['n3'])
   .withStream('L2', ['n3']);
 
-/** Polls every 2 s; ends with the ids of the findings. */
+/** Polls every 2 s and returns the finding ids. */
 function polls(replay: Replay, cluster: TestCluster, from: number, count: number): readonly string[] {
   for (let index = 0; index < count; index += 1) {
     const ms = from + index * 2_000;
@@ -26,7 +26,7 @@ describe('a healthy cluster', () => {
 describe('a server that dies', () => {
   const dead = three.kill('n3');
 
-  it('is a finding after the second missed round, with what it costs', () => {
+  it('raises findings for itself and its impact after the second missed poll', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     expect(polls(replay, dead, 2_000, 1)).toEqual([]);
@@ -38,7 +38,7 @@ describe('a server that dies', () => {
     ]);
   });
 
-  it('is one finding for all its streams', () => {
+  it('raises one finding for all its streams', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     polls(replay, dead, 2_000, 2);
@@ -50,7 +50,7 @@ describe('a server that dies', () => {
     });
   });
 
-  it('dates from the last sign of life, and P1 comes first', () => {
+  it('is dated from when it was last seen, with P1 findings first', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     polls(replay, dead, 2_000, 3);
@@ -63,7 +63,7 @@ describe('a server that dies', () => {
     });
   });
 
-  it('counts each round once, however often the model is made', () => {
+  it('counts each poll once, however often the model is built', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     polls(replay, dead, 2_000, 1);
@@ -71,7 +71,7 @@ describe('a server that dies', () => {
     expect(replay.model.findings).toEqual([]);
   });
 
-  it('is quiet for two good rounds and then closed', () => {
+  it('has its findings go quiet for two good polls and then close', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     polls(replay, dead, 2_000, 2);
@@ -80,7 +80,7 @@ describe('a server that dies', () => {
     expect(polls(replay, three, 10_000, 1)).toEqual([]);
   });
 
-  it('stays a finding while our own connection is down: nothing is cleared that cannot be seen', () => {
+  it('keeps its findings while our own connection is down, since recovery cannot be observed', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     const before = polls(replay, dead, 2_000, 2);
@@ -92,7 +92,7 @@ describe('a server that dies', () => {
     expect(replay.model.findings.map(({ id }) => id)).toEqual(before);
   });
 
-  it('that said so is a finding at the first round, as announced', () => {
+  it('raises a finding on the first poll if it announced its shutdown', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     replay.then(1_600, [three.departureOf('n3', 1_500)]);
@@ -102,7 +102,7 @@ describe('a server that dies', () => {
 });
 
 describe('a meta group', () => {
-  it('without a leader is a finding after 5 s, and P1 after 15 s', () => {
+  it('without a leader raises a finding after 5 s, and a P1 after 15 s', () => {
     const leaderless = three.withMetaLeader(null);
     const replay = new Replay();
     polls(replay, three, 0, 1);
@@ -113,7 +113,7 @@ describe('a meta group', () => {
     expect(replay.model.findings).toMatchObject([{ severity: 'P1' }]);
   });
 
-  it('without a quorum says how many must come back, and which', () => {
+  it('without a quorum reports how many servers must return, and which', () => {
     const replay = new Replay();
     polls(replay, three, 0, 1);
     polls(replay, three.kill('n2', 'n3'), 2_000, 2);
@@ -127,14 +127,14 @@ describe('a meta group', () => {
     });
   });
 
-  it('of two servers is not one short while both answer', () => {
+  it('of two servers is not one short while both respond', () => {
     const two = aCluster().withServers('a', 'b');
     expect(polls(new Replay(), two, 0, 4)).toEqual([]);
   });
 });
 
-describe('streams that lack no server', () => {
-  it('are listed one by one', () => {
+describe('degraded streams with no missing server', () => {
+  it('are listed individually', () => {
     const cut = three.changeStream('ORDERS', { rows: { n3: { active: 15_000 } } });
     const replay = new Replay();
     polls(replay, cut, 0, 2);

@@ -26,7 +26,7 @@ const candidate: FindingCandidate = {
 type Round = 'bad' | 'good' | 'unknown';
 const verdicts = { bad: bad(candidate), good: [], unknown: unknown('x') };
 
-/** `open`, `quiet` or nothing after each round. */
+/** The phase after each poll: `open`, `quiet` or none. */
 function phases(rounds: readonly Round[]): readonly string[] {
   let tracks: FindingTracks = new Map();
   return rounds.map((round, index) => {
@@ -71,7 +71,7 @@ describe('a finding', () => {
     expect(phases(rounds)).toEqual(expected);
   });
 
-  it('dates from its first bad round, or from where the data tell', () => {
+  it('is dated from its first bad poll, or from the time given by the data', () => {
     const twice = (first: FindingCandidate) =>
       advanceTracks(advanceTracks(new Map(), bad(first), at(1)), bad(first), at(2)).get('x');
     expect(twice(candidate)).toMatchObject({ firstSeen: at(1), lastSeen: at(2) });
@@ -79,7 +79,7 @@ describe('a finding', () => {
   });
 
   test.prop([fc.array(fc.constantFrom<Round>('bad', 'good', 'unknown'), { maxLength: 30 })])(
-    'is open only after enough bad rounds, and gone only after enough good ones',
+    'opens only after enough bad polls and closes only after enough good ones',
     (rounds) => {
       const seen = phases(rounds);
       const told = rounds.map((round, index) => ({ round, phase: seen[index] ?? '-', before: seen[index - 1] ?? '-' }));

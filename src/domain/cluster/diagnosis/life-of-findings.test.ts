@@ -9,7 +9,7 @@ const five = aCluster()
   .withStream('S', ['n1', 'n2', 'n3'])
   .withStream('L', ['n3']);
 
-/** Polls every 2 s, on and on. */
+/** Polls every 2 s on a running clock. */
 class Watch {
   readonly replay = new Replay();
   ms = 0;
@@ -39,7 +39,7 @@ class Watch {
 interface Life {
   readonly id: string;
   readonly bad: TestCluster;
-  /** Bad rounds until it is shown. */
+  /** Bad polls needed before the finding appears. */
   readonly after: number;
 }
 
@@ -54,14 +54,14 @@ const lives: readonly Life[] = [
 ];
 
 describe.each(lives)('the finding $id', ({ id, bad, after }) => {
-  it('appears after enough bad rounds, and not a round sooner', () => {
+  it('appears after enough bad polls, and not one sooner', () => {
     const watch = new Watch().poll(five, 2).poll(bad, after - 1);
     expect(watch.ids).not.toContain(id);
     expect(watch.poll(bad).ids).toContain(id);
     expect(watch.finding(id)).toMatchObject({ phase: 'open', lastSeen: at(watch.ms - 1_900) });
   });
 
-  it('stays while it is bad, as the same finding from the same moment', () => {
+  it('remains the same finding with the same start time while the problem lasts', () => {
     const watch = new Watch().poll(five, 2).poll(bad, after);
     const first = watch.finding(id);
     watch.poll(bad, 5);
@@ -69,7 +69,7 @@ describe.each(lives)('the finding $id', ({ id, bad, after }) => {
     expect(watch.finding(id)?.lastSeen).toBeGreaterThan(first?.lastSeen ?? 0);
   });
 
-  it('is quiet for two good rounds, and gone after the third', () => {
+  it('is quiet for two good polls and closed after the third', () => {
     const watch = new Watch().poll(five, 2).poll(bad, after + 1);
     const { lastSeen } = watch.finding(id) ?? {};
     expect(watch.poll(five).finding(id)).toMatchObject({ phase: 'quiet', lastSeen });
@@ -77,14 +77,14 @@ describe.each(lives)('the finding $id', ({ id, bad, after }) => {
     expect(watch.poll(five).finding(id)).toBeUndefined();
   });
 
-  it('is open again at the first bad round while it was quiet', () => {
+  it('reopens on the first bad poll while quiet', () => {
     const watch = new Watch().poll(five, 2).poll(bad, after + 2);
     const { firstSeen } = watch.finding(id) ?? {};
     watch.poll(five, 2).poll(bad, after);
     expect(watch.finding(id)).toMatchObject({ phase: 'open', firstSeen });
   });
 
-  it('does not appear from bad rounds between good ones', () => {
+  it('is not raised by isolated bad polls', () => {
     const watch = new Watch().poll(five, 2);
     for (let time = 0; time < 4; time += 1) {
       watch.poll(bad).poll(five);
@@ -99,20 +99,20 @@ describe.each(lives)('the finding $id', ({ id, bad, after }) => {
     expect(watch.poll(five, 5).ids).toEqual(before);
   });
 
-  it('never appears in a cluster that is well', () => {
+  it('never appears in a healthy cluster', () => {
     expect(new Watch().poll(five, 6).ids).toEqual([]);
   });
 });
 
-describe('the findings together', () => {
-  it('have the gravest first, and of the same gravity the older', () => {
+describe('the list of findings', () => {
+  it('is sorted by severity, then oldest first', () => {
     const watch = new Watch().poll(five, 2).poll(five.kill('n3'), 4).poll(five.kill('n3', 'n4'), 4);
     const order = watch.replay.model.findings.map(({ severity, firstSeen }) => [severity, firstSeen] as const);
     expect(order.length).toBeGreaterThan(3);
     expect(order).toEqual([...order].sort(([a, x], [b, y]) => (a === b ? x - y : a < b ? -1 : 1)));
   });
 
-  it('follow the servers that are missing: another set is another finding', () => {
+  it('has a separate finding for each set of missing servers', () => {
     const watch = new Watch().poll(five, 2).poll(five.kill('n3'), 2);
     expect(watch.ids).toContain('streamReduced::n3');
     watch.poll(five.kill('n3', 'n4'), 2);
@@ -120,7 +120,7 @@ describe('the findings together', () => {
     expect(watch.finding('streamReduced::n3')).toMatchObject({ values: { streams: 1, stream: 'S' } });
   });
 
-  it('of one dead server are as many as kinds of loss, not as streams', () => {
+  it('has one finding per kind of loss for a dead server, not one per stream', () => {
     const names = Array.from({ length: 300 }, (_, index) => `S${index}`);
     const cluster = names.reduce((built, name) => built.withStream(name, ['n3']), five);
     const watch = new Watch().poll(cluster, 2).poll(cluster.kill('n3'), 2);

@@ -32,16 +32,16 @@ describe('advisories', () => {
     expect(ids(elected(5), elected(9), elected(7))).toEqual(['e9', 'e7', 'e5']);
   });
 
-  it('of one millisecond have one order, whichever came first', () => {
+  it('from the same millisecond have a stable order, whichever arrived first', () => {
     expect(ids(elected(5, 'b'), elected(5, 'a'))).toEqual(ids(elected(5, 'a'), elected(5, 'b')));
   });
 
-  it('that come again count once, from their first arrival', () => {
+  it('are deduplicated, keeping the first arrival', () => {
     const facts = fold([elected(5, 'x'), elected(9, 'x'), elected(2, 'x')]);
     expect(facts.advisories.map(({ at: ms }) => ms)).toEqual([at(2)]);
   });
 
-  it('beyond what is kept drop the oldest, also when that one comes last', () => {
+  it('drop the oldest beyond the limit, even if it arrives last', () => {
     const many = Array.from({ length: maxAdvisories }, (_, index) => elected(index + 1));
     const facts = fold([...many, elected(0)]);
     expect(facts.advisories).toHaveLength(maxAdvisories);
@@ -57,7 +57,7 @@ describe('advisories', () => {
     expect(fold(order).advisories).toEqual(fold(all).advisories);
   });
 
-  it('of every kind come onto the time line', () => {
+  it('of every kind appear on the timeline', () => {
     const common = { time: null, account: app, stream: streamName('S'), consumer: null };
     const all: readonly Advisory[] = [
       { kind: 'leaderElected', id: 'leader', leader: serverName('n1'), ...common },
@@ -77,27 +77,27 @@ describe('advisories', () => {
 describe('deletions', () => {
   const deletions = (...observations: readonly Observation[]) => [...fold(observations).deletions];
 
-  it('are told by advisories of deleted streams only', () => {
+  it('come only from stream deletion advisories', () => {
     expect(deletions(changed(1, 'created'), changed(2, 'updated'), elected(3))).toEqual([]);
     expect(deletions(changed(4, 'deleted')).map(([, deletion]) => deletion.at)).toEqual([at(4)]);
   });
 
-  it('are not told by deleted consumers, nor without the account', () => {
+  it('ignore deleted consumers and advisories without an account', () => {
     expect(deletions(changed(1, 'deleted', { consumer: 'C' }))).toEqual([]);
     expect(deletions(changed(1, 'deleted', { account: null }))).toEqual([]);
   });
 
-  it('of one stream count from the latest', () => {
+  it('of the same stream use the latest time', () => {
     const both = [changed(4, 'deleted', { id: 'a' }), changed(9, 'deleted', { id: 'b' })];
     expect(deletions(...both).map(([, deletion]) => deletion.at)).toEqual([at(9)]);
     expect(deletions(...[...both].reverse()).map(([, deletion]) => deletion.at)).toEqual([at(9)]);
   });
 
-  it('of streams of one name in two accounts are two', () => {
+  it('of same-named streams in two accounts are separate', () => {
     expect(deletions(changed(1, 'deleted'), changed(2, 'deleted', { account: 'OTHER' }))).toHaveLength(2);
   });
 
-  it('beyond what is kept drop the oldest', () => {
+  it('drop the oldest beyond the limit', () => {
     const first = Array.from({ length: maxDeletions + 1 }, (_, index) =>
       changed(index, 'deleted', { stream: `S${index}`, id: `d${index}` }),
     );

@@ -27,8 +27,8 @@ function route(change: Partial<RouteFacts> = {}): RouteFacts {
   };
 }
 
-describe('the connections with one peer', () => {
-  it('are one sighting: a pool, and accounts with their own', () => {
+describe('the connections to one peer', () => {
+  it('are combined into one sighting, covering the pool and per-account routes', () => {
     const rows = [route({ rtt: 3 }), route(), route({ rtt: 2 }), route({ account: accountId('SYS'), rtt: null })];
     expect(routePeersOf(rows)).toEqual([
       {
@@ -43,24 +43,24 @@ describe('the connections with one peer', () => {
     ]);
   });
 
-  it('add up what waits, exactly', () => {
+  it('sum their pending bytes exactly', () => {
     const huge = 2n ** 60n;
     expect(routePeersOf([route({ pendingBytes: huge }), route({ pendingBytes: 7 })])[0]?.pendingBytes).toBe(huge + 7n);
   });
 
-  it('are told apart by id: two runs of one server are two peers', () => {
+  it('are grouped by id, so a restarted server is a different peer', () => {
     const both = routePeersOf([route({ remoteId: serverId('N3') }), route()]);
     expect(both.map(({ remoteId }) => remoteId)).toEqual(['N2', 'N3']);
   });
 
-  it('have the name and compression of whichever connection tells them', () => {
+  it('take the name and compression from whichever connection reports them', () => {
     const rows = [route({ remote: null }), route({ compression: 's2_fast' })];
     expect(routePeersOf(rows)).toMatchObject([{ remote: 'n2', compression: 's2_fast' }]);
   });
 });
 
-describe('what a server says of its links', () => {
-  it('is its newest word, in any order of arrival', () => {
+describe("a server's report on its links", () => {
+  it('is the newest one, in any order of arrival', () => {
     const [older, newer] = [pair.words(), apart.words()];
     for (const order of [
       [...older, ...newer],
@@ -69,18 +69,18 @@ describe('what a server says of its links', () => {
       expect(fold(...order).links.routes.get(n1)).toMatchObject({ stamp: { at: at(5) }, value: [] });
   });
 
-  it('is a sign of life, and tells who it is', () => {
+  it('is a sign of life and identifies the server', () => {
     expect(fold(...apart.words()).servers.get(n1)).toMatchObject({ receivedAt: at(5), info: { cluster: 'C1' } });
   });
 
-  it('names ids for good: 2.9 tells no names of its peers', () => {
+  it('maps ids to names permanently, since 2.9 does not report peer names', () => {
     const old = pair.server('n1', { names: false });
     const { names, routes } = fold(...old.words()).links;
     expect(routes.get(n1)?.value).toMatchObject([{ remote: null, remoteId: 'n2-run1' }]);
     expect(names.get(serverId('n2-run1'))).toBe('n2');
   });
 
-  it('changes nothing the second time', () => {
+  it('changes nothing when repeated', () => {
     const once = fold(...pair.words());
     expect(fold(...pair.words(), ...pair.words()).links).toEqual(once.links);
     expect(pair.words().reduce(observe, once).links).toBe(once.links);

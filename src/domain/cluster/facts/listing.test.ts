@@ -48,7 +48,7 @@ const consumerConfig = (replicas: number): ReportedConsumerConfig => ({
 });
 
 describe('a listing', () => {
-  it('is the newest by the clock of the server, in any order of arrival', () => {
+  it("is the newest by the server's clock, in any order of arrival", () => {
     const first = [1, account(stream('OLD'))] as const;
     const second = [2, account(stream('NEW'))] as const;
     for (const listing of [inserted(first, second), inserted(second, first)]) {
@@ -57,7 +57,7 @@ describe('a listing', () => {
     }
   });
 
-  it('keeps the positions of the one before, which is the second newest', () => {
+  it('keeps the positions from the second newest listing', () => {
     const at = (time: number, lastSeq: number) =>
       [time, account(stream('ORDERS', { state: streamState(lastSeq) }))] as const;
     for (const replies of [
@@ -71,17 +71,17 @@ describe('a listing', () => {
     }
   });
 
-  it('that comes twice changes nothing', () => {
+  it('changes nothing when received twice', () => {
     const known = inserted([1, account(stream('ORDERS'))]);
     expect(insertListing(known, stamp(1), account(stream('ORDERS')), nobody)).toBe(known);
   });
 
-  it('older than the two that are kept changes nothing', () => {
+  it('changes nothing when older than the two that are kept', () => {
     const known = inserted([2, account(stream('ORDERS'))], [3, account(stream('ORDERS'))]);
     expect(insertListing(known, stamp(1), account(stream('ORDERS')), nobody)).toBe(known);
   });
 
-  it('has neither configuration nor consumers of its streams: those are kept apart', () => {
+  it('excludes stream configurations and consumers, which are kept separately', () => {
     const { latest, kept } = inserted([
       1,
       account(stream('ORDERS', { config: config(3), consumers: [aConsumer('C')] })),
@@ -93,15 +93,15 @@ describe('a listing', () => {
     });
   });
 
-  it('takes the friendly name of the account from the newest reply', () => {
+  it("takes the account's friendly name from the newest response", () => {
     const renamed = { ...account(), name: 'Friendly' };
     expect(inserted([1, account()], [2, renamed]).accountName).toBe('Friendly');
     expect(inserted([2, renamed], [1, account()]).accountName).toBe('Friendly');
   });
 });
 
-describe('what is kept of a stream', () => {
-  it('stays through replies that do not tell it', () => {
+describe('retained stream data', () => {
+  it('survives responses that omit it', () => {
     const { kept } = inserted([1, account(stream('ORDERS', { config: config(3) }))], [2, account(stream('ORDERS'))]);
     expect(kept.get(orders)?.config).toMatchObject({ stamp: { time: 1 }, value: { replicas: 3 } });
   });
@@ -118,13 +118,13 @@ describe('what is kept of a stream', () => {
     }
   });
 
-  it('knows of which creation of the stream it is', () => {
+  it('records the creation time of the stream it belongs to', () => {
     const reborn = stream('ORDERS', { created: serverMs(500), config: config(1) });
     const { kept } = inserted([1, account(stream('ORDERS', { config: config(3) }))], [2, account(reborn)]);
     expect(kept.get(orders)?.config).toMatchObject({ created: 500, value: { replicas: 1 } });
   });
 
-  it('has the configurations of consumers from the newest reply that told any', () => {
+  it('takes consumer configurations from the newest response that has any', () => {
     const configured = stream('ORDERS', { consumers: [aConsumer('C', { config: consumerConfig(1) })] });
     const bare = stream('ORDERS', { consumers: [aConsumer('C')] });
     const own = inserted([1, account(configured)], [2, account(bare)]).kept.get(orders);
@@ -132,7 +132,7 @@ describe('what is kept of a stream', () => {
     expect(own?.consumerConfigs?.value.get(consumerName('C'))?.replicas).toBe(1);
   });
 
-  it('is shared with the copies that other servers told alike, and not with others', () => {
+  it('is shared between servers only when they report identical values', () => {
     const shared = config(3);
     const pool = () => shared;
     const same = insertListing(undefined, stamp(1), account(stream('ORDERS', { config: config(3) })), pool);
@@ -141,7 +141,7 @@ describe('what is kept of a stream', () => {
     expect(other.kept.get(orders)?.config?.value).toEqual(config(1));
   });
 
-  it('does not grow without end: what is gone is dropped once it is more than what is there', () => {
+  it('is pruned once deleted streams outnumber existing ones', () => {
     const generations = Array.from({ length: 50 }, (_, index) => {
       return [index, account(stream(`S${index}`, { config: config(1) }))] as const;
     });
@@ -151,17 +151,17 @@ describe('what is kept of a stream', () => {
   });
 });
 
-describe('what a server says of an account now', () => {
+describe("a server's current view of an account", () => {
   const server = (change: Partial<ServerFacts>): ServerFacts => ({ ...emptyServer(serverName('n1')), ...change });
   const accounts = (...replies: readonly (readonly [number, AccountDetail])[]) =>
     new Map([[app, inserted(...replies)]]);
   const full = (...times: readonly number[]) => times.map((time) => ({ stamp: stamp(time) }));
 
-  it('is nothing before it was asked', () => {
+  it('is null before the server is polled', () => {
     expect(currentListing(server({}), app)).toBeNull();
   });
 
-  it('is its latest listing, and that it has no copy once a later full reply leaves the account out', () => {
+  it('is its latest listing, or no replicas once a later full response omits the account', () => {
     const told = accounts([2, account(stream('ORDERS'))]);
     expect(currentListing(server({ accounts: told, full: full(2, 1) }), app)?.streams.size).toBe(1);
     expect(currentListing(server({ accounts: told, full: full(3, 2) }), app)).toMatchObject({
@@ -170,7 +170,7 @@ describe('what a server says of an account now', () => {
     });
   });
 
-  it('in two answers is each of the latest two, with whether it named the stream', () => {
+  it('gives the latest two responses and whether each listed the stream', () => {
     const named = (it: ServerFacts) =>
       latestResponses(it, app, orders).map(({ stamp: { time }, named: told }) => [time, told]);
     const both = accounts([1, account(stream('ORDERS'))], [2, account(stream('OTHER'))]);
@@ -189,7 +189,7 @@ describe('what a server says of an account now', () => {
     ]);
   });
 
-  it('counts one reply as one answer, though it is both full and of the account', () => {
+  it('counts a response once, even if it is both full and for the account', () => {
     const told = accounts([2, account(stream('ORDERS'))]);
     const answers = latestResponses(server({ accounts: told, full: full(2) }), app, orders);
     expect(answers.map(({ named }) => named)).toEqual([true]);

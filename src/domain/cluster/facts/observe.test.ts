@@ -33,26 +33,26 @@ describe('facts', () => {
     expect(fold([...order, ...again])).toEqual(fold(all));
   });
 
-  test.prop([history])('keep the identity of servers that nothing was said of', (polls) => {
+  test.prop([history])('keep the identity of servers with no new reports', (polls) => {
     const facts = fold(polls.flat());
     const next = observe(facts, cluster.statszOf('n1', 99_000));
     for (const [name, server] of facts.servers) if (name !== 'n1') expect(next.servers.get(name)).toBe(server);
   });
 
-  it('hold the latest word on the link', () => {
+  it('hold the latest connection state', () => {
     const later: Observation = { kind: 'link', at: at(5), link: 'stale' };
     expect(fold([later, live(1)]).link).toMatchObject({ state: 'stale', at: at(5) });
     expect(emptyFacts().link.state).toBe('connecting');
   });
 
-  it('remember when there was no connection for the last time, in whatever order it is told', () => {
+  it('remember when the connection was last down, in any order of observations', () => {
     const down = (ms: number): Observation => ({ kind: 'link', at: at(ms), link: 'reconnecting' });
     const told = [live(1), down(5), down(7), live(9)];
     expect(fold(told).link).toEqual({ state: 'live', at: at(9), downAt: at(7) });
     expect(fold([...told].reverse()).link).toEqual(fold(told).link);
   });
 
-  it('keep the newest rounds only, each once', () => {
+  it('keep only the newest polls, each once', () => {
     const rounds = cluster.rounds(0, maxRounds + 5);
     const kept = fold([...rounds, ...rounds]).rounds.get('liveness');
     expect(kept?.map(({ startedAt }) => startedAt)).toEqual(
@@ -60,7 +60,7 @@ describe('facts', () => {
     );
   });
 
-  it('order two replies of one millisecond by the message counter of the server', () => {
+  it("order two responses from the same millisecond by the server's message counter", () => {
     const first = cluster.placementOf('n1', 0);
     const second = cluster.withStream('ORDERS', ['n1'], { lastSeq: 101 }).placementOf('n1', 0);
     if (first.kind !== 'placement' || second.kind !== 'placement') throw new Error('not placements');
@@ -76,7 +76,7 @@ describe('facts', () => {
       expect(currentListing(n1(order), app)?.streams.get(orders)?.state.lastSeq).toBe(101);
   });
 
-  it('take a server for heard by its replies and by the rounds it answered, not by its own farewell', () => {
+  it('count a server as seen by its reports and poll responses, but not by its shutdown announcement', () => {
     expect(lastSeenAt(n1(cluster.liveness(7)))).toBe(at(7));
     expect(lastSeenAt(n1([cluster.statszOf('n1', 9), ...cluster.liveness(7)]))).toBe(at(9));
     expect(lastSeenAt(n1([cluster.departureOf('n1', 9)]))).toBeNull();
@@ -84,13 +84,13 @@ describe('facts', () => {
 });
 
 describe('a full placement', () => {
-  it('replaces what the server said before: what it does not name is not there', () => {
+  it("replaces the server's earlier reports, so anything it omits is gone", () => {
     const server = n1([cluster.placementOf('n1', 0), cluster.withoutStream('ORDERS').placementOf('n1', 5)]);
     expect(currentListing(server, app)?.streams.size).toBe(0);
     expect(currentListing(server, accountId('NEVER'))?.streams.size).toBe(0);
   });
 
-  it('does not replace what the account itself was told later', () => {
+  it('does not replace a later report for a single account', () => {
     const server = n1([
       cluster.accountPlacementOf('n1', 'APP', 5),
       cluster.withoutStream('ORDERS').placementOf('n1', 0),
@@ -99,11 +99,11 @@ describe('a full placement', () => {
     expect(latestResponses(server, app, orders).map(({ named }) => named)).toEqual([true, false]);
   });
 
-  it('is not assumed of a server that was never asked', () => {
+  it('is not assumed for a server that was never polled', () => {
     expect(currentListing(n1([cluster.statszOf('n1', 0), cluster.summaryOf('n1', 1)]), app)).toBeNull();
   });
 
-  it('forgets accounts that two of them in a row do not name', () => {
+  it('forgets accounts omitted twice in a row', () => {
     const empty = cluster.withoutStream('ORDERS');
     expect(n1([cluster.placementOf('n1', 0), empty.placementOf('n1', 5)]).accounts.size).toBe(1);
     const server = n1([cluster.placementOf('n1', 0), empty.placementOf('n1', 5), empty.placementOf('n1', 9)]);
@@ -112,7 +112,7 @@ describe('a full placement', () => {
 });
 
 describe('configurations', () => {
-  it('of the copies of one stream are one object', () => {
+  it("are one shared object across a stream's replicas", () => {
     const wide = aCluster().withServers('n1', 'n2').withStream('ORDERS', ['n1', 'n2'], { config: true });
     const facts = fold(wide.poll(0));
     const kept = ['n1', 'n2'].map((name) => facts.servers.get(serverName(name))?.accounts.get(app)?.kept.get(orders));
@@ -128,7 +128,7 @@ describe('advisories', () => {
     advisory: { kind: 'metaLeaderElected', id, time: null, leader: peerId('p') },
   });
 
-  it('are kept once each, newest first, and not without end', () => {
+  it('are deduplicated, sorted newest first and capped', () => {
     expect(fold([advisory('a', 1), advisory('b', 2), advisory('a', 3)]).advisories.map(({ at: ms }) => ms)).toEqual([
       at(2),
       at(1),

@@ -12,8 +12,8 @@ const word = (server: string, ms: number, stream: string, committed = ms): Obser
   raftzObservation(cluster, server, ms, raftNode(server, stream, { committed }));
 const keyOf = (stream: string) => raftKey(accountId('APP'), `S-R3F-${stream}`);
 
-describe('words on Raft groups', () => {
-  it('are kept by server and group, the newest of each', () => {
+describe('Raft group reports', () => {
+  it('keep the newest for each server and group', () => {
     const { raft } = fold([word('n1', 100, 'A'), word('n1', 200, 'A'), word('n1', 150, 'B'), word('n2', 120, 'A')]);
     expect(raft.get(serverName('n1'))?.get(keyOf('A'))).toMatchObject({
       node: { committed: 200 },
@@ -27,14 +27,14 @@ describe('words on Raft groups', () => {
     expect(fold([word('n1', 100, 'A')]).servers.get(serverName('n1'))?.receivedAt).toBe(at(100));
   });
 
-  it('tell groups of different accounts apart', () => {
+  it('distinguish groups in different accounts', () => {
     expect(raftKey(accountId('A'), 'g')).not.toBe(raftKey(accountId('B'), 'g'));
   });
 
   test.prop([
     fc.array(fc.record({ ms: fc.nat(50), stream: fc.nat(20) }), { maxLength: 60 }),
     fc.infiniteStream(fc.nat()),
-  ])('are the same in any order and with repetitions, and never more than a few', (said, chance) => {
+  ])('do not depend on order or repetition, and are capped', (said, chance) => {
     const words = said.map(({ ms, stream }) => word('n1', ms, `S${String(stream)}`));
     const shuffled = words
       .concat(words.slice(0, 3))

@@ -13,26 +13,26 @@ const stamp = (time: number, seq = 0, received = 0, id = 'run1'): Stamp => ({
 });
 
 describe('a stamp', () => {
-  it('is of the clock and the counter of the server, and of the moment of arrival', () => {
+  it("holds the server's clock and counter, and the arrival time", () => {
     const info = aCluster().withServers('n1').info('n1', 7);
     expect(stampOf(info, at(9))).toEqual({ id: 'n1-run1', time: info.time, seq: 7, at: at(9) });
   });
 
-  it('is newer by the clock of its server, whenever it arrived', () => {
+  it("is ordered by the server's clock, regardless of arrival", () => {
     expect(isNewer(stamp(2, 0, 100), stamp(1, 9, 900))).toBe(true);
     expect(isNewer(stamp(1, 9, 900), stamp(2, 0, 100))).toBe(false);
   });
 
-  it('of the same millisecond is newer by the counter', () => {
+  it('is ordered by the counter within the same millisecond', () => {
     expect(isNewer(stamp(1, 2), stamp(1, 1))).toBe(true);
     expect(isNewer(stamp(1, 1), stamp(1, 1))).toBe(false);
   });
 
-  it('of a later run is newer, though the counter began anew', () => {
+  it('is newer after a restart, although the counter was reset', () => {
     expect(isNewer(stamp(5_000, 1, 0, 'run2'), stamp(4_000, 900, 0, 'run1'))).toBe(true);
   });
 
-  it('is newer than nothing', () => {
+  it('is newer than a missing stamp', () => {
     expect(isNewer(stamp(1), null)).toBe(true);
     expect(isNewer(stamp(1), undefined)).toBe(true);
   });
@@ -46,7 +46,7 @@ const stamps = fc.array(
 );
 
 describe('the newest two', () => {
-  test.prop([stamps])('of any sequence are the newest two different ones', (entries) => {
+  test.prop([stamps])('of any sequence are the two newest distinct stamps', (entries) => {
     const kept = entries.reduce<readonly (typeof entries)[number][]>(newestTwo, []);
     const distinct = new Map(entries.map((entry) => [`${entry.stamp.time} ${entry.stamp.seq}`, entry.stamp]));
     const sorted = [...distinct.values()].sort((a, b) => compareStamps(b, a)).slice(0, 2);
@@ -55,7 +55,7 @@ describe('the newest two', () => {
     );
   });
 
-  it('stay the same list when what came in is older, or known', () => {
+  it('stay the same list when the new entry is older or already known', () => {
     const known = newestTwo(newestTwo([], { stamp: stamp(5) }), { stamp: stamp(4) });
     expect(newestTwo(known, { stamp: stamp(3) })).toBe(known);
     expect(newestTwo(known, { stamp: stamp(4) })).toBe(known);

@@ -15,7 +15,7 @@ const all = 10_000;
 const text = (names: readonly string[]) => names.join(' ');
 const keys = (rows: CriticalSet['streams']) => rows.map(({ key }) => key).sort();
 
-/** What a set stops, by asking for its consequence. */
+/** What a set of servers stops, according to the failure impact calculation. */
 function stoppedBy(cluster: FailureImpactCluster, lost: readonly ServerName[]) {
   const { streams, metas } = failureImpactOf(cluster, lost);
   return {
@@ -26,7 +26,7 @@ function stoppedBy(cluster: FailureImpactCluster, lost: readonly ServerName[]) {
   };
 }
 
-/** Sets of up to three servers that stop something while none of their subsets does, found by trying them all. */
+/** Minimal sets of up to three servers that stop something, found by trying them all. */
 function bruteForce(cluster: FailureImpactCluster) {
   const answering = cluster.servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name);
   const minimal: (readonly ServerName[])[] = [];
@@ -53,7 +53,7 @@ function expectBruteForce(cluster: FailureImpactCluster) {
   expect(small.toSorted(byName)).toEqual(bruteForce(cluster).toSorted(byName));
 }
 
-/** Everybody answers at first, so that the dead ones leave their streams behind. */
+/** All servers respond at first, so the streams of dead ones are remembered. */
 function settled(cluster: TestCluster, whole: TestCluster): FailureImpactCluster {
   const first = fold([live(), ...whole.poll(0)]);
   const picture = advanceModel(initialModelState(emptyInventory()), first, at(500));
@@ -62,7 +62,7 @@ function settled(cluster: TestCluster, whole: TestCluster): FailureImpactCluster
 
 describe('the smallest sets that stop something', () => {
   test.prop([anyScenario], tries(1_000))(
-    'are those that trying all sets of up to three finds, after whatever happened',
+    'match a brute-force search of sets of up to three, for any history',
     ({ polls }) => {
       const replay = new Replay();
       polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
@@ -72,7 +72,7 @@ describe('the smallest sets that stop something', () => {
   );
 
   test.prop([anyLargeCluster], tries(1_000))(
-    'are those that trying all sets of up to three finds, in clusters of up to eight',
+    'match a brute-force search of sets of up to three, in clusters of up to eight',
     (cluster) => {
       const whole = cluster.up.length === 0 ? cluster : revived(cluster);
       expectBruteForce(settled(cluster, whole));
@@ -81,7 +81,7 @@ describe('the smallest sets that stop something', () => {
   );
 
   test.prop([anyLargeCluster, fc.integer({ min: 1, max: 6 })])(
-    'are the first of them all, however few are asked for',
+    'are a prefix of the full list, however few are requested',
     (cluster, most) => {
       const rows = rowsOf(modelOf(cluster.poll(0), 500));
       const everything = smallestStoppingSets(rows, all).sets;
@@ -91,7 +91,7 @@ describe('the smallest sets that stop something', () => {
     },
   );
 
-  test.prop([anyLargeCluster])('come by size, then by how many streams they stop', (cluster) => {
+  test.prop([anyLargeCluster])('are sorted by size, then by how many streams they stop', (cluster) => {
     const { sets } = smallestStoppingSets(rowsOf(modelOf(cluster.poll(0), 500)), all);
     const order = sets.map(({ servers, streams }) => [servers.length, -streams.length] as const);
     expect(order).toEqual(order.toSorted((a, b) => a[0] - b[0] || a[1] - b[1]));
@@ -109,7 +109,7 @@ describe('a stopping set', () => {
   const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
   const sets = (cluster: TestCluster, most = 3) => smallestStoppingSets(rowsOf(modelOf(cluster.poll(0), 100)), most);
 
-  it('names what stops with it, single copies apart', () => {
+  it('lists what it stops, with R1 streams separate', () => {
     const cluster = five
       .withStream('A', ['n1', 'n4', 'n2'])
       .withStream('B', ['n4', 'n1', 'n3'])
@@ -122,7 +122,7 @@ describe('a stopping set', () => {
     expect(first?.metas).toEqual([]);
   });
 
-  it('is any three of five for the meta group alone, and there are more than are shown', () => {
+  it('is any three of five for the meta group alone, with more than are shown', () => {
     const { sets: found, more } = sets(five, 2);
     expect(found.map(({ servers, metas }) => [text(servers), metas])).toEqual([
       ['n1 n2 n3', ['']],
@@ -132,7 +132,7 @@ describe('a stopping set', () => {
     expect(sets(five, 10)).toMatchObject({ more: false });
   });
 
-  it('is one server for streams with two copies, whatever else stops with more', () => {
+  it('is a single server for R2 streams, whatever larger sets stop', () => {
     const cluster = five.withStream('TWO', ['n1', 'n2']).withStream('THREE', ['n1', 'n2', 'n3']);
     expect(
       sets(cluster, 9)
@@ -141,11 +141,11 @@ describe('a stopping set', () => {
     ).toEqual(['n1', 'n2']);
   });
 
-  it('does not exist where nothing is stored and nobody votes', () => {
+  it('does not exist without streams or peers', () => {
     expect(smallestStoppingSets({ servers: [], metas: [], streams: [] }, 5)).toEqual({ sets: [], more: false });
   });
 
-  it('of a meta group of sixty is found without trying all of its halves', () => {
+  it('is found for a meta group of sixty without trying every half', () => {
     const servers = Array.from({ length: 60 }, (_, index) => `n${String(index + 10)}`);
     const { sets: found, more } = sets(aCluster().withServers(...servers), 5);
     expect(found).toHaveLength(5);

@@ -15,9 +15,9 @@ const servers = (...list: readonly string[]) => list.map(serverName);
 
 const works = ({ group: { quorum } }: Pick<StreamModel, 'group'>) => quorum.have !== null && quorum.have >= quorum.need;
 
-describe('the consequence of a loss', () => {
+describe('the failure impact', () => {
   test.prop([anyScenario], tries(1_000))(
-    'is what the console says once these servers really are lost, for each set of up to three',
+    'matches what the console shows once those servers are really lost, for every set of up to three',
     ({ polls, cluster }) => {
       const replay = new Replay();
       polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
@@ -52,7 +52,7 @@ describe('the consequence of a loss', () => {
   );
 
   test.prop([anyScenario, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'])])(
-    'puts each stream where it belongs, and none in two of: goes on, stops, stopped already, not known',
+    'puts each stream in exactly one of: keeps running, stops, already stopped, unknown',
     ({ polls }, lost) => {
       const cluster = rowsOf(modelOf(polls.flat(), polls.length * 2_000));
       const { stops, without, notKnown, keep, moves, unreachable } = failureImpactOf(cluster, servers(...lost)).streams;
@@ -70,7 +70,7 @@ const ask = (cluster: TestCluster, lost: readonly string[], more: readonly Obser
   failureImpactOf(rowsOf(modelOf([...cluster.poll(0), ...more], 100)), servers(...lost));
 
 describe('without some servers', () => {
-  it('the meta group has have, need and of as it then would be, and another leader where its own is lost', () => {
+  it('the meta group has the resulting quorum counts, and a new leader if its own is lost', () => {
     expect(ask(five, ['n1', 'n2']).metas).toMatchObject([
       { fate: 'keeps', before: { have: 5 }, after: { have: 3, need: 3, of: 5 }, moves: 'n1' },
     ]);
@@ -79,19 +79,19 @@ describe('without some servers', () => {
     expect(ask(five.kill('n3', 'n4', 'n5'), ['n1']).metas).toMatchObject([{ fate: 'without', after: { have: 1 } }]);
   });
 
-  it('the streams led there elect another leader, if they can', () => {
+  it('streams led by them elect a new leader if they can', () => {
     const cluster = five.withStream('LED', ['n1', 'n2', 'n3']).withStream('HELD', ['n2', 'n1', 'n3']);
     expect(names(ask(cluster, ['n1']).streams.moves)).toEqual(['LED']);
     expect(ask(cluster, ['n1', 'n2']).streams).toMatchObject({ moves: [], keep: 0 });
   });
 
-  it('a stream with one copy there cannot be reached, with what is stored in it', () => {
+  it('a stream stored only on them is unavailable, and its contents are counted', () => {
     const { streams } = ask(five.withStream('ONE', ['n4']).withStream('TWO', ['n4', 'n5']), ['n4', 'n5']);
     expect(names(streams.unreachable)).toEqual(['ONE', 'TWO']);
     expect(storedTotals(streams.unreachable)).toEqual({ single: 1, messages: 200, bytes: 2_048 });
   });
 
-  it('what has no quorum before is not blamed on the loss', () => {
+  it('streams that already lacked quorum are not attributed to the failure', () => {
     const cluster = five.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n1', 'n4', 'n5']);
     const replay = new Replay();
     replay.then(100, cluster.poll(0));
@@ -100,7 +100,7 @@ describe('without some servers', () => {
     expect([names(streams.stops), names(streams.without)]).toEqual([['B'], ['A']]);
   });
 
-  it('a stream that only its account names, and whose servers nobody knows, stays not known', () => {
+  it('a stream that only its account lists, on unknown servers, stays unknown', () => {
     const said: Observation[] = [
       { kind: 'access', at: at(5), account: accountId('APP'), access: 'prefix' },
       { kind: 'names', at: at(60), account: accountId('APP'), names: [streamName('HIDDEN')] },
@@ -108,14 +108,14 @@ describe('without some servers', () => {
     expect(names(ask(five.kill('n5'), ['n1'], said).streams.notKnown)).toEqual(['HIDDEN']);
   });
 
-  it('nothing is known of any stream, meta group or server while the link is down', () => {
+  it('every stream, meta group and server is unknown while the connection is down', () => {
     const off: Observation = { kind: 'link', at: at(50), link: 'stale' };
     const told = ask(five.withStream('A', ['n1', 'n2', 'n3']), ['n1'], [off]);
     expect(told).toMatchObject({ lost: [], notKnown: ['n1'], metas: [{ fate: 'notKnown' }], streams: { keep: 0 } });
     expect(names(told.streams.notKnown)).toEqual(['A']);
   });
 
-  it('a silent server is lost already, and one that nobody knows is said to be so', () => {
+  it('an unresponsive server counts as already lost, and an unrecognized one as unknown', () => {
     const replay = new Replay();
     replay.then(100, five.poll(0));
     const model = replay.then(2_100, five.kill('n5').poll(2_000));
@@ -123,7 +123,7 @@ describe('without some servers', () => {
     expect(told).toMatchObject({ lost: ['n1'], silent: ['n5'], notKnown: ['zz'], remaining: 3 });
   });
 
-  it('the connections of the lost servers go to the others; unknown of one is unknown of all', () => {
+  it('their connections move to the others, and the total is unknown if any count is', () => {
     const cluster = rowsOf(modelOf(five.poll(0), 100));
     const each = cluster.servers[0]?.load?.connections ?? Number.NaN;
     expect(failureImpactOf(cluster, servers('n1', 'n2')).connections).toBe(2 * each);
@@ -132,7 +132,7 @@ describe('without some servers', () => {
     expect(failureImpactOf(cluster, []).connections).toBe(0);
   });
 
-  it('a consumer stops by itself, or with its stream', () => {
+  it('a consumer stops on its own or with its stream', () => {
     const group = (leader: string) => ({
       cluster: null,
       leader: serverName(leader),
@@ -152,7 +152,7 @@ describe('without some servers', () => {
     expect(fates('n2', 'n3')).toEqual({ stops: [], withStream: ['there'], keep: 0 });
   });
 
-  it('nothing is said of consumers when none were given', () => {
+  it('consumers are not assessed when none were provided', () => {
     const { servers: all, metas, streams } = rowsOf(modelOf(five.poll(0), 100));
     expect(failureImpactOf({ servers: all, metas, streams }, []).consumers).toBeNull();
   });

@@ -3,12 +3,12 @@ import { fc, test } from '../../../testing/property';
 import { serverName } from '../../base/ids';
 import { selectionOf, selectionText } from './selection';
 
-// A server's name holds no white space (refused by the server's own configuration check).
+// A server name contains no whitespace, which the server's own configuration check rejects.
 const name = fc.string({ minLength: 1 }).filter((text) => !/\s/.test(text));
 
-describe('servers in an address', () => {
+describe('servers in a URL', () => {
   test.prop([fc.uniqueArray(fc.oneof(name, fc.constantFrom('a,b', '%', '%2C', '%25', ',')), { maxLength: 5 })])(
-    'are read as they were written, whatever their names',
+    'round-trip, whatever their names',
     (names) => {
       const servers = names.map(serverName);
       expect(selectionOf(selectionText(servers))).toEqual(servers.toSorted());

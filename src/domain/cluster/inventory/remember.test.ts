@@ -16,8 +16,8 @@ const written = (observations: readonly Observation[], ms = 100, before = emptyI
 const entry = (inventory: Inventory, name: string, account = 'APP'): RememberedStream | undefined =>
   inventory.blocks.get(`\n${account}`)?.get(streamName(name));
 
-describe('what is written down', () => {
-  it('is each reported stream, with its members and its last state', () => {
+describe('the inventory', () => {
+  it('records each reported stream with its peers and last state', () => {
     expect(entry(written(three.changeStream('S', { config: true }).poll(0)), 'S')).toEqual({
       domain: '',
       account: 'APP',
@@ -31,30 +31,30 @@ describe('what is written down', () => {
     });
   });
 
-  it('has no holder that is only assigned', () => {
+  it('excludes peers that are only assigned', () => {
     const growing = three.changeStream('S', { rows: { n3: peerRow('n3', { pending: true }) } });
     expect(entry(written(growing.poll(0)), 'S')?.holders).toEqual(['n1', 'n2']);
   });
 
-  it('has holders that are silent: they may come back with it', () => {
+  it('includes unresponsive servers, which may return with the stream', () => {
     const after = [...three.poll(0), ...three.kill('n3').poll(2_000)];
     expect(entry(written(after, 2_100), 'S')?.holders).toEqual(['n1', 'n2', 'n3']);
     expect(entry(written(after, 2_100), 'L')).toMatchObject({ holders: ['n3'], lastSeen: at(20) });
   });
 
-  it('moves on with what is reported', () => {
+  it('is updated by new reports', () => {
     const first = written(three.poll(0));
     const next = written([...three.poll(0), ...three.changeStream('S', { lastSeq: 101 }).poll(2_000)], 2_100, first);
     expect(entry(next, 'S')).toMatchObject({ lastSeen: at(2_020), state: { lastSeq: 101 } });
   });
 
-  it('stays as it was for what nobody reports', () => {
+  it('is unchanged for streams that no server reports', () => {
     const first = written(three.poll(0));
     const next = written(three.kill('n3').poll(2_000), 2_100, first);
     expect(entry(next, 'L')).toBe(entry(first, 'L'));
   });
 
-  it('is not what only the account names: nobody knows where that is', () => {
+  it('excludes streams that only the account lists, since their location is unknown', () => {
     const names: Observation = {
       kind: 'names',
       at: at(10),
@@ -66,7 +66,7 @@ describe('what is written down', () => {
     expect(entry(inventory, 'S')).toBeDefined();
   });
 
-  it('goes with what the model let go', () => {
+  it('drops streams that the model dropped', () => {
     const first = written(two.poll(0));
     const replay = new Replay(first);
     const gone = three.withoutStream('L');
@@ -77,8 +77,8 @@ describe('what is written down', () => {
   });
 });
 
-describe('an inventory that did not change', () => {
-  it('is the same object, also after a poll that brought nothing new', () => {
+describe('an unchanged inventory', () => {
+  it('is the same object, even after a poll with nothing new', () => {
     const replay = new Replay();
     replay.then(100, two.poll(0));
     const { inventory } = replay.picture;
@@ -86,7 +86,7 @@ describe('an inventory that did not change', () => {
     expect(replay.picture.inventory).toBe(inventory);
   });
 
-  it('of an account that nothing was told of stays the same object while another moves on', () => {
+  it('keeps the same object for an unreported account while another changes', () => {
     const replay = new Replay();
     replay.then(100, two.poll(0));
     const before = replay.picture.inventory.blocks;
@@ -96,7 +96,7 @@ describe('an inventory that did not change', () => {
     expect(blocks.get('\nOTHER')).not.toBe(before.get('\nOTHER'));
   });
 
-  it('knows that it was written from these rows, and from no others', () => {
+  it('knows which rows it was written from', () => {
     const model = modelOf(two.poll(0), 100);
     const inventory = remember(emptyInventory(), blocksIn(model));
     const [app, other] = [blocksIn(model).get('\nAPP'), blocksIn(model).get('\nOTHER')];
@@ -107,7 +107,7 @@ describe('an inventory that did not change', () => {
     expect(isWrittenFrom(app.rows, new Map(block))).toBe(false);
   });
 
-  test.prop([history])('is the same written down again', (polls) => {
+  test.prop([history])('is the same when written again', (polls) => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     const { inventory, model } = replay.picture;

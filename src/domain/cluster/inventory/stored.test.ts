@@ -7,18 +7,18 @@ import { emptyInventory } from './inventory';
 import { restoreInventory, storeInventory } from './stored';
 
 describe('a stored inventory', () => {
-  test.prop([history])('comes back as it was, through JSON', (polls) => {
+  test.prop([history])('round-trips through JSON', (polls) => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     const { inventory } = replay.picture;
     expect(restoreInventory(JSON.parse(JSON.stringify(storeInventory(inventory))))).toEqual(inventory);
   });
 
-  test.prop([fc.anything()])('that is damaged is empty and never an error', (stored) => {
+  test.prop([fc.anything()])('is restored as empty when corrupt, without throwing', (stored) => {
     expect(restoreInventory(stored)).toEqual(emptyInventory());
   });
 
-  it('of another version is not read, and rows that do not fit are left out', () => {
+  it('is ignored if from another version, and invalid rows are skipped', () => {
     const replay = new Replay();
     replay.then(100, aCluster().withServers('n1').withStream('A', ['n1']).withStream('B', ['n1']).poll(0));
     const stored = storeInventory(replay.picture.inventory);
@@ -48,12 +48,12 @@ describe('an inventory from before a reload', () => {
     return replay.picture.inventory;
   };
 
-  it('shows its streams as unknown before anybody was heard', () => {
+  it('shows its streams as unknown before any server is seen', () => {
     const replay = new Replay(before());
     expect(replay.stream('LOCAL')).toMatchObject({ source: 'remembered', health: 'unknown', state: { lastSeq: 100 } });
   });
 
-  it('names the holder of an unreachable stream that no reply mentions', () => {
+  it('names the server of an unavailable stream that no response mentions', () => {
     const replay = new Replay(before());
     replay.then(100, cluster.kill('n2').poll(0));
     expect(replay.stream('LOCAL')).toMatchObject({
@@ -64,7 +64,7 @@ describe('an inventory from before a reload', () => {
     expect(replay.stream('WIDE')).toMatchObject({ source: 'reported', health: 'reduced' });
   });
 
-  it('lets a stream go only when its holder answered twice without it', () => {
+  it('drops a stream only after its server has responded twice without it', () => {
     const replay = new Replay(before());
     const gone = cluster.withoutStream('LOCAL');
     replay.then(100, gone.poll(0));
@@ -73,7 +73,7 @@ describe('an inventory from before a reload', () => {
     expect(replay.stream('LOCAL')).toBeUndefined();
   });
 
-  it('lets a stream go with its holder when that has left the cluster', () => {
+  it('drops a stream when its server has left the cluster', () => {
     const replay = new Replay(before());
     const left = cluster
       .kill('n2')

@@ -10,11 +10,11 @@ import { clustersToEvict, newKnownCluster, updateKnownCluster, type KnownCluster
 const login: ConnectionEpoch = { since: at(-1), first: true };
 const hour = 3_600_000;
 
-/** The first cluster, as an earlier visit saw it: three servers, a stream of three copies and one with a single copy. */
+/** The first cluster as an earlier visit saw it: three servers, one R3 stream and one R1 stream. */
 const first = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('L', ['n3']);
 const restarted = (cluster: TestCluster, ms = 0) =>
   ['n1', 'n2', 'n3'].reduce((all, name) => all.restart(name, ms), cluster);
-/** Another one with the same names of everything, whose servers started an hour after the first one was seen. */
+/** A second cluster with identical names, whose servers started an hour after the first was seen. */
 const second = restarted(first).changeStreams(() => ({ created: 4711 }));
 
 const sight = (cluster: TestCluster, connection = login) => fingerprintOf(modelOf(cluster.poll(0), 100), connection);
@@ -32,35 +32,35 @@ function recognised(known: KnownCluster, now: ReturnType<typeof sight>, kept = f
   return identifyCluster([known], now, { inventories: new Map([[known.store, inventoryOf(kept)]]), followed });
 }
 
-describe('a cluster that was seen before', () => {
+describe('a previously seen cluster', () => {
   const known = visited(first);
 
-  it('is known by a server that still runs', () => {
+  it('is recognized by a server that is still running', () => {
     const partly = first.restart('n1', 0).restart('n2', 0).withoutStream('S').withoutStream('L');
     expect(recognised(known, sight(partly))).toEqual({ kind: 'known', cluster: known });
   });
 
-  it('is known by a stream when all of its servers started anew, and one of them is dead', () => {
+  it('is recognized by a stream after all servers restarted, even if one is dead', () => {
     expect(recognised(known, sight(restarted(first)))).toEqual({ kind: 'known', cluster: known });
     expect(recognised(known, sight(restarted(first).kill('n3')))).toEqual({ kind: 'known', cluster: known });
   });
 
-  it('is another one when its streams of the same names were created at another time', () => {
+  it('is a different cluster if its same-named streams have different creation times', () => {
     expect(recognised(known, sight(second))).toEqual({ kind: 'new' });
   });
 
-  it('is another one when it was reset', () => {
+  it('is a different cluster after a reset', () => {
     expect(recognised(known, sight(restarted(aCluster().withServers('n1', 'n2', 'n3'))))).toEqual({ kind: 'new' });
   });
 
-  it('is not known by the stream of a leaf node, which may be joined with several', () => {
+  it('is not recognized by a stream on a leaf node, which may connect to several clusters', () => {
     const leaf = (cluster: TestCluster) =>
       cluster.withServer('leaf', { domain: 'EDGE', cluster: 'EDGE' }).withStream('E', ['leaf'], { created: 1 });
     const bare = leaf(aCluster().withServers('n1', 'n2', 'n3'));
     expect(recognised(visited(bare), sight(leaf(second)), bare)).toEqual({ kind: 'new' });
   });
 
-  it('is another one, whatever its streams say, if all of it ran already when the first was last seen', () => {
+  it('is a different cluster, regardless of its streams, if all its servers were already running when the first was last seen', () => {
     const copied = restarted(first, -3 * hour);
     expect(recognised(known, sight(copied))).toEqual({ kind: 'new' });
     expect(identifyCluster([known], sight(copied), { inventories: new Map(), followed: null })).toEqual({
@@ -68,7 +68,7 @@ describe('a cluster that was seen before', () => {
     });
   });
 
-  it('is new when it was empty and all of its servers started anew, unless we were connected with it', () => {
+  it('is new if it was empty and all servers restarted, unless we were connected to it', () => {
     const empty = aCluster().withServers('n1', 'n2', 'n3');
     const anew = sight(restarted(empty));
     expect(recognised(known, anew, empty)).toEqual({ kind: 'new' });
@@ -76,30 +76,30 @@ describe('a cluster that was seen before', () => {
     expect(recognised(known, anew, first, known.store)).toEqual({ kind: 'new' });
   });
 
-  it('is not known yet while streams are missing, here or in memory', () => {
+  it('is undecided while the reported or remembered streams are not available yet', () => {
     const untold = fingerprintOf(modelOf([...second.liveness(0), ...second.statsz(10)], 100), login);
     expect(recognised(known, untold)).toEqual({ kind: 'open', unread: [] });
     const unread = { inventories: new Map<string, Inventory>(), followed: null };
     expect(identifyCluster([known], sight(second), unread)).toEqual({ kind: 'open', unread: [known.store] });
   });
 
-  it('is not waited for longer than a minute', () => {
+  it('stays undecided for at most a minute', () => {
     const silent = fingerprintOf(modelOf([...second.liveness(60_000), ...second.statsz(60_010)], 60_100), login);
     expect(recognised(known, silent)).toEqual({ kind: 'new' });
   });
 });
 
-describe('the name', () => {
+describe('the cluster name', () => {
   const named = (cluster: TestCluster, name: string, ...servers: string[]) =>
     servers.reduce((all, server) => all.withServer(server, { cluster: name }), cluster);
   const east = named(aCluster(), 'EAST', 'e1', 'e2');
   const both = named(east, 'WEST', 'w1', 'w2');
 
-  it('has to be the same: the first visit to another cluster waits for nothing', () => {
+  it('must match, so the first visit to another cluster does not wait', () => {
     expect(identifyCluster([visited(first)], sight(east), { inventories: new Map(), followed: null }).kind).toBe('new');
   });
 
-  it('may grow and shrink: one that is joined by another stays what it is, also while a part of it is silent', () => {
+  it('may grow and shrink: a cluster joined by another keeps its identity, even while part of it is not responding', () => {
     const known = visited(east);
     expect(recognised(known, sight(both))).toEqual({ kind: 'known', cluster: known });
     const grown = updateKnownCluster(known, sight(both));
@@ -109,7 +109,7 @@ describe('the name', () => {
   });
 });
 
-describe('another connection of the same login', () => {
+describe('a later connection in the same session', () => {
   const known = visited(first);
   const later: ConnectionEpoch = { since: at(1_000), first: false };
   const seenOn = (next: TestCluster, ...more: readonly (readonly ReturnType<TestCluster['poll']>[number][])[]) => {
@@ -119,34 +119,34 @@ describe('another connection of the same login', () => {
     return fingerprintOf(replay.model, later);
   };
 
-  it('tells nothing by servers and streams that were heard before it', () => {
+  it('ignores servers and streams seen before it', () => {
     const now = seenOn(second);
     expect([...now.runs]).toEqual([]);
     expect(recognised(known, seenOn(second, second.statsz(2_010)))).toEqual({ kind: 'open', unread: [] });
   });
 
-  it('is with the same cluster when its servers or its streams are heard again', () => {
+  it('is to the same cluster once its servers or streams are seen again', () => {
     expect(recognised(known, seenOn(first, first.statsz(2_010))).kind).toBe('known');
     const anew = restarted(first, 1_500).changeStreams(() => ({ lastSeq: 101 }));
     expect(recognised(known, seenOn(anew, anew.statsz(2_010), anew.placement(2_020))).kind).toBe('known');
   });
 });
 
-describe('what is written down', () => {
-  it('is of the 50 clusters that were seen last, and of the one that is written now', () => {
+describe('the record of known clusters', () => {
+  it('keeps the 50 most recently seen clusters, including the one being written', () => {
     const known = Array.from({ length: 52 }, (_, age) => ({ ...visited(first, age * hour), store: String(age) }));
     const surplusBeside = (latest: KnownCluster) => clustersToEvict(known, latest).map(({ store }) => store);
     expect(surplusBeside(newKnownCluster(sight(second)))).toEqual(['49', '50', '51']);
     expect(surplusBeside({ ...visited(first), store: '51' })).toEqual(['49', '50']);
   });
 
-  it('is the same key for all who see the same servers, and a new one for others', () => {
+  it('uses the same key for the same servers, and a new key for different ones', () => {
     const [one, other] = [newKnownCluster(sight(first)), newKnownCluster(sight(second))];
     expect(newKnownCluster(sight(first.withStream('NEW', ['n1']))).store).toBe(one.store);
     expect(other.store).not.toBe(one.store);
   });
 
-  it('has the ids of the latest visits', () => {
+  it('keeps the server ids from the latest visits', () => {
     const again = updateKnownCluster(visited(first), sight(first.restart('n1', 0)));
     expect(again.runs).toEqual(['n1-run2', 'n2-run1', 'n3-run1', 'n1-run1']);
     expect(again.seenAt).toBe(at(100));

@@ -4,7 +4,7 @@ import { modelOf, Replay } from '../../../testing/replay';
 import type { Inventory } from '../inventory/inventory';
 import { inheritLegacyInventory } from './legacy-inventory';
 
-/** Two clusters with servers of the same names; each has a stream that lives on its third server alone. */
+/** Two clusters with the same server names. Each has a stream that exists only on its third server. */
 const ours = aCluster()
   .withServers('n1', 'n2', 'n3')
   .withStream('S', ['n1', 'n2'])
@@ -17,7 +17,7 @@ const theirs = aCluster()
   .withStream('THEIRS', ['n3']);
 const minute = 60_000;
 
-/** As earlier builds wrote it: short visits, each going on with what the one before had left. */
+/** As earlier builds stored it: short visits, each continuing from the previous inventory. */
 function keptByName(...visits: readonly (readonly [ms: number, cluster: TestCluster])[]): Inventory {
   let kept: Inventory = { blocks: new Map() };
   for (const [ms, cluster] of visits) {
@@ -34,22 +34,22 @@ function inherited(old: Inventory, now: TestCluster): readonly string[] {
   return [...blocks.values()].flatMap((block) => [...block.keys()]);
 }
 
-describe('what was remembered by name alone', () => {
-  it('is of this cluster when that was looked at last, also what was lost long before', () => {
+describe('an inventory stored only by cluster name', () => {
+  it('is inherited by the cluster viewed last, including streams lost long before', () => {
     const old = keptByName([0, ours], [10 * minute, ours.kill('n3')]);
     expect(inherited(old, ours.kill('n3'))).toEqual(['OURS']);
   });
 
-  it('is not taken over of streams that servers can tell of themselves', () => {
+  it('is not inherited for streams that the servers can report themselves', () => {
     expect(inherited(keptByName([0, ours]), ours)).toEqual([]);
     expect(inherited(keptByName([0, ours]), ours.withoutStream('OURS'))).toEqual([]);
   });
 
-  it('is left to another cluster that nothing here is of', () => {
+  it('is not inherited when nothing in it matches this cluster', () => {
     expect(inherited(keptByName([0, theirs]), ours.kill('n3'))).toEqual([]);
   });
 
-  it('is told apart by when it was seen where it mixes two clusters', () => {
+  it('is split by last-seen time when it mixes two clusters', () => {
     const old = keptByName([0, ours], [10 * minute, theirs]);
     expect([...(old.blocks.get('\nAPP')?.keys() ?? [])].sort()).toEqual(['O', 'OURS', 'S', 'T', 'THEIRS']);
     expect(inherited(old, ours.kill('n3'))).toEqual(['OURS']);

@@ -4,7 +4,7 @@ import { fc, test } from '../../../testing/property';
 import { BlindPeriods, maxBlindPeriods, withBlindPeriods, type BlindPeriod } from './blind-periods';
 import { gap, lagSpans } from './downsample';
 
-describe('times in which nothing was heard', () => {
+describe('periods without data', () => {
   it('begin once and end once', () => {
     const blind = new BlindPeriods();
     blind.end(5);
@@ -32,7 +32,7 @@ describe('times in which nothing was heard', () => {
     expect(blind.version).toBe(1);
   });
 
-  it('are forgotten after a day, unless they last', () => {
+  it('are dropped after a day unless ongoing', () => {
     const blind = new BlindPeriods();
     blind.begin(10);
     blind.end(20);
@@ -43,7 +43,7 @@ describe('times in which nothing was heard', () => {
     expect(blind.times).toEqual([{ from: 30, to: null }]);
   });
 
-  it('are not closed for want of memory: the oldest grow together', () => {
+  it('merge the oldest rather than dropping them at the memory limit', () => {
     const blind = new BlindPeriods();
     for (let at = 0; at < 2 * maxBlindPeriods; at += 1) {
       blind.begin(10 * at);
@@ -55,10 +55,10 @@ describe('times in which nothing was heard', () => {
   });
 });
 
-describe('a series with blind times', () => {
+describe('a series with periods without data', () => {
   const read = (blind: readonly BlindPeriod[]) => pairsOf(withBlindPeriods([10, 20, 30], [0, 7, 0], blind));
 
-  it('has a gap in each, after which what held before holds again', () => {
+  it('has a gap for each period, after which the previous value resumes', () => {
     expect(read([{ from: 22, to: 25 }])).toEqual([
       [10, 0],
       [20, 7],
@@ -68,7 +68,7 @@ describe('a series with blind times', () => {
     ]);
   });
 
-  it('shows what changed meanwhile from the end on', () => {
+  it('shows changes made during a period from its end', () => {
     expect(read([{ from: 15, to: 40 }])).toEqual([
       [10, 0],
       [15, gap],
@@ -76,11 +76,11 @@ describe('a series with blind times', () => {
     ]);
   });
 
-  it('ends with a gap while it lasts', () => {
+  it('ends with a gap while a period is ongoing', () => {
     expect(read([{ from: 25, to: null }]).at(-1)).toEqual([25, gap]);
   });
 
-  it('has none before its first point', () => {
+  it('has no gap before its first point', () => {
     expect(read([{ from: 2, to: 5 }])[0]).toEqual([10, 0]);
     expect(pairsOf(withBlindPeriods([], [], [{ from: 2, to: 5 }]))).toEqual([]);
   });
@@ -89,7 +89,7 @@ describe('a series with blind times', () => {
     fc.uniqueArray(fc.nat(200), { minLength: 1, maxLength: 30 }),
     fc.uniqueArray(fc.nat(200), { maxLength: 12 }),
     fc.infiniteStream(fc.integer({ min: gap, max: 3 })),
-  ])('says nothing in a blind time and what was recorded outside of them', (moments, edges, chance) => {
+  ])('has no value within those periods and the recorded value outside them', (moments, edges, chance) => {
     const times = moments.toSorted((a, b) => a - b);
     const values = times.map(() => chance.next().value as number);
     const sorted = edges.toSorted((a, b) => a - b);

@@ -7,7 +7,7 @@ import { toStaleLagBoard } from './stale-lag-board';
 
 const lag = { lag: 5, current: false };
 
-/** A stream whose copies are so many messages behind. */
+/** Adds a stream whose replicas lag by the given numbers of messages. */
 function withStream(cluster: TestCluster, name: string, behind: Readonly<Record<string, number>>): TestCluster {
   const positions = Object.fromEntries(Object.entries(behind).map(([server, by]) => [server, 10_000 - by]));
   const rows = Object.fromEntries(Object.keys(behind).map((server) => [server, peerRow(server, lag)]));
@@ -16,7 +16,7 @@ function withStream(cluster: TestCluster, name: string, behind: Readonly<Record<
 
 const three = () => aCluster().withServers('n1', 'n2', 'n3');
 
-/** The board after polls of clusters, 2 s apart. */
+/** The board after polling each cluster in turn, 2 s apart. */
 function boardAfter(...clusters: readonly TestCluster[]) {
   const history = new LagHistory();
   const replay = new Replay();
@@ -28,7 +28,7 @@ function boardAfter(...clusters: readonly TestCluster[]) {
 const named = (rows: ReturnType<typeof boardAfter>['rows']) => rows.map(({ name, server }) => `${name} ${server}`);
 
 describe('the lag board', () => {
-  it('lists the copies that are behind, the worst first, and counts all', () => {
+  it('lists lagging replicas worst first and counts all replicas', () => {
     const cluster = withStream(withStream(withStream(three(), 'A', { n2: 10 }), 'B', { n3: 700, n2: 20 }), 'C', {});
     const board = boardAfter(cluster);
     expect(named(board.rows)).toEqual(['B n3', 'B n2', 'A n2']);
@@ -42,7 +42,7 @@ describe('the lag board', () => {
     });
   });
 
-  it('is empty while every copy is complete, and says of how many it speaks', () => {
+  it('is empty while every replica is in sync, and reports how many it covers', () => {
     expect(boardAfter(withStream(three(), 'A', {}))).toMatchObject({
       rows: [],
       behind: 0,
@@ -51,12 +51,12 @@ describe('the lag board', () => {
     });
   });
 
-  it('leaves out single copies', () => {
+  it('excludes R1 streams', () => {
     const single = three().withStream('S', ['n1']).kill('n1');
     expect(boardAfter(single)).toMatchObject({ rows: [], replicaCount: 0, unknown: 0 });
   });
 
-  it('counts a silent copy by its bound, and one of which nothing is known after all numbers', () => {
+  it('ranks an unresponsive replica by its upper bound, and one with unknown lag last', () => {
     const start = withStream(withStream(withStream(three(), 'A', {}), 'B', { n2: 10 }), 'IDLE', {});
     const frozen = start.kill('n3').changeStream('A', { lastSeq: 10_500 });
     const board = boardAfter(start, frozen, frozen);
@@ -66,7 +66,7 @@ describe('the lag board', () => {
     expect(board).toMatchObject({ behind: 2, unknown: 2 });
   });
 
-  it('keeps those that were behind within the last hour, after the others', () => {
+  it('keeps replicas that lagged within the last hour, after the others', () => {
     const then = withStream(withStream(three(), 'WAS', { n2: 900 }), 'IS', { n3: 1 });
     const now = withStream(withStream(three(), 'WAS', {}), 'IS', { n3: 1 });
     const board = boardAfter(then, now);
@@ -75,7 +75,7 @@ describe('the lag board', () => {
     expect(board.behind).toBe(1);
   });
 
-  it('does not list a copy only because it was new', () => {
+  it('does not list a replica just because it is new', () => {
     const history = new LagHistory();
     const replay = new Replay();
     const start = withStream(three(), 'OLD', {});
@@ -86,7 +86,7 @@ describe('the lag board', () => {
     expect(lagBoard(replay.model, history).rows).toEqual([]);
   });
 
-  it('lists so many and counts the rest', () => {
+  it('lists up to a limit and counts the rest', () => {
     let cluster = three();
     for (let index = 0; index < maxLagRows; index += 1)
       cluster = withStream(cluster, `S${index}`, { n2: index + 1, n3: 1 });
@@ -95,7 +95,7 @@ describe('the lag board', () => {
     expect(board.rows[0]).toMatchObject({ name: `S${maxLagRows - 1}`, server: 'n2' });
   });
 
-  it('orders the same copies the same way, whatever the order they come in', () => {
+  it('sorts replicas the same way, whatever their input order', () => {
     const cluster = withStream(withStream(three(), 'B', { n2: 10, n3: 10 }), 'A', { n2: 10, n3: 10 });
     const { rows } = boardAfter(cluster);
     expect(named(rows)).toEqual(['A n2', 'A n3', 'B n2', 'B n3']);
@@ -103,7 +103,7 @@ describe('the lag board', () => {
   });
 });
 
-it('a board that nobody keeps up to date says nothing of how things are, only what it was about', () => {
+it('a board that is no longer updated keeps its rows but marks their state unknown', () => {
   const start = withStream(withStream(three(), 'A', { n2: 10 }), 'B', { n3: 30 });
   const board = boardAfter(start, start.kill('n3'), start.kill('n3'));
   const unheard = toStaleLagBoard({ ...board, more: 5 });

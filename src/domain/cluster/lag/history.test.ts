@@ -13,18 +13,18 @@ import { readSeries } from './read';
 
 const late = { n3: peerRow('n3', { lag: 5, current: false }) };
 
-/** Messages, before anything happens. */
+/** Number of messages at the start. */
 const written = 100_000;
 
 function cluster(): TestCluster {
   return aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { lastSeq: written });
 }
 
-/** The copy on n3 so many messages behind. */
+/** Makes the replica on n3 lag by `by` messages. */
 const behind = (by: number, of = cluster()) =>
   of.changeStream('S', { positions: { n3: written - by }, rows: by > 0 ? late : {} });
 
-/** An engine with its history: what it took in, and when it looked. */
+/** An engine with its lag history, fed observations at given times. */
 class Watcher {
   readonly history = new LagHistory();
   readonly #replay = new Replay();
@@ -53,11 +53,11 @@ class Watcher {
   }
 }
 
-/** A placement reply of a poll at `ms` arrives there. */
+/** Arrival time of the placement response for a poll at `ms`. */
 const heard = (ms: number) => ms + 20;
 
-describe('the history of lag', () => {
-  it('is complete from the first picture on for a copy that always was, and keeps nothing for it', () => {
+describe('the lag history', () => {
+  it('shows a replica that never lagged as in sync from the first model on, and stores nothing for it', () => {
     const watcher = new Watcher();
     watcher.polls(0, 10_000, cluster());
     expect(watcher.read()).toEqual([[100, 0]]);
@@ -65,7 +65,7 @@ describe('the history of lag', () => {
     expect(watcher.history.startedAt).toBe(at(100));
   });
 
-  it('holds each number from the reply that brought it until the next', () => {
+  it('holds each value from the response that reported it until the next', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, cluster());
     watcher.polls(6_000, 8_000, behind(40));
@@ -79,7 +79,7 @@ describe('the history of lag', () => {
     ]);
   });
 
-  it('has a gap from the last word of a server that falls silent, however far the leader goes on', () => {
+  it('has a gap from the last report of a server that stops responding, however far the leader advances', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, cluster());
     const frozen = cluster().kill('n3');
@@ -98,28 +98,29 @@ describe('the history of lag', () => {
     ]);
   });
 
-  it('does not end a silence with what the server said before it', () => {
+  it('does not end a gap with a report from before it', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, cluster());
     watcher.polls(6_000, 10_000, cluster().kill('n3'));
-    // It answers a sign of life again, nothing else yet.
+    // The server responds to liveness checks again, but to nothing else yet.
     watcher.then(12_100, cluster().liveness(12_000));
     expect(watcher.stream?.replicas[2]?.presence.kind).toBe('answering');
     expect(watcher.read().at(-1)).toEqual([4_021, gap]);
   });
 
-  it('does not take replies of two rounds for lag: what the leader stored meanwhile is not missing', () => {
+  it('does not mistake messages that the leader stored between two polls for lag', () => {
     const watcher = new Watcher();
     const at_ = (lastSeq: number) => cluster().changeStream('S', { lastSeq });
     watcher.polls(0, 4_000, at_(1_000));
-    // Twice in a moment, as by two kinds of requests; the copy's replies are on their way.
+    // The leader responds twice in quick succession, as to two kinds of request. The replica's responses are still in
+    // flight.
     const next = at_(5_000);
     watcher.then(6_050, next.liveness(6_000), [next.placementOf('n1', 6_000), next.placementOf('n1', 6_040)]);
     watcher.then(6_100, [next.placementOf('n2', 6_040), next.placementOf('n3', 6_040)]);
     expect(watcher.read()).toEqual([[100, 0]]);
   });
 
-  it('has a gap from the last word of a copy that answers, but no longer on streams', () => {
+  it('has a gap from the last report of a replica whose server responds, but no longer to stream requests', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, cluster());
     for (let ms = 6_000; ms <= 24_000; ms += 2_000) {
@@ -134,7 +135,7 @@ describe('the history of lag', () => {
     ]);
   });
 
-  it('has no gap while a round is under way that comes every 30 s', () => {
+  it('has no gap while a poll that runs every 30 s is in progress', () => {
     const watcher = new Watcher();
     watcher.then(100, cluster().poll(0));
     for (let ms = 2_000; ms <= 60_000; ms += 2_000) {
@@ -146,7 +147,7 @@ describe('the history of lag', () => {
     expect(watcher.read()).toEqual([[100, 0]]);
   });
 
-  it('begins with the first word of a copy that was not known before', () => {
+  it('starts at the first report of a previously unknown replica', () => {
     const watcher = new Watcher();
     const dark = cluster().kill('n3');
     watcher.polls(0, 20_000, dark);
@@ -155,7 +156,7 @@ describe('the history of lag', () => {
     expect(watcher.read()).toEqual([[heard(22_000), 0]]);
   });
 
-  it('takes the first round on an account as one moment', () => {
+  it('treats the first poll of an account as a single moment', () => {
     const watcher = new Watcher();
     watcher.then(100, cluster().liveness(0), [cluster().placementOf('n1', 50)]);
     watcher.polls(2_000, 4_000, cluster());
@@ -163,7 +164,7 @@ describe('the history of lag', () => {
     expect(watcher.history.use.kept).toBe(0);
   });
 
-  it('does not claim that a stream was complete before it was there', () => {
+  it('does not show a stream as in sync before it existed', () => {
     const watcher = new Watcher();
     watcher.polls(0, 20_000, cluster());
     const more = cluster().withStream('NEW', ['n1', 'n2', 'n3']);
@@ -172,7 +173,7 @@ describe('the history of lag', () => {
     expect(watcher.read()).toEqual([[100, 0]]);
   });
 
-  it('forgets a stream that was deleted, also when another of its name follows', () => {
+  it('forgets a deleted stream, even if another with the same name follows', () => {
     const watcher = new Watcher();
     watcher.polls(0, 2_000, cluster());
     watcher.polls(4_000, 6_000, behind(40));
@@ -198,7 +199,7 @@ describe('the history of lag', () => {
     expect(watcher.read()).toEqual([[heard(22_000), 3]]);
   });
 
-  it('forgets a copy that was moved away', () => {
+  it('forgets a replica that was moved away', () => {
     const four = cluster().withServer('n4');
     const watcher = new Watcher();
     watcher.polls(0, 2_000, four);
@@ -209,7 +210,7 @@ describe('the history of lag', () => {
     expect(watcher.history.of(watcher.stream!.key, serverName('n3'))).toBeUndefined();
   });
 
-  it('has nothing on a single copy', () => {
+  it('records nothing for an R1 stream', () => {
     const watcher = new Watcher();
     const single = aCluster().withServers('n1', 'n2').withStream('S', ['n1']);
     watcher.polls(0, 2_000, single);
@@ -218,8 +219,8 @@ describe('the history of lag', () => {
   });
 });
 
-describe('times in which this console could not see', () => {
-  it('are gaps of every copy while the link is down, from the last picture on', () => {
+describe('periods when the console had no data', () => {
+  it('are gaps for every replica while the connection is down, starting at the last model', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, behind(40));
     watcher.link(5_000, 'reconnecting');
@@ -238,7 +239,7 @@ describe('times in which this console could not see', () => {
     }
   });
 
-  it('are gaps where the program did not run', () => {
+  it('are gaps when the program was not running', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, cluster());
     watcher.polls(30_000, 32_000, cluster());
@@ -249,7 +250,7 @@ describe('times in which this console could not see', () => {
     ]);
   });
 
-  it('are gaps where copies were not asked for a minute, as for a hidden page', () => {
+  it('are gaps when replicas were not polled for a minute, as on a hidden page', () => {
     const watcher = new Watcher();
     watcher.polls(0, 4_000, cluster());
     for (let ms = 6_000; ms <= 80_000; ms += 2_000) watcher.then(ms + 100, cluster().liveness(ms));
@@ -261,7 +262,7 @@ describe('times in which this console could not see', () => {
     expect(watcher.read().at(-1)).toEqual([82_100, 0]);
   });
 
-  it('are none before the first picture', () => {
+  it('do not exist before the first model', () => {
     const watcher = new Watcher();
     watcher.link(0, 'reconnecting');
     watcher.link(1_000, 'live');
@@ -270,7 +271,7 @@ describe('times in which this console could not see', () => {
   });
 });
 
-/** Every copy of every stream that had more than one all the time: a single copy has no history. */
+/** Every replica of every stream that was replicated throughout. R1 streams have no history. */
 function copiesIn(models: readonly ClusterModel[]) {
   const hadSeveral = ({ key }: StreamModel) =>
     models.every(({ streams }) => (streams.get(key)?.replicas.length ?? 2) > 1);
@@ -281,9 +282,9 @@ function copiesIn(models: readonly ClusterModel[]) {
     );
 }
 
-describe('whatever happens to a cluster', () => {
+describe('for any cluster history', () => {
   test.prop([anyScenario], tries(150))(
-    'reading gives what was recorded, and what was not known is a gap',
+    'reading returns the recorded values, with gaps where the lag was unknown',
     ({ polls }) => {
       const watcher = new Watcher();
       const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
@@ -295,14 +296,14 @@ describe('whatever happens to a cluster', () => {
           const copy = model.streams.get(stream.key)?.replicas.find((other) => other.server === server);
           return copy ? lagValueOf(copy.store) : gap;
         });
-        // A gap may last longer than the silence, until the server says something newer; nothing else may differ.
+        // A gap may outlast the outage until the server sends a newer report. Nothing else may differ.
         const said = valueAt(read, last.now) ?? gap;
         if (said !== gap) expect(said).toBe(lagValueOf(store));
         if (lagValueOf(store) === gap) expect(said).toBe(gap);
         for (const [index, model] of models.entries()) {
           const known = values[index] ?? gap;
           const next = values[index + 1] ?? known;
-          // Up to the next picture, which may tell of a moment before it.
+          // Up to the next model, which may report on an earlier moment.
           for (const moment of [model.now + 1, model.now + 999, model.now + 1_899]) {
             if (moment > last.now) continue;
             expect([known, next, gap], `${stream.name} on ${server} at ${String(moment - at(0))}`).toContain(
@@ -314,26 +315,23 @@ describe('whatever happens to a cluster', () => {
     },
   );
 
-  test.prop([anyScenario], tries(150))(
-    'copies of which nothing is known twice in a row have a gap in between',
-    ({ polls }) => {
-      const watcher = new Watcher();
-      const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
-      for (const { stream, server } of copiesIn(models)) {
-        const read = readSeries(watcher.history, stream, server);
-        for (const [index, model] of models.entries()) {
-          const pair = [model, models[index + 1]].map((one) => {
-            const copy = one?.streams.get(stream.key)?.replicas.find((other) => other.server === server);
-            return copy && lagValueOf(copy.store) === gap;
-          });
-          if (pair.every(Boolean)) expect(valueAt(read, model.now + 1_000) ?? gap).toBe(gap);
-        }
+  test.prop([anyScenario], tries(150))('a replica that is unknown twice in a row has a gap in between', ({ polls }) => {
+    const watcher = new Watcher();
+    const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
+    for (const { stream, server } of copiesIn(models)) {
+      const read = readSeries(watcher.history, stream, server);
+      for (const [index, model] of models.entries()) {
+        const pair = [model, models[index + 1]].map((one) => {
+          const copy = one?.streams.get(stream.key)?.replicas.find((other) => other.server === server);
+          return copy && lagValueOf(copy.store) === gap;
+        });
+        if (pair.every(Boolean)) expect(valueAt(read, model.now + 1_000) ?? gap).toBe(gap);
       }
-    },
-  );
+    }
+  });
 
   test.prop([anyScenario, fc.integer({ min: 400, max: 3_000 })], tries(60))(
-    'a small memory is kept, and what it dropped is no copy that was complete',
+    'a small memory budget is respected, and dropped replicas are not shown as in sync',
     ({ polls }, budget) => {
       const history = new LagHistory(budget);
       const replay = new Replay();

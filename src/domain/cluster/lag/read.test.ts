@@ -21,7 +21,7 @@ function started() {
   return { history, replay, then };
 }
 
-it('a series names its copy and tells its points', () => {
+it('a series identifies its replica and lists its points', () => {
   const { then } = started();
   then(0);
   const { series } = then(2_000, behind(7));
@@ -32,7 +32,7 @@ it('a series names its copy and tells its points', () => {
   ]);
 });
 
-it('its version changes with what it says, and only then', () => {
+it('the series version changes only when its content does', () => {
   const { history, replay, then } = started();
   const versions = [then(0), then(2_000), then(4_000, behind(7)), then(6_000, behind(7)), then(8_000, behind(3))].map(
     ({ version }) => version,
@@ -43,7 +43,7 @@ it('its version changes with what it says, and only then', () => {
   expect(seriesVersion(history, replay.stream('S')!, n3)).not.toBe(versions[4]);
 });
 
-it('of a copy that nobody ever told of there is nothing, and it is not taken for complete', () => {
+it('a replica that was never reported has no points and is not shown as in sync', () => {
   const history = new LagHistory();
   const replay = new Replay();
   history.observe(replay.then(100, cluster.kill('n3').poll(0)));
@@ -52,7 +52,7 @@ it('of a copy that nobody ever told of there is nothing, and it is not taken for
   expect(readSeries(history, replay.stream('S')!, serverName('n9')).times).toHaveLength(0);
 });
 
-it('of a copy whose history was dropped there is nothing, and that is said', () => {
+it('a replica whose history was dropped has no points and is flagged as dropped', () => {
   const history = new LagHistory(1);
   const replay = new Replay();
   for (const [index, of] of [cluster, behind(7), behind(0)].entries())

@@ -11,21 +11,21 @@ const series = (...points: readonly (readonly [number, number])[]) => ({
 const window = { from: 0, to: 100, steps: 10 };
 const first = (samples: readonly Sample[]) => samples.map(({ from, values }) => [from, values[0] ?? null]);
 
-describe('series in steps', () => {
-  it('hold their value from step to step, and have none before their first point', () => {
+describe('sampled series', () => {
+  it('hold their value between steps and have none before their first point', () => {
     const samples = sampleSeries([series([20, 4], [50, 0])], window);
     expect(samples.map(({ values }) => values[0])).toEqual([null, null, 4, 4, 4, 0, 0, 0, 0, 0]);
     expect([samples[0]?.from, samples.at(-1)?.to]).toEqual([0, 100]);
   });
 
-  it('tell the most of each step, so that no peak is lost', () => {
+  it('use the maximum of each step, so no peak is lost', () => {
     expect(first(sampleSeries([series([0, 0], [31, 7], [34, 90], [38, 2])], window)).slice(3, 5)).toEqual([
       [30, 90],
       [40, 2],
     ]);
   });
 
-  it('draw a step that is known in part in three, so that no gap is lost, and end it as it ends', () => {
+  it('split a partly known step in three, so no gap is lost, and end it in its final state', () => {
     const parts = (...points: readonly (readonly [number, number])[]) =>
       sampleSeries([series(...points)], window)
         .filter(({ from }) => from >= 30 && from < 40)
@@ -36,7 +36,7 @@ describe('series in steps', () => {
     expect(parts([0, gap], [33, 5], [36, gap])).toEqual([null, 5, null]);
   });
 
-  it('keep what other series know of such a step', () => {
+  it("keep the other series' values in such a step", () => {
     const samples = sampleSeries([series([0, 4], [33, gap]), series([0, 9]), series()], window);
     expect(samples.slice(3, 6).map(({ values }) => values)).toEqual([
       [4, 9, null],
@@ -45,11 +45,11 @@ describe('series in steps', () => {
     ]);
   });
 
-  it('begin with what held before the window', () => {
+  it('start with the value from before the window', () => {
     expect(first(sampleSeries([series([-500, 3], [-400, 8])], window))[0]).toEqual([0, 8]);
   });
 
-  it('tell the most and the latest of a series', () => {
+  it('give the maximum and latest value of a series', () => {
     const samples = sampleSeries([series([0, 4], [33, 90], [60, 2]), series([0, 4], [95, gap]), series()], window);
     expect([0, 1, 2].map((index) => peakAndLatest(samples, index))).toEqual([
       { most: 90, now: 2 },
@@ -69,7 +69,7 @@ describe('series in steps', () => {
     );
 
   test.prop([fc.array(points, { minLength: 1, maxLength: 3 }), fc.constantFrom(1, 2, 3, 5, 8, 12, 24, 40)])(
-    'are without a hole or an overlap, show each peak and each gap, and invent neither',
+    'have no holes or overlaps, show every peak and gap, and invent neither',
     (all, steps) => {
       const samples = sampleSeries(all, { from: 0, to: 120, steps });
       for (const [index, sample] of samples.entries()) {

@@ -12,7 +12,7 @@ function seriesOf(...points: readonly (readonly [number, number])[]): LagSeriesB
 
 const pointsOf = (series: LagSeriesBuffer) => pairsOf({ times: series.times(), values: series.values() });
 
-describe('the history of one copy', () => {
+describe('the history of one replica', () => {
   it('keeps changes only', () => {
     expect(pointsOf(seriesOf([1, 0], [2, 0], [3, 7], [4, 7], [5, 0]))).toEqual([
       [1, 0],
@@ -21,7 +21,7 @@ describe('the history of one copy', () => {
     ]);
   });
 
-  it('takes the later of two words of one moment', () => {
+  it('uses the later of two reports for the same moment', () => {
     expect(pointsOf(seriesOf([1, 0], [3, 7], [3, 8]))).toEqual([
       [1, 0],
       [3, 8],
@@ -30,11 +30,11 @@ describe('the history of one copy', () => {
       [1, 0],
       [3, 8],
     ]);
-    // And then nothing has changed at all.
+    // The correction cancels the change entirely.
     expect(pointsOf(seriesOf([1, 0], [3, 7], [3, 0]))).toEqual([[1, 0]]);
   });
 
-  it('knows what it knew when silence begins, also in the same moment', () => {
+  it('keeps its last value when a gap starts, even at the same moment', () => {
     expect(pointsOf(seriesOf([10, 7], [10, gap]))).toEqual([
       [10, 7],
       [11, gap],
@@ -45,7 +45,7 @@ describe('the history of one copy', () => {
     ]);
   });
 
-  it('does not end a silence with a word from before it', () => {
+  it('does not end a gap with a report from before it', () => {
     expect(pointsOf(seriesOf([10, 7], [20, gap], [15, 9]))).toEqual([
       [10, 7],
       [20, gap],
@@ -53,7 +53,7 @@ describe('the history of one copy', () => {
     expect(pointsOf(seriesOf([10, 7], [20, gap], [25, 9]))).toHaveLength(3);
   });
 
-  it('tells since when it is behind or not known, without a break', () => {
+  it('tracks since when it has been continuously lagging or unknown', () => {
     const series = seriesOf([1, 0], [3, 7]);
     expect(series.since).toBe(3);
     series.append(4, gap);
@@ -65,19 +65,19 @@ describe('the history of one copy', () => {
     expect(series.since).toBe(7);
   });
 
-  it('tells so also when the latest moment is corrected', () => {
+  it('tracks this correctly when the latest point is corrected', () => {
     expect(seriesOf([1, 5], [2, 0], [2, 7]).since).toBe(1);
     expect(seriesOf([1, 0], [2, 7], [2, 0]).since).toBeNull();
     expect(seriesOf([1, 0], [2, 4], [3, 0], [3, 7]).since).toBe(2);
   });
 
-  it('knows the most that it was behind, and when', () => {
+  it('tracks its peak lag and when it occurred', () => {
     const series = seriesOf([1, 0], [3, 7], [4, 9], [5, 8]);
     expect(series.peak).toEqual({ value: 9, at: 4 });
     expect(seriesOf([1, 0], [3, 7], [3, 2]).peak).toEqual({ value: 2, at: 3 });
   });
 
-  it('forgets a peak of more than a day ago', () => {
+  it('forgets a peak older than a day', () => {
     const series = seriesOf([0, 9], [10, 4], [20, 0]);
     series.compact(lagSpans.kept + 15);
     expect(series.peak).toEqual({ value: 4, at: 15 });
@@ -87,7 +87,7 @@ describe('the history of one copy', () => {
     ]);
   });
 
-  it('is worth what it was behind at most, or is while it is silent', () => {
+  it('is scored by its peak lag, or by its upper bound while not responding', () => {
     const series = seriesOf([1, 0], [3, 7], [4, gap]);
     series.bound = 40;
     expect(series.score).toBe(40);
@@ -95,7 +95,7 @@ describe('the history of one copy', () => {
     expect(series.score).toBe(7);
   });
 
-  it('grows by its points and not by looking', () => {
+  it('grows only when points are added, not on every observation', () => {
     const series = seriesOf([1, 0]);
     const small = series.bytes;
     for (let at = 2; at < 5; at += 1) series.append(at, at);
@@ -109,7 +109,7 @@ describe('the history of one copy', () => {
   });
 });
 
-/** A copy that changes every 2 s for a day and two hours. */
+/** A replica that changes every 2 s for 26 hours. */
 function busyDay(): { readonly series: LagSeriesBuffer; readonly end: number } {
   const series = new LagSeriesBuffer();
   const end = 26 * 3_600_000;
@@ -120,10 +120,10 @@ function busyDay(): { readonly series: LagSeriesBuffer; readonly end: number } {
   return { series, end };
 }
 
-describe('a copy that changes with every poll', () => {
+describe('a replica that changes with every poll', () => {
   const { series, end } = busyDay();
 
-  it('keeps an hour of points at full, of a day two a minute, and nothing older', () => {
+  it('keeps an hour at full resolution, a day at two points per minute, and nothing older', () => {
     expect(series.times()[0]).toBeGreaterThanOrEqual(end - lagSpans.kept - 2 * 600_000);
     const minutes = (lagSpans.kept - lagSpans.full) / lagSpans.reduced;
     const recent = (lagSpans.full + 600_000) / 2_000;
@@ -131,7 +131,7 @@ describe('a copy that changes with every poll', () => {
     expect(series.bytes).toBeLessThan(140_000);
   });
 
-  it('is drawn back to its points once it is compacted', () => {
+  it('shrinks to those point counts when compacted', () => {
     series.compact(end);
     const old = pointsOf(series).filter(([at]) => at < end - lagSpans.full);
     expect(old.length).toBeLessThanOrEqual(2 * ((lagSpans.kept - lagSpans.full) / lagSpans.reduced + 1));
@@ -139,7 +139,7 @@ describe('a copy that changes with every poll', () => {
   });
 });
 
-/** Steps of a copy: how long after the one before (ms), and what is then known of it. */
+/** A replica's steps: the time since the previous step (ms) and the value at that point. */
 const steps = fc.array(
   fc.tuple(
     fc.oneof(fc.integer({ min: 2, max: 20_000 }), fc.integer({ min: 2, max: 600_000 })),
@@ -158,7 +158,7 @@ interface Kept {
   readonly now: number;
 }
 
-/** The same steps once as they are, once through a series that tidies up as it goes. */
+/** The same steps twice: raw, and through a series that compacts as it goes. */
 function walk(of: readonly (readonly [number, number])[]): Kept {
   const series = new LagSeriesBuffer();
   const times: number[] = [];
@@ -180,20 +180,20 @@ const probesOf = ({ oracle, now }: Kept) =>
     .flat()
     .filter((at) => at <= now && at >= now - lagSpans.kept && at >= (oracle.times[0] ?? 0));
 
-describe('a series, whatever happens to its copy,', () => {
-  test.prop([steps])('says of the last hour what was recorded, to the millisecond', (of) => {
+describe('a series with arbitrary replica changes', () => {
+  test.prop([steps])('returns the recorded values for the last hour, to the millisecond', (of) => {
     const walked = walk(of);
     for (const at of probesOf(walked).filter((time) => time >= walked.now - lagSpans.full))
       expect(valueAt(walked.kept, at), String(at)).toBe(valueAt(walked.oracle, at));
   });
 
-  test.prop([steps])('keeps every gap where it was, at every resolution', (of) => {
+  test.prop([steps])('keeps every gap in place at every resolution', (of) => {
     const walked = walk(of);
     for (const at of probesOf(walked))
       expect(valueAt(walked.kept, at) === gap, String(at)).toBe(valueAt(walked.oracle, at) === gap);
   });
 
-  test.prop([steps])('says of earlier times no less than was recorded, and no more than that minute saw', (of) => {
+  test.prop([steps])("returns older values between the recorded value and that minute's maximum", (of) => {
     const walked = walk(of);
     const { oracle, kept } = walked;
     for (const at of probesOf(walked)) {
@@ -207,7 +207,7 @@ describe('a series, whatever happens to its copy,', () => {
     }
   });
 
-  test.prop([steps])('has strictly growing times and no value twice in a row', (of) => {
+  test.prop([steps])('has strictly increasing times and no consecutive duplicate values', (of) => {
     const { times, values } = walk(of).kept;
     for (let index = 1; index < times.length; index += 1) {
       expect(times[index]).toBeGreaterThan(times[index - 1] ?? 0);
@@ -215,7 +215,7 @@ describe('a series, whatever happens to its copy,', () => {
     }
   });
 
-  test.prop([steps])('knows its peak and since when it is uneven', (of) => {
+  test.prop([steps])('tracks its peak and since when it has been out of sync', (of) => {
     const { series, kept } = walk(of);
     expect(series.peak.value).toBe(Math.max(0, ...Array.from(kept.values)));
     if (series.peak.value > 0) expect(valueAt(kept, series.peak.at)).toBe(series.peak.value);

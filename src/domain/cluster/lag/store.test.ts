@@ -8,15 +8,15 @@ const keyOf = (name: string | number) => streamKey(domainName(''), accountId('AP
 const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(serverName) as [ReturnType<typeof serverName>, never, never];
 const servers = [n1, n2, n3];
 
-/** Notes a value as the history does; `false`: there was no room. */
+/** Records a value as the history does. Returns `false` if there was no room. */
 function note(store: SeriesStore, stream: StreamKey, server = n1, at = 0, value = 1): boolean {
   const series = store.get(stream, server) ?? store.begin(stream, server, value, at);
   if (series) store.append(series, at, value, 0, at);
   return series !== null;
 }
 
-describe('a store of series', () => {
-  it('tells what it keeps, what it dropped, and that there never was any', () => {
+describe('a series store', () => {
+  it('distinguishes kept, dropped and never recorded series', () => {
     const store = new SeriesStore(2_000);
     expect(store.get(keyOf(1), n1)).toBeUndefined();
     note(store, keyOf(1), n1, 0, 5);
@@ -26,7 +26,7 @@ describe('a store of series', () => {
     expect(store.use.dropped).toBeGreaterThan(0);
   });
 
-  it('forgets copies that are no longer there, with all that they cost', () => {
+  it('forgets removed replicas and frees their memory', () => {
     const store = new SeriesStore(lagBudget);
     for (const server of servers) note(store, keyOf(1), server);
     store.keepOnly(keyOf(1), (server) => server === n2);
@@ -35,7 +35,7 @@ describe('a store of series', () => {
     expect(store.use).toEqual({ kept: 0, dropped: 0, bytes: 0, budget: lagBudget });
   });
 
-  it('clears away a copy that was complete for a day, and no other', () => {
+  it('evicts only replicas that have been in sync for a day', () => {
     const store = new SeriesStore(lagBudget);
     note(store, keyOf('complete'), n1, 0, 4);
     note(store, keyOf('complete'), n1, 10, 0);
@@ -49,7 +49,7 @@ describe('a store of series', () => {
     expect(store.use.kept).toBe(2);
   });
 
-  it('clears away streams that are gone', () => {
+  it('evicts streams that no longer exist', () => {
     const store = new SeriesStore(lagBudget);
     note(store, keyOf('gone'));
     note(store, keyOf('there'));
@@ -57,7 +57,7 @@ describe('a store of series', () => {
     expect([store.get(keyOf('gone'), n1), store.get(keyOf('there'), n1)?.last]).toEqual([undefined, 1]);
   });
 
-  it('says for a day that a history was dropped: nobody may take it for a copy that was complete', () => {
+  it('flags a dropped history for a day, so it is not mistaken for an in-sync replica', () => {
     const store = new SeriesStore(1_000);
     note(store, keyOf('small'), n1, 0, 1);
     for (let name = 0; name < 5; name += 1) note(store, keyOf(name), n1, 0, 50);
@@ -69,7 +69,7 @@ describe('a store of series', () => {
     expect(store.get(keyOf('small'), n1)).toBeUndefined();
   });
 
-  it('takes a dropped copy up again once it is worse than those that were given up', () => {
+  it('readmits a dropped replica once it is worse than those that were dropped', () => {
     const store = new SeriesStore(6_000);
     for (let name = 0; name < 13; name += 1) note(store, keyOf(name), n1, 0, 10 + name);
     expect(store.use.bytes).toBeGreaterThan(4_500);
@@ -80,12 +80,12 @@ describe('a store of series', () => {
   });
 });
 
-describe('within its memory', () => {
-  /** 10,000 streams with three copies each; how far a copy is behind tells it from every other. */
+describe('within its memory budget', () => {
+  /** 10,000 streams with three replicas each. Every replica has a unique lag. */
   const worth = (stream: number, copy: number) => 3 * stream + copy + 1;
   const keys = Array.from({ length: 10_000 }, (_, index) => keyOf(index));
 
-  it('holds all of 30,000 copies that were behind once', () => {
+  it('holds all 30,000 replicas that lagged once', () => {
     const store = new SeriesStore(lagBudget);
     for (const [index, key] of keys.entries())
       for (const [copy, server] of servers.entries()) {
@@ -96,7 +96,7 @@ describe('within its memory', () => {
     expect(store.use.bytes).toBeLessThan(lagBudget);
   });
 
-  it('stays when 30,000 copies are behind and change with every poll, and the worst are kept', () => {
+  it('keeps the worst when 30,000 replicas lag and change with every poll', () => {
     const store = new SeriesStore(lagBudget);
     for (let poll = 0; poll < 60; poll += 1) {
       for (const [index, key] of keys.entries()) {
@@ -127,7 +127,7 @@ describe('within its memory', () => {
   );
 
   test.prop([happenings, fc.integer({ min: 3_000, max: 20_000 })])(
-    'counts what it holds, whatever comes',
+    'accounts for its contents under any operations',
     (all, budget) => {
       const store = new SeriesStore(budget);
       let now = 0;

@@ -26,7 +26,7 @@ const unseen = (ms: number): LeaderEvidence => ({ kind: 'unseen', at: at(ms) });
 const fold = (evidence: readonly LeaderEvidence[]) => evidence.reduce<readonly LeaderEvidence[]>(addEvidence, []);
 const lineOf = (...evidence: readonly LeaderEvidence[]) => spansOf(fold(evidence), names);
 
-/** `n1 0-4000 before`, with the times of the tests. */
+/** Formats spans as `n1 0-4000 before`, in test time. */
 function words(spans: readonly LeaderSpan[]): readonly string[] {
   const ms = (time: number | null) => (time === null ? '' : String(time - at(0)));
   return spans.map((span) => {
@@ -36,42 +36,42 @@ function words(spans: readonly LeaderSpan[]): readonly string[] {
   });
 }
 
-describe('the line of leaderships', () => {
+describe('the leader history', () => {
   it('is empty while nothing is known', () => {
     expect(lineOf()).toEqual([]);
     expect(lineOf(unseen(0), unseen(1_000))).toEqual([]);
   });
 
-  it('begins when somebody is first seen to lead, who led before', () => {
+  it('starts when a leader is first seen, marked as already leading', () => {
     expect(words(lineOf(led(0, 'n1'), led(5_000, 'n1')))).toEqual(['n1 before 0-']);
   });
 
-  it('turns at the very moment of an election', () => {
+  it('changes at the exact time of an election', () => {
     expect(words(lineOf(led(0, 'n1'), led(5_000, 'n1'), elected(7_000, 'n2'), led(7_200, 'n2')))).toEqual([
       'n1 before 0-7000',
       'n2 elected 7000-',
     ]);
   });
 
-  it('tells by replies alone where there are no advisories', () => {
+  it('relies on responses alone when there are no advisories', () => {
     expect(words(lineOf(led(0, 'n1'), led(5_000, 'n2')))).toEqual(['n1 before 0-5000', 'n2 seen 5000-']);
   });
 
-  it('takes an advisory that comes after the reply for the same election', () => {
+  it('treats an advisory that follows the response as the same election', () => {
     expect(words(lineOf(led(0, 'n1'), led(5_000, 'n2'), elected(5_030, 'n2')))).toEqual([
       'n1 before 0-5000',
       'n2 elected 5000-',
     ]);
   });
 
-  it('begins anew when the same server is elected again', () => {
+  it('starts a new span when the same server is re-elected', () => {
     expect(words(lineOf(led(0, 'n1'), led(5_000, 'n1'), elected(7_000, 'n1')))).toEqual([
       'n1 before 0-7000',
       'n1 elected 7000-',
     ]);
   });
 
-  it('has a gap from when the leader was last heard until the next election', () => {
+  it('has a gap from when the leader was last seen until the next election', () => {
     const lost = [without(2_500, 400), without(3_500, 400)];
     expect(words(lineOf(led(0, 'n1'), ...lost, elected(4_700, 'n2')))).toEqual([
       'n1 before 0-400',
@@ -80,21 +80,21 @@ describe('the line of leaderships', () => {
     ]);
   });
 
-  it('does not end a reign before it was last seen, whatever the model says of the loss', () => {
+  it('does not end a leadership before it was last seen, whatever loss time the model gives', () => {
     expect(words(lineOf(led(0, 'n1'), led(2_000, 'n1'), without(2_500, 400)))).toEqual([
       'n1 before 0-2000',
       'gap electing 2000-',
     ]);
   });
 
-  it('has one gap of a lost quorum, even where it began as an election', () => {
+  it('shows a lost quorum as one gap, even if it began as an election', () => {
     expect(words(lineOf(led(0, 'n1'), without(2_000), without(4_000, 4_000, 'noQuorum'), without(6_000)))).toEqual([
       'n1 before 0-2000',
       'gap noQuorum 2000-',
     ]);
   });
 
-  it('does not know who led while nobody could be asked, even where the same one leads before and after', () => {
+  it('leaves the leader unknown while there was no data, even if it is the same before and after', () => {
     expect(words(lineOf(led(0, 'n1'), unseen(1_000), unseen(2_000), led(9_000, 'n1')))).toEqual([
       'n1 before 0-1000',
       'unseen 1000-9000',
@@ -102,7 +102,7 @@ describe('the line of leaderships', () => {
     ]);
   });
 
-  it('does not take the first replies of the first round for a lost quorum', () => {
+  it('does not mistake the first responses of the first poll for a lost quorum', () => {
     expect(words(lineOf(without(0, 0, 'noQuorum'), led(24, 'n1')))).toEqual(['n1 before 24-']);
     expect(words(lineOf(led(0, 'n1'), unseen(1_000), without(9_000, 9_000, 'noQuorum'), led(9_024, 'n1')))).toEqual([
       'n1 before 0-1000',
@@ -115,7 +115,7 @@ describe('the line of leaderships', () => {
     ]);
   });
 
-  it('does not call an election a lost quorum because the first replies after a break came one by one', () => {
+  it('does not mistake an election for a lost quorum when responses trickle in after an interruption', () => {
     const few = [without(9_000, 9_000, 'noQuorum'), without(9_100, 9_000), without(12_000, 9_000)];
     expect(words(lineOf(led(0, 'n1'), unseen(1_000), ...few, elected(15_000, 'n2')))).toEqual([
       'n1 before 0-1000',
@@ -125,7 +125,7 @@ describe('the line of leaderships', () => {
     ]);
   });
 
-  it('names the peer while nobody has told its name', () => {
+  it('shows the peer ID while its name is unknown', () => {
     expect(words(lineOf(led(0, 'n1'), elected(1_000, 'n9')))).toEqual([
       'n1 before 0-1000',
       `peer ${peerOf('n9')} elected 1000-`,
@@ -133,14 +133,14 @@ describe('the line of leaderships', () => {
   });
 });
 
-describe('a reply that was on its way when an election was announced', () => {
-  it('does not bring the old leader back', () => {
+describe('a response in flight when an election was announced', () => {
+  it('does not restore the old leader', () => {
     expect(
       words(lineOf(led(0, 'n1'), elected(1_000, 'n2'), led(1_400, 'n1'), without(1_500), led(1_900, 'n2'))),
     ).toEqual(['n1 before 0-1000', 'n2 elected 1000-']);
   });
 
-  it('is believed once a whole round has passed: the next advisory was lost', () => {
+  it('is trusted after a full poll, on the assumption that the next advisory was lost', () => {
     expect(words(lineOf(led(0, 'n1'), elected(1_000, 'n2'), led(1_400, 'n1'), led(2_000, 'n1')))).toEqual([
       'n1 before 0-1000',
       'n2 elected 1000-2000',
@@ -148,7 +148,7 @@ describe('a reply that was on its way when an election was announced', () => {
     ]);
   });
 
-  it('is believed in the same way when it has become old', () => {
+  it('is still trusted the same way once it is old', () => {
     const later = Array.from({ length: 40 }, (_, index) => led(2_000 + index * 5_000, 'n1'));
     expect(words(lineOf(led(0, 'n1'), elected(1_000, 'n2'), led(1_400, 'n1'), led(1_600, 'n1'), ...later))).toEqual([
       'n1 before 0-1000',
@@ -159,7 +159,7 @@ describe('a reply that was on its way when an election was announced', () => {
 });
 
 const leader = fc.constantFrom(...servers);
-/** Anything that may be said within so many ms. */
+/** Arbitrary evidence within `ms` milliseconds. */
 const within = (ms: number): fc.Arbitrary<LeaderEvidence> => {
   const time = fc.nat(ms);
   return fc.oneof(
@@ -174,8 +174,8 @@ const within = (ms: number): fc.Arbitrary<LeaderEvidence> => {
 const minute = fc.array(within(settledAfter), { maxLength: 30 });
 const byTime = (a: LeaderEvidence, b: LeaderEvidence) => a.at - b.at;
 
-describe('whatever is said', () => {
-  test.prop([minute])('reigns never overlap, and nothing is left out between them', (evidence) => {
+describe('for any evidence', () => {
+  test.prop([minute])('leaderships never overlap or leave holes', (evidence) => {
     const spans = lineOf(...evidence);
     for (const [index, span] of spans.entries()) {
       const next = spans[index + 1];
@@ -185,21 +185,21 @@ describe('whatever is said', () => {
   });
 
   test.prop([minute.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })))])(
-    'the order in which it comes makes no difference',
+    'order makes no difference',
     ([evidence, shuffled]) => {
       expect(fold(shuffled)).toEqual(fold(evidence));
     },
   );
 
   test.prop([minute.chain((all) => fc.tuple(fc.constant(all), fc.subarray(all)))])(
-    'what comes twice makes no difference, and leaves the same object',
+    'duplicates make no difference and keep the same object',
     ([evidence, twice]) => {
       const once = fold(evidence);
       expect(twice.reduce(addEvidence, once)).toBe(once);
     },
   );
 
-  test.prop([minute])('no reply contradicts a newer election, nor one in its round', (evidence) => {
+  test.prop([minute])('no response overrides a newer election or one in the same poll', (evidence) => {
     const elections = fold(evidence).filter((entry) => entry.kind === 'elected');
     const last = elections.at(-1);
     fc.pre(last !== undefined);
@@ -212,7 +212,7 @@ describe('whatever is said', () => {
   });
 
   test.prop([fc.array(within(20 * settledAfter), { maxLength: 200 })])(
-    'what is forgotten because others say the same changes nothing of the line',
+    'dropping redundant evidence does not change the history',
     (evidence) => {
       const sorted = evidence.toSorted(byTime);
       const kept = fold(sorted);
@@ -220,22 +220,22 @@ describe('whatever is said', () => {
         (all, entry) => (all.some((other) => JSON.stringify(other) === JSON.stringify(entry)) ? all : [...all, entry]),
         [],
       );
-      // Of the same millisecond the order is told by `note` alone.
+      // Only `note` defines the order within one millisecond.
       fc.pre(new Set(unique.map(({ at: when }) => when)).size === unique.length);
       expect(spansOf(kept, names)).toEqual(spansOf(unique, names));
     },
   );
 });
 
-describe('what is kept', () => {
-  it('does not grow while the same is said for a day', () => {
+describe('retained evidence', () => {
+  it('does not grow when the same leader is reported for a day', () => {
     let evidence: readonly LeaderEvidence[] = [];
     for (let ms = 0; ms < 86_400_000; ms += 5_000) evidence = addEvidence(evidence, led(ms, 'n1'));
     expect(evidence.length).toBeLessThan(20);
     expect(words(spansOf(evidence, names))).toEqual(['n1 before 0-']);
   });
 
-  it('has an end when leaders change all the time', () => {
+  it('is capped when the leader changes constantly', () => {
     let evidence: readonly LeaderEvidence[] = [];
     for (let turn = 0; turn < 2 * maxEvidence; turn += 1)
       evidence = addEvidence(evidence, elected(turn * 3_000, servers[turn % 3] ?? ''));
@@ -243,7 +243,7 @@ describe('what is kept', () => {
     expect(spansOf(evidence, names).length).toBeLessThanOrEqual(200);
   });
 
-  it('is not changed by what comes more than a minute late', () => {
+  it('ignores evidence that arrives more than a minute late', () => {
     const known = fold([led(0, 'n1'), led(100_000, 'n1')]);
     expect(addEvidence(known, elected(30_000, 'n2'))).toBe(known);
   });

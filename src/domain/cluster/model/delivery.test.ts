@@ -21,7 +21,7 @@ const config: ReportedConsumerConfig = {
 const acknowledgedAt = (ms: number) => ({ consumerSeq: 5, streamSeq: 5, lastActive: serverMs(ms) });
 const stuck = { pending: 9_000, ackPending: 5, ackFloor: acknowledgedAt(0) };
 
-describe('the delivery of a consumer', () => {
+describe('the delivery state of a consumer', () => {
   it.each<[string, Partial<ReportedConsumer>, Partial<ReportedConsumerConfig>, DeliveryStatus]>([
     ['nobody acknowledges', stuck, {}, 'stalled'],
     ['nobody ever has', { ...stuck, ackFloor: { ...acknowledgedAt(0), lastActive: null } }, {}, 'stalled'],
@@ -33,11 +33,11 @@ describe('the delivery of a consumer', () => {
     ['nobody listens', { pending: 1, pushBound: false }, { deliverSubject: 'd' }, 'unbound'],
     ['somebody listens', { pending: 1, pushBound: true }, { deliverSubject: 'd' }, 'open'],
     ['nobody listens, and nothing waits', { pending: 0, pushBound: false }, { deliverSubject: 'd' }, 'open'],
-  ])('where %s', (_, detail, change, expected) => {
+  ])('when %s', (_, detail, change, expected) => {
     expect(deliveryOf(aConsumer('C', detail), { ...config, ...change }, serverMs(60_000))).toBe(expected);
   });
 
-  it('is not known to be hindered before the configuration was read', () => {
+  it('is not reported as blocked before the configuration is read', () => {
     expect(deliveryOf(aConsumer('C', stuck), null, serverMs(60_000))).toBe('open');
   });
 });

@@ -9,34 +9,34 @@ const servers = (cluster: string | null, count: number, domain = '', jetstream: 
     jetstream,
   }));
 
-test('one cluster gives its name', () => {
+test('a single cluster gives its name', () => {
   expect(deploymentName(servers('C1', 5))).toBe('C1');
 });
 
-test('joined clusters are one, whichever answered first', () => {
+test('joined clusters share one name, whichever responded first', () => {
   const [east, west] = [servers('EAST', 3), servers('WEST', 3)];
   expect(deploymentName([...east, ...west])).toBe('EAST+WEST');
   expect(deploymentName([...west, ...east])).toBe('EAST+WEST');
 });
 
-test('leaf nodes with a domain of their own come and go without changing the name', () => {
+test('leaf nodes with their own domain do not affect the name', () => {
   const hub = servers('C1', 3, 'hub');
   expect(deploymentName([...hub, ...servers('leaf1', 1, 'edge1'), ...servers('leaf2', 1, 'edge2')])).toBe('C1');
   expect(deploymentName([...servers('leaf1', 1, 'edge1'), ...servers('C1', 1)])).toBe('C1');
 });
 
-test('neither does a server without JetStream, unless there are no others', () => {
+test('a server without JetStream does not affect the name unless there are no others', () => {
   const plain = servers('gate', 1, '', false);
   expect(deploymentName([...servers('C1', 3), ...plain])).toBe('C1');
   expect(deploymentName(plain)).toBe('gate');
   expect(deploymentName(servers('C1', 1, '', null))).toBe('C1');
 });
 
-test('a server in no cluster has none of its own, whatever its leaf nodes are called', () => {
+test('a standalone server has no name, whatever its leaf nodes are called', () => {
   expect(deploymentName([...servers(null, 1), ...servers('leaf1', 1, 'edge1')])).toBeNull();
 });
 
-test('nobody who has told a cluster gives no name', () => {
+test('there is no name when no server has reported a cluster', () => {
   expect(deploymentName([])).toBeNull();
   expect(deploymentName(servers(null, 2))).toBeNull();
 });

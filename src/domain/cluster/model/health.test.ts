@@ -8,7 +8,7 @@ const config = streamConfig({ name: 'S', replicas: 3 });
 const state = { ...streamState(100), messages: 100, bytes: 10_000 };
 const origin: SourceFacts = { name: 'ORIGIN', lag: 0, active: 300, error: null };
 
-describe('what comes into a stream', () => {
+describe('the intake of a stream', () => {
   it.each<[string, Partial<typeof config>, readonly SourceFacts[], IntakeStatus]>([
     ['without limits', {}, [], 'open'],
     ['that is sealed', { sealed: true, discard: 'new', maxMessages: 100 }, [], 'sealed'],
@@ -25,19 +25,19 @@ describe('what comes into a stream', () => {
     expect(intakeOf({ config: { ...config, ...change }, state, upstreams: origins, ledFor: null })).toBe(intake);
   });
 
-  it('is awaited from an origin that was never heard for as long as one may be silent', () => {
+  it('is not stalled by a never-seen upstream until the inactivity limit has passed', () => {
     const origins = [{ ...origin, active: null }];
     const after = (ledFor: number) => intakeOf({ config, state, upstreams: origins, ledFor });
     expect([0, 10_000, 10_001].map(after)).toEqual(['open', 'open', 'stalled']);
   });
 
-  it('is not hindered by what is not known yet', () => {
+  it('is not blocked by data that is not known yet', () => {
     expect(intakeOf({ config: null, state: null, upstreams: [], ledFor: null })).toBe('open');
   });
 });
 
 describe('the condition of a stream', () => {
-  it('is the worse of its copies and of what comes in', () => {
+  it('is the worse of its replica health and its intake', () => {
     expect(conditionOf({ health: 'healthy', intake: 'sealed' })).toBe('sealed');
     expect(conditionOf({ health: 'reduced', intake: 'sealed' })).toBe('reduced');
     expect(conditionOf({ health: 'reduced', intake: 'full' })).toBe('full');
@@ -45,15 +45,15 @@ describe('the condition of a stream', () => {
     expect(conditionOf({ health: 'catchingUp', intake: 'open' })).toBe('catchingUp');
   });
 
-  it('is green only where everything works, or was sealed on purpose', () => {
+  it('is green only when everything works or the stream is sealed', () => {
     expect(conditions.filter((condition) => conditionMark[condition] === 'ok')).toEqual(['sealed', 'healthy']);
   });
 });
 
-describe('a stream that nobody leads', () => {
+describe('a stream without a leader', () => {
   const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
 
-  it('elects for 15 s, and is leaderless from then on', () => {
+  it('is electing for 15 s and leaderless after that', () => {
     const replay = new Replay();
     replay.then(100, cluster.poll(0));
     const health = (ms: number) => {

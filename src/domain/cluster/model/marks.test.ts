@@ -26,18 +26,18 @@ describe('the mark of a follower', () => {
     [{ active: 10_000, lag: 5, pending: true }, 'warn'],
     [{ active: null }, 'unknown'],
     [{ active: null, lag: 5, current: false }, 'unknown'],
-  ])('whose row says %j is %s', (change, expected) => {
+  ])('whose row has %j is %s', (change, expected) => {
     expect(mark(change)).toBe(expected);
   });
 
-  it('is busy where nothing but the log tells, once entries are missing in two polls in a row', () => {
+  it('is busy once the Raft log, if it is the only evidence, lags in two consecutive polls', () => {
     const row = peerRow('n2', { lag: 5, current: false });
     const mark = (lasting: boolean) =>
       logFollowerMark(answering, contactStatus(row), { kind: 'behind', entries: 5, lasting }, row);
     expect([mark(false), mark(true)]).toEqual(['ok', 'busy']);
   });
 
-  it('is unknown whatever its row says while its server does not answer', () => {
+  it('is unknown while its server is not responding, whatever its row says', () => {
     for (const presence of others)
       for (const change of [{}, { active: 5_000 }, { active: 20_000 }]) expect(mark(change, presence)).toBe('unknown');
   });
@@ -46,26 +46,26 @@ describe('the mark of a follower', () => {
 describe('the contact of a follower', () => {
   const row = peerRow('n2', { active: 300 });
 
-  it('is what the leader says, while its server answers', () => {
+  it('is what the leader reports while its server responds', () => {
     expect(contactOf(answering, row, at(0))).toEqual({ kind: 'fresh', age: 300 });
   });
 
-  it('is not what the leader said before the server fell silent', () => {
+  it('ignores leader reports from before the server stopped responding', () => {
     expect(contactOf(silent, row, at(500))).toEqual({ kind: 'unknown' });
     expect(contactOf(silent, row, at(1_000))).toEqual({ kind: 'unknown' });
     expect(contactOf(silent, row, null)).toEqual({ kind: 'unknown' });
   });
 
-  it('is what the leader said after it: we may not reach a server that the leader does', () => {
+  it('uses later leader reports, since the leader may reach a server that we cannot', () => {
     expect(contactOf(silent, row, at(1_001))).toEqual({ kind: 'fresh', age: 300 });
   });
 
-  it('is unknown while our own connection tells nothing', () => {
+  it('is unknown while our own connection provides no data', () => {
     expect(contactOf({ kind: 'unknown' }, row, at(9_000))).toEqual({ kind: 'unknown' });
   });
 });
 
-describe('the worst of some marks', () => {
+describe('the worst mark', () => {
   it.each<[readonly HealthMark[], HealthMark]>([
     [['ok'], 'ok'],
     [['ok', 'busy'], 'busy'],
@@ -77,7 +77,7 @@ describe('the worst of some marks', () => {
     expect(worstMark([...marks].reverse(), 'ok')).toBe(worst);
   });
 
-  it('of none is what the caller says', () => {
+  it("of an empty list is the caller's default", () => {
     expect(worstMark([], 'unknown')).toBe('unknown');
     expect(worstMark([], 'ok')).toBe('ok');
   });

@@ -30,9 +30,9 @@ function expectBruteForce(cluster: FailureImpactCluster) {
     expect(sets.some((set) => set.length === survives + 1 && stopsSomething(cluster, set))).toBe(true);
 }
 
-describe('what a cluster survives', () => {
+describe('the fault tolerance of a cluster', () => {
   test.prop([anyScenario], tries(1_000))(
-    'is the loss of any so many servers, and not of one more, after whatever happened',
+    'is exactly the number of arbitrary servers it can lose, for any history',
     ({ polls }) => {
       const replay = new Replay();
       polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
@@ -41,7 +41,7 @@ describe('what a cluster survives', () => {
     240_000,
   );
 
-  test.prop([anyLargeCluster])('is the loss of any so many servers in clusters of up to eight', (cluster) => {
+  test.prop([anyLargeCluster])('is exact in clusters of up to eight servers', (cluster) => {
     expectBruteForce(rowsOf(modelOf(cluster.poll(0), 500)));
   });
 });
@@ -55,7 +55,7 @@ const tagged = (cluster: TestCluster, tags = zones): FailureImpactCluster => {
 };
 
 describe('zones', () => {
-  it('are named where their loss stops something, with what', () => {
+  it('are listed with their impact when their loss stops something', () => {
     const cluster = five
       .withStream('A', ['n1', 'n2', 'n3'])
       .withStream('B', ['n1', 'n3', 'n5'])
@@ -67,18 +67,18 @@ describe('zones', () => {
     });
   });
 
-  it('stop the meta group with half of its members', () => {
+  it('stop the meta group when they hold half of its peers', () => {
     const halves = { n1: 'az:a', n2: 'az:a', n3: 'az:a', n4: 'az:b', n5: 'az:b' };
     expect(ask(tagged(five, halves)).zones).toEqual([
       { kind: 'az', of: 2, stopping: [{ name: 'az:a', streams: 0, metas: 1 }] },
     ]);
   });
 
-  it('of which there is only one are none', () => {
+  it('are ignored when there is only one', () => {
     expect(zoneKinds(tagged(five, { n1: 'az:a', n2: 'az:a' }).servers)).toEqual([]);
   });
 
-  it('are told apart by tag key, with clusters as a kind of their own', () => {
+  it('are grouped by tag key, with clusters as a separate kind', () => {
     const servers = tagged(five, { n1: 'az:a', n2: 'AZ:b', n3: 'region=eu', n4: 'region=us' }).servers.map((server) =>
       server.name === 'n5' ? { ...server, cluster: clusterName('C2') } : server,
     );
@@ -111,17 +111,17 @@ describe('zones', () => {
 });
 
 describe('resilience', () => {
-  it('of a meta group is said apart', () => {
+  it('is reported separately for a meta group', () => {
     expect(ask(rowsOf(modelOf(five.poll(0), 100))).metas).toEqual([{ domain: '', survives: 2, of: 5 }]);
   });
 
-  it('counts the meta groups of which nobody knows', () => {
+  it('counts meta groups in an unknown state', () => {
     const rows = rowsOf(modelOf(five.poll(0), 100));
     const metas = rows.metas.map((meta) => ({ ...meta, quorum: { ...meta.quorum, have: null } }));
     expect(ask({ ...rows, metas })).toMatchObject({ metasNotKnown: 1, metas: [] });
   });
 
-  it('is the loss of all where nothing can stop', () => {
+  it('tolerates losing every server when nothing can stop', () => {
     expect(resilience({ servers: [], metas: [], streams: [] })).toMatchObject({ survives: 0, answering: 0 });
   });
 });

@@ -15,8 +15,8 @@ function pictures() {
   return { live: live.model, down: down.model };
 }
 
-describe('a row that nobody keeps up to date', () => {
-  it('of a stream says what the assembly says of it while the link is down', () => {
+describe('a row that is no longer updated', () => {
+  it('for a stream matches the model built while the connection is down', () => {
     const { live, down } = pictures();
     const [before] = [...live.streams.values()];
     const [after] = [...down.streams.values()];
@@ -30,7 +30,7 @@ describe('a row that nobody keeps up to date', () => {
     );
   });
 
-  it('of a stream keeps where its copies were and what they held', () => {
+  it("for a stream keeps its replicas' servers and state", () => {
     const [before] = [...pictures().live.streams.values()];
     const after = toStaleStream(before!);
     expect(after.state).toBe(before!.state);
@@ -40,7 +40,7 @@ describe('a row that nobody keeps up to date', () => {
     );
   });
 
-  it('of a server does not say that it answers, leads or is well', () => {
+  it('for a server does not show it as responding, leading or healthy', () => {
     const { live, down } = pictures();
     for (const [name, server] of live.servers) {
       const { presence, mark, leads, health } = toStaleServer(server);
@@ -52,7 +52,7 @@ describe('a row that nobody keeps up to date', () => {
     }
   });
 
-  it('of the meta group has no leader, only the last one, and no peer that is well', () => {
+  it('for the meta group has only a last known leader and no healthy peer', () => {
     const { live, down } = pictures();
     const [before] = [...live.metas.values()];
     const [expected] = [...down.metas.values()];
@@ -64,7 +64,7 @@ describe('a row that nobody keeps up to date', () => {
     );
   });
 
-  it('remembers how many entries a copy was behind at last, and does not claim it', () => {
+  it("remembers a replica's last lag in entries without presenting it as current", () => {
     const [stream] = [...pictures().live.streams.values()];
     const late = { ...stream!.replicas[0]!, log: { kind: 'behind', entries: 7, lasting: true } as const };
     const [copy] = toStaleStream({ ...stream!, replicas: [late] }).replicas;
@@ -72,7 +72,7 @@ describe('a row that nobody keeps up to date', () => {
     expect(toStaleStream({ ...stream!, replicas: [copy!] }).replicas[0]!.log).toEqual(copy!.log);
   });
 
-  it('of a consumer keeps its positions and drops what only a leader knows', () => {
+  it('for a consumer keeps its positions and drops leader-only data', () => {
     const [stream] = [...pictures().live.streams.values()];
     const consumer = { ...stream!, pending: 12, ackPending: 3, mark: 'ok' } as unknown as ConsumerModel;
     expect(toStaleConsumer(consumer)).toMatchObject({ pending: null, ackPending: 3, mark: 'unknown' });

@@ -25,7 +25,7 @@ function stream(name: string, more: Partial<StreamModel> = {}, account = 'APP'):
 }
 
 describe('mirrors and sources', () => {
-  it('are told from both ends, with what each says of itself', () => {
+  it('are listed from both ends, with the status each reports', () => {
     const orders = stream('ORDERS', { sources: [fact('EU', { lag: 7 }), fact('US')] });
     const mirror = stream('MIRROR', { mirror: fact('ORDERS', { error: 'no such stream' }) });
     const all = stream('ALL', { sources: [fact('ORDERS', { active: null }), fact('EU')] });
@@ -40,7 +40,7 @@ describe('mirrors and sources', () => {
     ]);
   });
 
-  it('of another account or domain are not taken for a stream of the same name here', () => {
+  it('in another account or domain are not mistaken for a local stream of the same name', () => {
     const copy = stream('COPY', { mirror: fact('ORDERS', { external: '$JS.hub.API' }) });
     const orders = stream('ORDERS');
     expect(upstreamLinksOf(copy, [copy, orders]).into).toMatchObject([{ stream: null, external: '$JS.hub.API' }]);
@@ -49,7 +49,7 @@ describe('mirrors and sources', () => {
     ).toEqual([]);
   });
 
-  it('are silent after ten seconds, and unknown while nobody leads the stream that takes', () => {
+  it('are not responding after ten seconds, and unknown while the receiving stream has no leader', () => {
     const behind = fact('A', { lag: 1, active: 10_001 });
     expect(upstreamLinksOf(stream('B', { sources: [behind] }), []).into[0]?.state).toBe('silent');
     const leaderless = { group: { leadership: { kind: 'electing' } } } as Partial<StreamModel>;

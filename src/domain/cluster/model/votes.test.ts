@@ -13,24 +13,24 @@ function rowOf(cluster: TestCluster, name = 'A'): StreamModel {
   return row;
 }
 
-/** The row with one of its copies changed. */
+/** The row with one replica changed. */
 function withCopy(row: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
   return { ...row, replicas: row.replicas.map((copy) => (copy.server === server ? { ...copy, ...change } : copy)) };
 }
 
-describe('the votes of a stream', () => {
+describe('the voters of a stream', () => {
   const row = rowOf(three.withStream('A', ['n1', 'n2', 'n3']));
 
-  it('are those of all its copies while everybody answers', () => {
+  it('are all its replicas while every server responds', () => {
     expect(streamVote(row)).toEqual({ voters: ['n1', 'n2', 'n3'], have: 3, need: 2 });
   });
 
-  it('leave out a silent copy', () => {
+  it('exclude an unresponsive replica', () => {
     const silent = rowOf(three.withStream('A', ['n1', 'n2', 'n3']).kill('n3'));
     expect(streamVote(silent)).toEqual({ voters: ['n1', 'n2'], have: 2, need: 2 });
   });
 
-  it('leave out a copy that is being added, which has no vote yet', () => {
+  it('exclude a replica that is being added and has no vote yet', () => {
     const added = rowOf(
       three.withServers('n4').withStream('A', ['n1', 'n2', 'n3', 'n4'], {
         rows: { n4: peerRow('n4', { pending: true, current: false }) },
@@ -39,7 +39,7 @@ describe('the votes of a stream', () => {
     expect(streamVote(added)).toEqual({ voters: ['n1', 'n2', 'n3'], have: 3, need: 2 });
   });
 
-  it('leave out a copy being added where nobody leads either', () => {
+  it('exclude a replica being added when there is no leader too', () => {
     const leaderless: StreamModel = {
       ...withCopy(row, 'n3', { role: 'pending' }),
       group: { ...row.group, leadership: { kind: 'unknown', last: null }, quorum: { have: 2, need: 2, of: 2 } },
@@ -47,22 +47,22 @@ describe('the votes of a stream', () => {
     expect(streamVote(leaderless)?.voters).toEqual(['n1', 'n2']);
   });
 
-  it('leave out what a server still holds that its leader does not list any more', () => {
+  it('exclude a leftover replica that the leader no longer lists', () => {
     const left = rowOf(three.withStream('A', ['n1', 'n2', 'n3']));
     expect(streamVote(withCopy(left, 'n3', { role: 'unknown' }))?.voters).toEqual(['n1', 'n2']);
   });
 
-  it('count a member that was not asked for its copies yet, as the row does', () => {
+  it('include a peer not yet polled for its replicas, as the row does', () => {
     const unasked = withCopy(row, 'n3', { state: null, contact: { kind: 'unknown' } });
     expect(streamVote(unasked)).toEqual({ voters: ['n1', 'n2', 'n3'], have: 3, need: 2 });
   });
 
-  it('are not known where the row does not know who answers', () => {
+  it('are unknown when the row does not know which servers respond', () => {
     const quorum = { ...row.group.quorum, have: null };
     expect(streamVote({ ...row, group: { ...row.group, quorum } })).toBeNull();
   });
 
-  it('are not known while servers that answer say nothing of a stream they should have', () => {
+  it('are unknown while responding servers omit a stream they should have', () => {
     const quorum = { have: 1, need: 2, of: 3 };
     const untold: StreamModel = { ...row, health: 'unknown', group: { ...row.group, quorum } };
     expect(streamVote(untold)).toBeNull();
@@ -70,14 +70,14 @@ describe('the votes of a stream', () => {
   });
 });
 
-describe('the votes of a consumer', () => {
-  it('are those of its own group, whatever its stream holds', () => {
+describe('the voters of a consumer', () => {
+  it("come from its own group, regardless of its stream's replicas", () => {
     const { group, replicas: copies } = rowOf(three.withStream('A', ['n2']));
     expect(consumerVote({ group, replicas: copies })).toEqual({ voters: ['n2'], have: 1, need: 1 });
   });
 });
 
-describe('the votes of a meta group', () => {
+describe('the voters of a meta group', () => {
   const voteOf = (cluster: TestCluster) => {
     const { metas, servers } = modelOf(cluster.poll(0), 100);
     const meta = metas.get(domainName(''));
@@ -85,21 +85,21 @@ describe('the votes of a meta group', () => {
     return metaVote(meta, servers);
   };
 
-  it('are those of the members that answer', () => {
+  it('are the responding peers', () => {
     expect(voteOf(three)).toEqual({ voters: ['n1', 'n2', 'n3'], have: 3, need: 2 });
     expect(voteOf(three.kill('n3'))).toEqual({ voters: ['n1', 'n2'], have: 2, need: 2 });
   });
 
-  it('leave out a member whose JetStream is off', () => {
+  it('exclude a peer without JetStream', () => {
     const members = three.withMembers(['n1', 'n2', 'n3']);
     expect(voteOf(members.changeServer('n3', { jetstream: false }))?.voters).toEqual(['n1', 'n2']);
   });
 
-  it('leave out a server that is not a member', () => {
+  it('exclude a server that is not a peer', () => {
     expect(voteOf(three.withMembers(['n1', 'n2']))?.voters).toEqual(['n1', 'n2']);
   });
 
-  it('leave out a member whose JetStream was disabled while it ran', () => {
+  it('exclude a peer whose JetStream was disabled at runtime', () => {
     const { metas, servers } = modelOf(three.poll(0), 100);
     const meta = metas.get(domainName(''));
     const server = servers.get(serverName('n3'));
@@ -112,7 +112,7 @@ describe('the votes of a meta group', () => {
 describe('a stream', () => {
   const single = rowOf(three.withStream('A', ['n1']));
 
-  it('is replicated when its group has members, or when it is configured to have more copies', () => {
+  it('is replicated when it has several peers or is configured with several replicas', () => {
     expect(isReplicated(single)).toBe(false);
     expect(isReplicated(rowOf(three.withStream('A', ['n1', 'n2'])))).toBe(true);
     expect(isReplicated({ ...single, configuredReplicas: 3 })).toBe(true);

@@ -11,13 +11,13 @@ const names = (change: Partial<Arrangement>) =>
   shown(change).flatMap((group) => group.rows.map(({ stream }) => stream.name));
 
 describe('an arrangement', () => {
-  it('is one group by name unless asked otherwise, and none where nothing fits', () => {
+  it('is one group sorted by name by default, and empty when nothing matches', () => {
     expect(shown({})).toHaveLength(1);
     expect(names({}).slice(0, 3)).toEqual(['alerts', 'AUDIT', 'audit_log']);
     expect(shown({ search: 'no such stream' })).toEqual([]);
   });
 
-  it('has a group for each account, cluster, leader, health and number of copies', () => {
+  it('has a group for each account, cluster, leader, health and replica count', () => {
     const values = (group: Arrangement['group']) => shown({ group }).map(({ value }) => value);
     expect(values('account')).toEqual(['APP', 'ORDERS']);
     expect(values('cluster')).toEqual(['C1']);
@@ -33,7 +33,7 @@ describe('an arrangement', () => {
     );
   });
 
-  it('sorts by what is asked, then by name', () => {
+  it('sorts by the requested key, then by name', () => {
     const bytes = shown({ sort: 'size', descending: true })[0]!.rows.map(({ stream }) =>
       Number(stream.state?.bytes ?? -1),
     );
@@ -56,7 +56,7 @@ describe('an arrangement', () => {
     ).toBe(true);
   });
 
-  it('knows how far the copy furthest behind is', () => {
+  it('reports the lag of the replica furthest behind', () => {
     const behind = (name: string) => furthestBehind(rows.find(({ stream }) => stream.name === (name as never))!);
     expect(Number(behind('ORDERS_3'))).toBeGreaterThan(0);
     expect(behind('ORDERS_0')).toBe(0);
@@ -68,7 +68,7 @@ describe('an arrangement', () => {
     fc.constantFrom(...sortings),
     fc.boolean(),
     fc.constantFrom('', 'o', 'app', 'n3 r'),
-  ])('holds every row that fits exactly once', (group, sort, descending, search) => {
+  ])('contains every matching row exactly once', (group, sort, descending, search) => {
     const words = search.split(' ');
     const fitting = rows.filter(({ text }) => words.every((word) => text.includes(word)));
     const arranged = arrange(rows, { group, sort, descending, search }).flatMap((one) => one.rows);
@@ -85,7 +85,7 @@ describe('an arrangement', () => {
       rows: fc.shuffledSubarray([...rows]),
     }),
   );
-  test.prop([orders])('made after others is the same as the first', (asked) => {
+  test.prop([orders])('is not affected by earlier arrangements', (asked) => {
     const arranger = new Arranger();
     for (const { rows: some, ...how } of asked) expect(arranger.arrange(some, how)).toEqual(arrange(some, how));
   });

@@ -8,7 +8,7 @@ import { constraintsOf, placementContext } from './constraints';
 import { candidatesFor } from './explain';
 import { placementRow } from './row';
 
-/** What of a server decides, small enough that everything collides. */
+/** The server properties that affect placement, in ranges small enough to collide often. */
 interface Traits {
   readonly tags: readonly string[];
   readonly cluster: string;
@@ -26,7 +26,7 @@ interface Asked {
   readonly maxBytes: number | null;
   readonly memory: boolean;
   readonly maxHaAssets: number | null;
-  /** Of the meta leader. */
+  /** Version of the meta leader. */
   readonly version: '2.14.10' | '2.15.3';
 }
 
@@ -55,7 +55,7 @@ const asked: fc.Arbitrary<Asked> = fc.record({
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const limit = 10;
 
-/** The meta leader's own way through its list (`selectPeerGroup`), in a few lines. */
+/** A condensed version of the meta leader's own peer selection (`selectPeerGroup`). */
 function taken(
   { tags, uniqueTag, maxBytes, maxHaAssets, version }: Asked,
   on: readonly string[],
@@ -77,14 +77,14 @@ function taken(
   });
 }
 
-describe('the servers that could take a copy', () => {
+describe('the candidate servers for a replica', () => {
   const sets = fc.tuple(
     fc.subarray(names, { minLength: 1, maxLength: 4 }),
     fc.tuple(...names.map(() => traits)),
     asked,
   );
 
-  test.prop([sets], tries(2000))('are those that the meta leader would not pass over', ([on, drawn, wish]) => {
+  test.prop([sets], tries(2000))('are those that the meta leader would not skip', ([on, drawn, wish]) => {
     const all = new Map(names.map((name, at) => [name, drawn[at]!] as const));
     const model = oneStream(on);
     const servers = serversWith(model, Object.fromEntries([...all].map(([name, one]) => [name, changeOf(one, wish)])));
@@ -97,7 +97,7 @@ describe('the servers that could take a copy', () => {
     const stream = theStream(model, config);
     const found = candidatesFor(placementRow(stream, new Set()), constraintsOf(stream, context), context);
     expect([...found].sort()).toEqual(taken(wish, on, all));
-    // Those that hold least come first: copies of one group are spread.
+    // The least loaded servers come first, to spread the replicas of a group.
     const assets = (name: string) => all.get(name)?.haAssets ?? 0;
     if (on.length > 1) expect(found.map(assets)).toEqual(found.map(assets).toSorted((a, b) => a - b));
     expect(found).not.toContain(serverName(on[0] ?? ''));

@@ -12,23 +12,23 @@ const none: ReadonlySet<never> = new Set();
 const read = (cells: ReturnType<typeof streamCells>) => cells.map(({ server, state }) => `${server} ${state}`);
 
 describe('the cells of a stream', () => {
-  it('are its leader and its followers, and nothing elsewhere', () => {
+  it('are only its leader and followers', () => {
     const cells = streamCells(theStream(oneStream(['n2', 'n1', 'n4'])), none);
     expect(read(cells)).toEqual(['n1 follower', 'n2 leader', 'n4 follower']);
     expect(cells.every(({ only, leaving }) => !only && !leaving)).toBe(true);
   });
 
-  it('are one leader that has no other for a single copy', () => {
+  it('are a single leader cell for an R1 stream', () => {
     expect(streamCells(theStream(oneStream(['n3'])), none)).toMatchObject([{ state: 'leader', only: true }]);
   });
 
-  it('are silent on a server that does not answer, leader or not', () => {
+  it('are marked not responding on an unresponsive server, leader or not', () => {
     for (const { cells } of placed(modelFixture('twoSilent')).rows)
       for (const { server, state } of cells)
         expect(state === 'silent', `${server} ${state}`).toBe(['n3', 'n4'].includes(server));
   });
 
-  it('tell a copy that catches up from one that is not seen to gain', () => {
+  it('distinguish a replica that is catching up from one with no visible progress', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
     const behind = { mark: 'busy', store: { kind: 'behind', messages: 1_204, catchUp: null } } as const;
     const gaining = { ...behind, store: { ...behind.store, catchUp: { share: 0.97, rate: 410, left: 3_000 } } };
@@ -36,18 +36,18 @@ describe('the cells of a stream', () => {
     expect(read(streamCells(withChangedReplica(stream, 'n2', gaining), none))).toContain('n2 catchingUp');
   });
 
-  it('take a few messages that are under way for no lag', () => {
+  it('do not count a few in-flight messages as lag', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
     const busy = withChangedReplica(stream, 'n2', { store: { kind: 'behind', messages: 3, catchUp: null } });
     expect(read(streamCells(busy, none))).toContain('n2 follower');
   });
 
-  it('say that the leader does not hear a copy whose server answers', () => {
+  it('show when the leader has no contact with a replica whose server responds', () => {
     const model = oneStream(['n1', 'n2', 'n3'], { rows: { n2: peerRow('n2', { active: 20_000 }) } });
     expect(read(streamCells(theStream(model), none))).toContain('n2 unheard');
   });
 
-  it('say that a server which answers does not report its copy, unless its word was not read yet', () => {
+  it('show a replica as missing when its responding server omits it, unless that report is still unread', () => {
     const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
     const model = modelOf([...cluster.liveness(0), ...cluster.statsz(1), cluster.placementOf('n1', 2)], 50);
     const stream = streamIn(model, 'S')!;
@@ -55,14 +55,14 @@ describe('the cells of a stream', () => {
     expect(read(streamCells(stream, new Set([serverName('n2')])))).toContain('n2 unknown');
   });
 
-  it('have nobody who leads while the copies elect, and nobody knows anything while the connection is down', () => {
+  it('have no leader during an election, and are unknown while the connection is down', () => {
     const states = (name: 'electing' | 'connectionLost') =>
       new Set(placed(modelFixture(name)).rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
     expect(states('electing')).toEqual(new Set(['leader', 'follower', 'leaderless', 'silent']));
     expect(states('connectionLost')).toEqual(new Set(['unknown']));
   });
 
-  it('show where a running reconfiguration leads', () => {
+  it('show the target of a running reconfiguration', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
     const desired = { replicas: ['n1', 'n2', 'n4'].map(serverName), status: 'catchup', description: null };
     const cells = streamCells({ ...stream, group: { ...stream.group, desired } }, none);
@@ -70,29 +70,22 @@ describe('the cells of a stream', () => {
     expect(cells.filter(({ leaving }) => leaving).map(({ server }) => server)).toEqual(['n3']);
   });
 
-  it('leave out members that nobody knows the name of', () => {
+  it('omit peers with unknown names', () => {
     const stream = theStream(oneStream(['n1', 'n2', 'n3']));
     expect(read(streamCells(withChangedReplica(stream, 'n2', { server: null }), none))).toHaveLength(2);
   });
 
-  test.prop([anyScenario])(
-    'are never drawn as well where the server does not answer, whatever happened',
-    ({ polls }) => {
-      const replay = new Replay();
-      polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
-      const { rows, servers } = placed(replay.model);
-      const answering = new Set(
-        servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name),
-      );
-      for (const { cells } of rows)
-        for (const { server, state } of cells)
-          expect(answering.has(server) ? !['silent'].includes(state) : ['silent', 'unknown'].includes(state)).toBe(
-            true,
-          );
-    },
-  );
+  test.prop([anyScenario])('never look healthy on an unresponsive server, for any history', ({ polls }) => {
+    const replay = new Replay();
+    polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
+    const { rows, servers } = placed(replay.model);
+    const answering = new Set(servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name));
+    for (const { cells } of rows)
+      for (const { server, state } of cells)
+        expect(answering.has(server) ? !['silent'].includes(state) : ['silent', 'unknown'].includes(state)).toBe(true);
+  });
 
-  test.prop([anyScenario])('have at most one leader, which is the one the stream names', ({ polls }) => {
+  test.prop([anyScenario])("have at most one leader, matching the stream's leader", ({ polls }) => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     for (const { cells, leader } of placed(replay.model).rows) {
@@ -104,7 +97,7 @@ describe('the cells of a stream', () => {
 });
 
 describe('the cells of a consumer', () => {
-  it('are told by its group alone, since it stores no messages', () => {
+  it('depend only on its group, since it stores no messages', () => {
     const { consumers } = modelFixture('oneSilent');
     const consumer = [...consumers.values()].find(({ replicas: copies }) =>
       copies.some(({ server }) => server === 'n3'),

@@ -9,12 +9,12 @@ const model = oneStream(['n1', 'n2', 'n10']);
 const names = (columns: ReturnType<typeof placementColumns>) => columns.map(({ name }) => name);
 
 describe('columns', () => {
-  it('are all servers by name as people count, those without JetStream last', () => {
+  it('list all servers in natural name order, those without JetStream last', () => {
     const servers = serversWith(model, { n1: { jetstream: false } });
     expect(names(placementColumns(servers, holdersOf([]), 'name'))).toEqual(['n2', 'n3', 'n4', 'n5', 'n1']);
   });
 
-  it('are also those that copies are said to be on and nobody knows', () => {
+  it('include unknown servers that are reported to hold replicas', () => {
     const { rows, servers } = placed(model);
     const columns = placementColumns(servers, holdersOf(rows), 'name');
     expect(names(columns)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5', 'n10']);
@@ -27,7 +27,7 @@ describe('columns', () => {
     ).toBe(null);
   });
 
-  it('stand together by zone if asked', () => {
+  it('can be grouped by zone', () => {
     const tags = {
       n1: { tags: ['az:b'] },
       n2: { tags: ['ssd', 'az:a'] },
@@ -45,7 +45,7 @@ describe('columns', () => {
     ]);
   });
 
-  it('sort names by the numbers in them, however long those are', () => {
+  it('sort numbers in names numerically, however long', () => {
     const all = ['n10', 'N2', 'n002b', 'n1', `n${'9'.repeat(40)}`, 'a'];
     expect(all.toSorted((a, b) => (naturalKey(a) < naturalKey(b) ? -1 : 1))).toEqual([
       'a',
@@ -59,7 +59,7 @@ describe('columns', () => {
 });
 
 describe('rows', () => {
-  it('stay the same objects while their streams do, and are made anew when servers are read', () => {
+  it('keep their identity while their streams do, and are rebuilt when servers are read', () => {
     const streams = [...modelFixture('healthy').streams.values()];
     const maker = new PlacementRowCache();
     const first = maker.rows(streams, new Set());
@@ -72,7 +72,7 @@ describe('rows', () => {
     expect(maker.rows(streams, unread)[1]).not.toBe(first[1]);
   });
 
-  it('are the same array when only servers changed, so that nothing is counted or sorted again', () => {
+  it('are the same array when only servers changed, so nothing is recounted or re-sorted', () => {
     const streams = [...modelFixture('healthy').streams.values()];
     const maker = new PlacementRowCache();
     const first = maker.rows(streams, new Set());
@@ -80,7 +80,7 @@ describe('rows', () => {
     expect(maker.rows([...streams], new Set())).not.toBe(first);
   });
 
-  it('tell how many more losses a stream survives', () => {
+  it('show the fault tolerance of a stream', () => {
     const rows = (name: Parameters<typeof modelFixture>[0]) => placed(modelFixture(name)).rows;
     const of = (name: Parameters<typeof modelFixture>[0], stream: string) =>
       rows(name).find((row) => row.stream.name === (stream as never))?.survival;
@@ -93,7 +93,7 @@ describe('rows', () => {
     expect(new Set(rows('connectionLost').map(({ survival }) => survival.kind))).toEqual(new Set(['unknown']));
   });
 
-  it('add up the bytes of all copies, and know none before a copy has told', () => {
+  it('sum the bytes of all replicas, which are unknown until one has reported', () => {
     const row = placed(modelFixture('healthy')).rows.find(({ cells }) => cells.length === 3)!;
     const one = row.cells[0]!.copy!.state!.bytes;
     expect(row.bytes).toBe(Number(one) * 3);

@@ -10,7 +10,7 @@ import { placementRow } from './row';
 const none: ReadonlySet<never> = new Set();
 const model = oneStream(['n1', 'n2', 'n3']);
 
-/** What keeps n4 from a copy of a stream on n1, n2 and n3. */
+/** What prevents n4 from holding a replica of a stream on n1, n2 and n3. */
 function against(
   config: Partial<ReportedStreamConfig>,
   changes: Readonly<Record<string, ServerChange>>,
@@ -31,26 +31,26 @@ function against(
 }
 const kinds = (...args: Parameters<typeof against>) => against(...args).map(({ kind }) => kind);
 
-describe('a server without a copy', () => {
-  it('could hold one if nothing is asked', () => {
+describe('a server without a replica', () => {
+  it('is eligible when there are no constraints', () => {
     expect(against({}, {})).toEqual([]);
   });
 
-  it('must be in the cluster that is asked for, or that the stream is in', () => {
+  it("must be in the requested cluster, or else the stream's current one", () => {
     expect(against({}, { n4: { cluster: 'C2' } })).toEqual([{ kind: 'otherCluster', wanted: 'C1', actual: 'C2' }]);
     expect(kinds({ placementCluster: 'C2' }, { n4: { cluster: 'C2' } })).toEqual([]);
     expect(kinds({ placementCluster: 'C2' }, {})).toEqual(['otherCluster']);
     expect(kinds({ placementCluster: '' }, {})).toEqual([]);
   });
 
-  it('must have every tag, and none that is forbidden, in any case of letters', () => {
+  it('must have every required tag and no forbidden one, ignoring case', () => {
     const tags = { n4: { tags: ['ssd', 'az:b'] } };
     expect(against({ placementTags: ['SSD', 'gpu'] }, tags)).toEqual([{ kind: 'missingTag', tag: 'gpu' }]);
     expect(against({ placementTags: ['!SSD'] }, tags)).toEqual([{ kind: 'forbiddenTag', tag: 'SSD' }]);
     expect(against({ placementTags: ['ssd', '!hdd'] }, tags)).toEqual([]);
   });
 
-  it('must run JetStream, answer and belong to the meta group', () => {
+  it('must run JetStream, respond and belong to the meta group', () => {
     expect(kinds({}, { n4: { jetstream: false } })).toEqual(['noJetStream']);
     expect(kinds({}, { n4: { totals: { disabled: true } } })).toEqual(['noJetStream']);
     expect(kinds({}, { n4: { presence: { kind: 'neverHeard' } } })).toEqual(['silent']);
@@ -58,11 +58,11 @@ describe('a server without a copy', () => {
     expect(kinds({}, { n4: { metaRole: 'notMember' } })).toEqual(['notMember']);
   });
 
-  it('may be kept free of streams by a tag', () => {
+  it('can be excluded from placement by a tag', () => {
     expect(kinds({}, { n4: { tags: ['!jetstream'] } })).toEqual(['excluded']);
   });
 
-  it('must have room for what the stream may grow to, less what is used or reserved', () => {
+  it("must have room for the stream's maximum size after used or reserved space", () => {
     const totals = { maxStorage: 1_000, storage: 300, reservedStorage: 100, maxMemory: 50, memory: 0 };
     expect(against({ maxBytes: 701 }, { n4: { totals } })).toEqual([{ kind: 'noRoom', free: 700, needed: 701 }]);
     expect(against({ maxBytes: 700 }, { n4: { totals } })).toEqual([]);
@@ -71,7 +71,7 @@ describe('a server without a copy', () => {
     expect(kinds({ maxBytes: 51, storage: 'memory' }, { n4: { totals } })).toEqual(['noRoom']);
   });
 
-  it('must be below the limit of HA assets that the meta leader has', () => {
+  it("must be within the meta leader's HA asset limit", () => {
     const n1 = { metaRole: 'leader' as const, totals: { maxHaAssets: 20 } };
     expect(kinds({}, { n1, n4: { totals: { haAssets: 20 } } })).toEqual([]);
     expect(kinds({}, { n1, n4: { totals: { haAssets: 21 } } })).toEqual(['assetLimit']);
@@ -81,7 +81,7 @@ describe('a server without a copy', () => {
   it.each([
     ['2.14.10', []],
     ['2.15.0', ['n2', 'n3', 'n4', 'n5']],
-  ])('above that limit may hold an only copy by the word of a leader of %s: %j', (version, candidates) => {
+  ])('above that limit is checked for an R1 stream by a meta leader on %s: %j', (version, candidates) => {
     const single = oneStream(['n1']);
     const full = { totals: { haAssets: 21, maxHaAssets: 20 }, version: '2.15.3' };
     const others = Object.fromEntries(['n2', 'n3', 'n4', 'n5'].map((name) => [name, full]));
@@ -102,12 +102,12 @@ describe('a server without a copy', () => {
     ]);
     expect(against({}, { ...others, n4: { tags: ['az:d'] } })).toEqual([]);
     expect(against({}, others)).toEqual([{ kind: 'noUniqueTag', prefix: 'az:' }]);
-    // The rule is off where the stream names a tag of that kind itself.
+    // The rule does not apply when the stream specifies a tag with that prefix itself.
     expect(against({ placementTags: ['az:b'] }, { ...others, n4: { tags: ['az:b'] } })).toEqual([]);
     expect(against({ placementTags: ['!az:c'] }, { ...others, n4: { tags: ['az:b'] } })).toEqual([]);
   });
 
-  it('of another domain is out of the question, and of a stream without a configuration little is known', () => {
+  it('is ineligible in another domain, and has few known constraints without a stream configuration', () => {
     const stream = { ...theStream(model), config: null };
     const context = placementContext(serversWith(model, {}));
     expect(constraintsOf(stream, context)).toMatchObject({
@@ -128,8 +128,8 @@ describe('a server without a copy', () => {
   });
 });
 
-describe('a server with a copy', () => {
-  it('is asked for tags and cluster only: room and limits are for new copies', () => {
+describe('a server with a replica', () => {
+  it('is checked only for tags and cluster, since space and limits apply to new replicas', () => {
     const totals = { maxStorage: 10, storage: 10, reservedStorage: 0 };
     expect(against({ maxBytes: 700 }, { n3: { totals, presence: { kind: 'neverHeard' } } }, 'n3')).toEqual([]);
     expect(kinds({ placementTags: ['ssd'] }, {}, 'n3')).toEqual(['missingTag']);
@@ -138,14 +138,14 @@ describe('a server with a copy', () => {
 
 describe('free bytes', () => {
   const server = (totals: ServerChange['totals']) => serversWith(model, { n4: { totals: totals ?? null } })[3]!;
-  it('are never negative, and not known before the server has told', () => {
+  it('are never negative, and unknown until the server has reported', () => {
     expect(freeBytes(server({ maxStorage: 10, storage: 30, reservedStorage: 0 }), 'file')).toBe(0);
     expect(freeBytes(server({ maxStorage: 10, reservedStorage: 'unlimited' }), 'file')).toBe(0);
     expect(freeBytes(server({ maxStorage: 'unlimited' }), 'file')).toBe('unlimited');
     expect(freeBytes(server(null), 'file')).toBe(null);
   });
 
-  test.prop([fc.nat(), fc.nat(), fc.nat()])('are the limit less the larger of used and reserved', (limit, a, b) => {
+  test.prop([fc.nat(), fc.nat(), fc.nat()])('are the limit minus the larger of used and reserved', (limit, a, b) => {
     const totals = { maxStorage: limit, storage: a, reservedStorage: b };
     expect(freeBytes(server(totals), 'file')).toBe(Math.max(0, limit - Math.max(a, b)));
   });
@@ -155,7 +155,7 @@ describe('an explanation', () => {
   const row = placementRow(theStream(model, { placementTags: ['ssd'] }), none);
   const ssd = { tags: ['ssd'] };
 
-  it('names the servers that could hold another copy, those with the fewest HA assets first', () => {
+  it('lists the candidates for another replica, fewest HA assets first', () => {
     const servers = serversWith(model, {
       n4: { ...ssd, totals: { haAssets: 30 } },
       n5: { ...ssd, totals: { haAssets: 12 } },
@@ -163,7 +163,7 @@ describe('an explanation', () => {
     expect(explain(row, serverName('n4'), placementContext(servers)).candidates).toEqual(['n5', 'n4']);
   });
 
-  it('orders single copies by what is free', () => {
+  it('orders candidates for an R1 stream by free space', () => {
     const single = oneStream(['n1']);
     const servers = serversWith(single, {
       n2: { totals: { storage: 900, maxStorage: 1_000 } },
@@ -180,7 +180,7 @@ describe('an explanation', () => {
     expect(candidates).toEqual(['n3', 'n4', 'n2']);
   });
 
-  it('of a copy says what it lacks of what is asked now', () => {
+  it('for a replica lists the current constraints it violates', () => {
     const context = placementContext(serversWith(model, { n1: ssd, n2: ssd }));
     expect(explain(row, serverName('n3'), context)).toMatchObject({
       cell: { state: 'follower' },
@@ -189,12 +189,12 @@ describe('an explanation', () => {
     expect(explain(row, serverName('n1'), context).obstacles).toEqual([]);
   });
 
-  it('of a server that nobody knows says so', () => {
+  it('reports an unknown server as unknown', () => {
     expect(explain(row, serverName('n9'), placementContext(serversWith(model, {}))).obstacles).toBe(null);
   });
 
   test.prop([fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5']), fc.boolean()])(
-    'never names a candidate that holds a copy or that something stands against',
+    'never lists a candidate that holds a replica or has an obstacle',
     (tagged, unique) => {
       const changes = Object.fromEntries(
         tagged.map((name, index) => [name, { tags: ['ssd', `az:${String(index % 2)}`] }]),

@@ -7,8 +7,8 @@ import { modelOf } from '../../../testing/replay';
 import { placementCsv } from './csv';
 import { escapeCsvField } from './csv-field';
 
-describe('the matrix as a file', () => {
-  it('has a line for each stream with the state of each copy under its server', () => {
+describe('the matrix as CSV', () => {
+  it("has one line per stream, with each replica's state under its server", () => {
     const { rows, columns } = placed(modelFixture('oneSilent'));
     const lines = placementCsv(rows, columns).split('\r\n');
     expect(lines[0]).toBe(
@@ -19,7 +19,7 @@ describe('the matrix as a file', () => {
     expect(lines.find((line) => line.startsWith('ORDERS,ORDERS,'))).toMatch(/,leader,/);
   });
 
-  it('has no formula in it, whatever streams and accounts are called', () => {
+  it('contains no formulas, whatever streams and accounts are called', () => {
     const cluster = aCluster()
       .withServers('n1', '@n2')
       .withStream('=cmd()', ['n1', '@n2'], { account: '+SUM(A1)' })
@@ -31,7 +31,7 @@ describe('the matrix as a file', () => {
     expect(lines.find((line) => line.includes('x|'))).toMatch(/^APP,"'-x\|""y""",.*,'@n2,/);
   });
 
-  it('quotes what needs it and runs nothing', () => {
+  it('quotes fields where needed and neutralizes formulas', () => {
     expect(escapeCsvField('a,"b"')).toBe('"a,""b"""');
     expect(escapeCsvField('=1+1')).toBe("'=1+1");
     expect(escapeCsvField('@x')).toBe("'@x");
@@ -41,13 +41,13 @@ describe('the matrix as a file', () => {
 
   const names = fc.string({ unit: fc.constantFrom(...'a1 =+-@＝＋－＠;,\t\r\n"\''.split('')) });
 
-  test.prop([names])('gives each text back to who reads it, but for the marks of what is no formula', (text) => {
+  test.prop([names])('preserves every string, apart from formula escape marks', (text) => {
     const field = escapeCsvField(text);
     const read = field.startsWith('"') ? field.slice(1, -1).replaceAll('""', '"') : field;
     expect(read.replaceAll("'", '')).toBe(text.replaceAll("'", ''));
   });
 
-  describe('begins no cell with a formula, whatever a spreadsheet takes for the end of one', () => {
+  describe('starts no cell with a formula, whichever separator a spreadsheet uses', () => {
     const formulas = (name: string) =>
       [',', ';', '\t']
         .flatMap((separator) => cellsOf(['APP', name, name].map(escapeCsvField).join(','), separator))
@@ -66,7 +66,7 @@ describe('the matrix as a file', () => {
   });
 });
 
-/** As spreadsheets read a file: a quotation mark that begins a cell lets it hold anything up to the next one alone. */
+/** Parses CSV as spreadsheets do: a cell that starts with a quote runs to the next unpaired quote. */
 function cellsOf(text: string, separator: string): readonly string[] {
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"?)?([^${separator}\\r\\n]*)(?:[${separator}\\r\\n]|$)`, 'gy');
   return [...text.matchAll(cell)].map(([, quoted = '', rest = '']) => `${quoted.replaceAll('""', '"')}${rest}`);

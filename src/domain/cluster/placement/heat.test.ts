@@ -13,7 +13,7 @@ const at = (name: string, server: string, heat: (typeof heats)[number]) =>
   heatOf(row(name), cell(name, server), heat, () => 7);
 
 describe('heat', () => {
-  it('is the number of the copy: messages behind, entries behind, bytes, or messages a second', () => {
+  it("is a replica's lag in messages, lag in entries, bytes, or messages per second", () => {
     expect(at('ORDERS_3', 'n5', 'entries')).toBe(158);
     expect(at('ORDERS_3', 'n5', 'messages')).toBeGreaterThan(1_000);
     expect(at('ORDERS_0', 'n2', 'messages')).toBe(0);
@@ -22,18 +22,18 @@ describe('heat', () => {
     expect(at('ORDERS_0', 'n2', 'role')).toBe(null);
   });
 
-  it('of a silent copy is not known, and never nothing', () => {
+  it('is unknown rather than zero for an unresponsive replica', () => {
     for (const heat of heats) expect(at('ORDERS', 'n3', heat)).toBe(null);
   });
 
-  it('has its largest value on the last step', () => {
+  it('maps the largest value to the highest level', () => {
     const most = maxHeat(rows, 'bytes', () => null);
     expect(heatLevel(most, most)).toBe(heatLevels);
     expect(heatLevel(0, most)).toBe(0);
     expect(maxHeat(rows, 'rate', () => null)).toBe(0);
   });
 
-  test.prop([fc.nat(), fc.nat(), fc.nat()])('never falls while the value grows', (a, b, most) => {
+  test.prop([fc.nat(), fc.nat(), fc.nat()])('never decreases as the value grows', (a, b, most) => {
     const [low, high] = a < b ? [a, b] : [b, a];
     expect(heatLevel(low, most)).toBeLessThanOrEqual(heatLevel(high, most));
     expect(heatLevel(high, most)).toBeLessThanOrEqual(heatLevels);
@@ -57,19 +57,19 @@ describe('the rate of a stream', () => {
     expect(rateAt(second, key, localMs(15_500))).toBe(100);
   });
 
-  it('is over when no poll brought more for twice its own time', () => {
+  it('drops to zero when polls show no new messages for twice its interval', () => {
     const known = readRates(readRates(new Map(), [seen(100, 10_000)]), [seen(600, 15_000)]);
     expect(rateAt(known, key, localMs(24_000))).toBe(100);
     expect(rateAt(known, key, localMs(26_000))).toBe(0);
   });
 
-  it('stays as it was while the row does, and begins anew when the stream does', () => {
+  it('is unchanged while the row is, and resets when the stream does', () => {
     const known = readRates(readRates(new Map(), [seen(100, 10_000)]), [seen(600, 15_000)]);
     expect(readRates(known, [seen(600, 15_000)]).get(key)).toBe(known.get(key));
     expect(rateAt(readRates(known, [seen(3, 20_000)]), key, localMs(20_000))).toBe(null);
   });
 
-  it('is not known of a stream that nobody reports now', () => {
+  it('is unknown for a stream that is not currently reported', () => {
     const known = readRates(new Map(), [seen(100, 10_000)]);
     expect(readRates(known, [{ ...seen(600, 15_000), source: 'remembered' as const }]).has(key)).toBe(false);
     expect(rateAt(new Map(), key, localMs(0))).toBe(null);

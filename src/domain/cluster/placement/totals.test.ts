@@ -14,8 +14,8 @@ const totalsOf = (...args: Parameters<typeof placed>) => {
   return columnTotals(holdingsOf(rows), columns);
 };
 
-describe('totals of a column', () => {
-  it('count copies, leaders and the bytes of each copy', () => {
+describe('column totals', () => {
+  it('count replicas, leaders and the bytes of each replica', () => {
     const cluster = five.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n2']).withStream('C', ['n2', 'n1']);
     const totals = totalsOf(modelOf(cluster.poll(0), 100));
     expect(totals.map(({ copies }) => copies)).toEqual([2, 3, 1, 0, 0]);
@@ -23,7 +23,7 @@ describe('totals of a column', () => {
     expect(totals.map(({ bytes }) => bytes)).toEqual([2_048, 3_072, 1_024, 0, 0]);
   });
 
-  it('of a silent server are its last known copies, and no leaders', () => {
+  it('for an unresponsive server are its last known replicas and no leaders', () => {
     const totals = totalsOf(modelFixture('oneSilent'));
     const n3 = totals.find(({ column }) => column.name === 'n3');
     expect(n3).toMatchObject({ answering: false, leaders: null });
@@ -31,14 +31,14 @@ describe('totals of a column', () => {
     expect(skewOf(totals, 'copies')[2]).toBe(null);
   });
 
-  it('of a server that has not said what it holds are not known', () => {
+  it('are unknown for a server that has not reported its streams', () => {
     const cluster = five.withStream('A', ['n1', 'n2', 'n3']);
     const model = modelOf([...cluster.liveness(0), ...cluster.statsz(1)], 50);
     expect(totalsOf(model).map(({ copies, leaders }) => [copies, leaders])).toEqual(Array(5).fill([null, null]));
     expect(totalsOf(model).map((totals) => measured(totals, 'copies'))).toEqual(Array(5).fill(null));
   });
 
-  test.prop([anyLargeCluster])('add up to the copies and leaders of all rows', (cluster) => {
+  test.prop([anyLargeCluster])('add up to the replicas and leaders of all rows', (cluster) => {
     const { rows, columns } = placed(modelOf(cluster.poll(0), 500));
     const totals = columnTotals(holdingsOf(rows), columns);
     const sum = (of: (one: (typeof totals)[number]) => number | null) =>
@@ -61,18 +61,18 @@ describe('skew', () => {
     return totalsOf(modelOf(cluster.poll(0), 100));
   };
 
-  it('is nothing that chance would bring', () => {
+  it('ignores differences explained by chance', () => {
     expect(skewOf(spread([9, 8, 7, 10, 8]), 'leaders').map((skew) => skew?.kind)).toEqual(Array(5).fill('even'));
     expect(skewed(spread([1, 0, 1, 0, 2]), 'leaders')).toEqual([]);
   });
 
-  it('is a quarter more or less than the fair share of the servers that answer', () => {
+  it('is a deviation of a quarter from the fair share among responding servers', () => {
     const totals = spread([20, 4, 10, 10, 6]);
     expect(skewOf(totals, 'leaders')[0]).toEqual({ fair: 10, kind: 'over' });
     expect(skewed(totals, 'leaders').map(({ column }) => column.name)).toEqual(['n1', 'n2']);
   });
 
-  it('is told within each cluster, since streams do not go from one to the other', () => {
+  it('is computed per cluster, since streams do not move between clusters', () => {
     const cluster = five.withStream('A', ['n1', 'n2', 'n3']);
     const model = modelOf(cluster.poll(0), 100);
     const servers = serversWith(model, { n4: { cluster: 'C2' }, n5: { jetstream: false } });

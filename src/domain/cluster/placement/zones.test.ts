@@ -12,11 +12,11 @@ const spread = (on: readonly string[], zones: Readonly<Record<string, string>>) 
   spreadOf(placementRow(theStream(oneStream(on)), none), az(zones));
 
 describe('anti-affinity', () => {
-  it('finds streams whose copies are all in one zone', () => {
+  it('finds streams with all replicas in one zone', () => {
     expect(spread(['n1', 'n2', 'n3'], { n1: 'a', n2: 'a', n3: 'a' })).toEqual({ kind: 'oneZone', zone: 'a' });
   });
 
-  it('finds a zone that would take the quorum with it', () => {
+  it('finds a zone whose loss would break quorum', () => {
     expect(spread(['n1', 'n2', 'n3'], { n1: 'a', n2: 'b', n3: 'b' })).toEqual({ kind: 'majority', zone: 'b' });
     expect(spread(['n1', 'n2', 'n3', 'n4', 'n5'], { n1: 'a', n2: 'a', n3: 'b', n4: 'b', n5: 'c' })).toEqual({
       kind: 'spread',
@@ -24,19 +24,19 @@ describe('anti-affinity', () => {
     expect(spread(['n1', 'n2'], { n1: 'a', n2: 'b' })).toEqual({ kind: 'majority', zone: 'a' });
   });
 
-  it('has nothing to say of a single copy but where it is', () => {
+  it('reports only the zone for an R1 stream', () => {
     expect(spread(['n1'], { n1: 'a' })).toEqual({ kind: 'single', zone: 'a' });
     expect(spread(['n1'], {})).toEqual({ kind: 'single', zone: null });
   });
 
-  it('does not know what it cannot know: a server without a zone may be in any', () => {
+  it('is unknown when a server has no zone, since it could be in any', () => {
     expect(spread(['n1', 'n2', 'n3'], {})).toEqual({ kind: 'unknown' });
     expect(spread(['n1', 'n2', 'n3'], { n1: 'a', n2: 'b' })).toEqual({ kind: 'unknown' });
-    // Two of three are known to be together, wherever the third is.
+    // Two of the three are known to share a zone, wherever the third is.
     expect(spread(['n1', 'n2', 'n3'], { n1: 'a', n2: 'a' })).toEqual({ kind: 'majority', zone: 'a' });
   });
 
-  it('reads zones from tags of one kind, where there are several', () => {
+  it('reads zones from one kind of tag when there are several', () => {
     const servers = serversWith(oneStream(['n1']), {
       n1: { tags: ['az:a', 'rack:1'] },
       n2: { tags: ['az:b', 'rack:1'] },
@@ -52,7 +52,7 @@ describe('anti-affinity', () => {
   test.prop([
     fc.shuffledSubarray(['n1', 'n2', 'n3', 'n4', 'n5'], { minLength: 2 }),
     fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 5, maxLength: 5 }),
-  ])('says of every zone what taking it away leaves', (on, tags) => {
+  ])('matches the result of removing each zone in turn', (on, tags) => {
     const zones = az(Object.fromEntries(['n1', 'n2', 'n3', 'n4', 'n5'].map((name, index) => [name, tags[index]!])));
     const row = placementRow(theStream(oneStream(on)), none);
     const { need } = row.stream.group.quorum;

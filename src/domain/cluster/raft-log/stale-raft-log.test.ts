@@ -8,7 +8,7 @@ import { emptyInventory } from '../inventory/inventory';
 import { assembleRaftLog } from './assemble';
 import { toStaleRaftLog } from './stale-raft-log';
 
-it('while nobody keeps a log up to date, positions stay and no word is left on how far a copy is behind', () => {
+it('a log that is no longer updated keeps its positions but has unknown lag', () => {
   const cluster = aCluster()
     .withServers('n1', 'n2', 'n3')
     .withStream('S', ['n1', 'n2', 'n3'], { positions: { n2: 40 }, rows: { n2: { lag: 30, current: false } } });

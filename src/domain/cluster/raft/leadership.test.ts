@@ -12,24 +12,24 @@ const claim = (server: string, since: number | null, ms: number): LeaderClaim =>
   at: at(ms),
 });
 
-describe('two claims to lead', () => {
-  it('are settled by the later leader_since, whichever reply came last', () => {
+describe('competing leadership claims', () => {
+  it('are resolved by the later leader_since, whichever response came last', () => {
     expect(strongestClaim([claim('old', 100, 9), claim('new', 200, 1)])?.server).toBe('new');
   });
 
-  it('are settled by the later record where a version has no leader_since', () => {
+  it('are resolved by the later record on versions without leader_since', () => {
     expect(strongestClaim([claim('old', null, 1), claim('new', null, 9)])?.server).toBe('new');
     expect(strongestClaim([claim('old', 100, 1), claim('new', null, 9)])?.server).toBe('new');
   });
 
   test.prop([fc.shuffledSubarray([claim('a', 100, 5), claim('b', null, 3), claim('c', 200, 1)], { minLength: 3 })])(
-    'of mixed versions give the same leader in every order',
+    'from mixed versions give the same leader in any order',
     (claims) => {
       expect(strongestClaim(claims)?.server).toBe('a');
     },
   );
 
-  test.prop([fc.shuffledSubarray([1, 2, 3, 4], { minLength: 4 })])('give the same leader in every order', (order) => {
+  test.prop([fc.shuffledSubarray([1, 2, 3, 4], { minLength: 4 })])('give the same leader in any order', (order) => {
     const claims = order.map((n) => claim(`n${n}`, null, n > 2 ? 5 : 1));
     expect(strongestClaim(claims)?.server).toBe('n3');
   });
@@ -45,23 +45,23 @@ describe('leadership', () => {
     previous: undefined,
   };
 
-  it('is led only by a claim that has a quorum', () => {
+  it('requires a claim backed by a quorum', () => {
     expect(leadershipOf(input)).toEqual({ kind: 'led', by: 'n1', since: 5 });
     const alone = leadershipOf({ ...input, quorum: { have: 1, need: 2, of: 3 } });
     expect(alone).toEqual({ kind: 'noQuorum', last: 'n1', since: at(7) });
   });
 
-  it('is electing when enough members answer and none claims', () => {
+  it('is electing when enough peers respond and none claims it', () => {
     const electing = leadershipOf({ ...input, claim: null, reportedLeader: serverName('n9') });
     expect(electing).toEqual({ kind: 'electing', last: 'n9', since: at(7) });
   });
 
-  it('keeps the moment it was lost while it stays lost', () => {
+  it('keeps the time it was lost while it stays lost', () => {
     const previous = leadershipOf({ ...input, claim: null, reportedLeader: serverName('n9') });
     expect(leadershipOf({ ...input, claim: null, lostAt: () => at(99), previous })).toEqual(previous);
   });
 
-  it('was that of the last one that was seen to lead, whoever is told to have led', () => {
+  it('remembers the last observed leader, whichever server is reported as the former leader', () => {
     const old = { ...input, told: serverName('old') };
     const lostAt = (last: string | null) => at(last === 'old' ? 1 : 9);
     const lost = leadershipOf({ ...old, claim: null, lostAt, previous: leadershipOf(input) });
@@ -70,7 +70,7 @@ describe('leadership', () => {
     expect(leadershipOf({ ...old, claim: null, lostAt, previous: unseen })).toEqual(lost);
   });
 
-  it('is unknown when nobody who answers knows, with the last leader', () => {
+  it('is unknown when no responding server knows, and keeps the last leader', () => {
     const previous = leadershipOf(input);
     expect(leadershipOf({ ...input, claim: null, known: false, previous })).toEqual({ kind: 'unknown', last: 'n1' });
     const unasked = leadershipOf({ ...input, claim: null, quorum: { have: null, need: 2, of: 3 } });
@@ -86,11 +86,11 @@ describe('the quorum', () => {
     [4, 3],
     [5, 3],
     [6, 4],
-  ])('of %d members is %d', (members, need) => {
+  ])('of %d peers is %d', (members, need) => {
     expect(quorumOf(members)).toBe(need);
   });
 
-  test.prop([fc.integer({ min: 1, max: 99 })])('leaves no room for two at once', (members) => {
+  test.prop([fc.integer({ min: 1, max: 99 })])('does not allow two majorities at once', (members) => {
     expect(2 * quorumOf(members)).toBeGreaterThan(members);
   });
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { serverName } from '../../base/ids';
 import { peerIdOf } from './peer-id';
 
-it('a peer id is the one that servers made of the name', () => {
+it('a peer ID matches the one that servers derive from the name', () => {
   const told = { n1: 'fjFyEjc1', n2: '44jzkV9D', n3: 'BXScrY9i', n4: 'C7B8kAbl', n5: 'C8OtEtgR' };
   expect(Object.keys(told).map((name) => peerIdOf(serverName(name)))).toEqual(Object.values(told));
 });

@@ -5,12 +5,12 @@ import { groupFacts, metaFacts, peerFacts } from '../../../wire/raft';
 import { domainName } from '../../base/ids';
 import { contactStatus, logStatus } from './replica-status';
 
-/** One row of `replicas` as a leader writes it: what real servers were seen to write, and what they may write. */
+/** One `replicas` row as a leader reports it, covering observed and possible server output. */
 const row = (fields: object) =>
   peerFacts({ name: 'n2', peer: 'cli6fjj9', current: true, active: 300_000_000, ...fields });
 const second = 1_000_000_000;
 
-describe('the contact lamp of a row as servers write it', () => {
+describe('the contact indicator for real server rows', () => {
   it.each<[string, object, object]>([
     ['of an idle group between two heartbeats', { active: second }, { kind: 'fresh', age: 1_000 }],
     ['right at a heartbeat', { active: 1 }, { kind: 'fresh' }],
@@ -28,14 +28,14 @@ describe('the contact lamp of a row as servers write it', () => {
     expect(contactStatus(row(fields))).toMatchObject(lamp);
   });
 
-  it('of a server that the leader does not know the name of goes by its peer id', () => {
+  it("uses the peer ID when the leader does not know the server's name", () => {
     const unknown = row({ name: 'Server name unknown at this time (peerID: cli6fjj9)' });
     expect([unknown.name, unknown.peer]).toEqual([null, 'cli6fjj9']);
     expect(contactStatus(unknown)).toMatchObject({ kind: 'fresh' });
   });
 });
 
-describe('the log lamp of a row as servers write it', () => {
+describe('the Raft log indicator for real server rows', () => {
   it.each<[string, object, boolean, object]>([
     ['even, where the lag is left out', {}, true, { kind: 'even' }],
     ['behind by the entries that it says', { lag: 43, current: false }, true, { kind: 'behind', entries: 43 }],
@@ -55,17 +55,17 @@ describe('the log lamp of a row as servers write it', () => {
   });
 });
 
-describe('a group as servers write it', () => {
-  it('without a leader has none, whether it is left out or empty', () => {
+describe('a group as servers report it', () => {
+  it('has no leader whether the field is omitted or empty', () => {
     expect(groupFacts({ name: 'C1' }).leader).toBeNull();
     expect(groupFacts({ name: 'C1', leader: '' }).leader).toBeNull();
   });
 
-  it('of the meta group without a leader on 2.10 tells its size and no members', () => {
+  it('has a size but no peers for a leaderless meta group on 2.10', () => {
     expect(metaFacts({ name: 'C1', cluster_size: 5 })).toMatchObject({ leader: null, size: 5, replicas: null });
   });
 
-  it('that never told since when it leads can be compared by arrival only', () => {
+  it('can only be compared by arrival time without leader_since', () => {
     expect(groupFacts({ leader: 'n1' }).leaderSince).toBeNull();
     expect(groupFacts({ leader: 'n1', leader_since: '2026-08-21T10:00:00Z' }).leaderSince).toBe(
       Date.UTC(2026, 7, 21, 10),
@@ -73,12 +73,12 @@ describe('a group as servers write it', () => {
   });
 });
 
-describe('what only followers say', () => {
+describe('follower-only data', () => {
   const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
   const lamps = (cluster: TestCluster) =>
     streamIn(modelOf(cluster.poll(0), 100), 'S')?.replicas.map(({ contact, log }) => [contact.kind, log.kind]);
 
-  it('is noise that a healthy group always has, and no lamp shows it', () => {
+  it('is always unreliable in a healthy group and affects no indicator', () => {
     expect(noiseRow('n3')).toMatchObject({ current: false, active: null, lag: 4711 });
     expect(lamps(three)).toEqual([
       ['self', 'leader'],
@@ -87,7 +87,7 @@ describe('what only followers say', () => {
     ]);
   });
 
-  it('lights no lamp of a group without a leader', () => {
+  it('sets no indicator in a leaderless group', () => {
     expect(new Set(lamps(three.changeStream('S', { leader: null })))).toEqual(
       new Set([
         ['unknown', 'unknown'],
@@ -97,7 +97,7 @@ describe('what only followers say', () => {
     );
   });
 
-  it('makes nobody leader: the one that all name must claim it, and answer', () => {
+  it('makes no server leader, since the named one must respond and claim leadership', () => {
     const dead = three.kill('n1');
     const model = modelOf([...three.poll(0), ...dead.poll(2_000)], 2_100);
     expect(streamIn(model, 'S')?.group.leadership).toMatchObject({ kind: 'electing', last: 'n1', since: at(20) });
@@ -105,7 +105,7 @@ describe('what only followers say', () => {
   });
 });
 
-describe('the vote count of 2.15', () => {
+describe('the quorum reported by 2.15', () => {
   const hub = domainName('');
   const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
   const needing = (quorumNeeded: number | null, cluster = five) =>
@@ -118,12 +118,12 @@ describe('the vote count of 2.15', () => {
       100,
     ).metas.get(hub)?.quorum;
 
-  it('goes before counting: a rescue lowers what is needed', () => {
+  it('overrides the computed one, since a rescue lowers it', () => {
     expect(needing(2, five.kill('n3', 'n4', 'n5'))).toEqual({ have: 2, need: 2, of: 5 });
     expect(needing(null, five.kill('n3', 'n4', 'n5'))).toEqual({ have: 2, need: 3, of: 5 });
   });
 
-  it('of none is no vote count: nobody leads without votes', () => {
+  it('is ignored when zero, since no leader is elected without votes', () => {
     expect(needing(0)).toEqual({ have: 5, need: 3, of: 5 });
   });
 });

@@ -4,7 +4,7 @@ import type { LocalMs } from '../../base/time';
 import type { PeerFacts } from '../../replies/raft';
 import { contactStatus, lastingLogStatus, logStatus, type LogStatus } from './replica-status';
 
-describe('the contact lamp', () => {
+describe('the contact indicator', () => {
   it.each([
     [0, 'fresh'],
     [2_499, 'fresh'],
@@ -12,30 +12,30 @@ describe('the contact lamp', () => {
     [9_999, 'late'],
     [10_000, 'lost'],
     [165_000, 'lost'],
-  ])('is for %d ms since contact: %s', (active, kind) => {
+  ])('for %d ms since contact is %s', (active, kind) => {
     expect(contactStatus(peerRow('n2', { active }))).toEqual({ kind, age: active });
   });
 
-  it('is unknown when the server does not know, and without a row', () => {
+  it('is unknown when the server reports no contact time or there is no row', () => {
     expect(contactStatus(peerRow('n2', { active: null }))).toEqual({ kind: 'unknown' });
     expect(contactStatus(null)).toEqual({ kind: 'unknown' });
   });
 
-  it('takes no notice of the flags', () => {
+  it('ignores the flags', () => {
     expect(contactStatus(peerRow('n2', { active: 60_000, current: true, offline: false })).kind).toBe('lost');
     expect(contactStatus(peerRow('n2', { active: 100, current: false, offline: true })).kind).toBe('fresh');
   });
 });
 
-describe('the log lamp', () => {
+describe('the Raft log indicator', () => {
   const lamp = (change: Partial<PeerFacts>, answering = true) => logStatus(peerRow('n2', change), answering);
 
-  it('counts entries by the leader row', () => {
+  it("counts entries from the leader's row", () => {
     expect(lamp({ lag: 43 })).toMatchObject({ kind: 'behind', entries: 43 });
     expect(lamp({})).toEqual({ kind: 'even' });
   });
 
-  it('calls a follower behind that lacks some in two polls in a row: before, they may be on their way', () => {
+  it('marks a follower as lagging only after two consecutive polls, since entries may be in flight', () => {
     const say = (ms: number, lag: number, before?: { log: LogStatus; asOf: LocalMs }) =>
       ({ log: lastingLogStatus({ log: lamp({ lag }), asOf: at(ms) }, before), asOf: at(ms) }) as const;
     const first = say(0, 3);
@@ -47,7 +47,7 @@ describe('the log lamp', () => {
     expect(say(10_000, 2, say(5_000, 0, first)).log).toMatchObject({ lasting: false });
   });
 
-  it('is never even for a copy that is silent or that the leader does not hear', () => {
+  it('is never in sync for a replica that is not responding or has no contact with the leader', () => {
     expect(lamp({}, false)).toEqual({ kind: 'unknown', lastEntries: null });
     expect(lamp({ active: 20_000 })).toEqual({ kind: 'unknown', lastEntries: null });
     expect(lamp({ active: null })).toEqual({ kind: 'unknown', lastEntries: null });

@@ -12,13 +12,13 @@ const position = (lastSeq: number, time: number, before?: [number, number]): Sto
   before: before ? { lastSeq: before[0], time: serverMs(before[1]) } : null,
 });
 
-describe('words of one round', () => {
-  it('are the latest of both once both have answered', () => {
+describe('reports from the same poll', () => {
+  it('are the latest from both once both have responded', () => {
     const [leader, copy] = [position(5_000, 7_000, [1_000, 5_000]), position(4_990, 7_080, [1_000, 5_010])];
     expect(alignToSamePoll(leader, copy)).toEqual({ leader, copy });
   });
 
-  it('are those before while only the leader has answered, at the same rate', () => {
+  it('are the previous ones, with the same rate, while only the leader has responded', () => {
     const [leader, copy] = [position(5_000, 7_000, [1_000, 5_000]), position(1_000, 5_010)];
     const then = alignToSamePoll(leader, copy);
     expect(then.copy).toBe(copy);
@@ -26,32 +26,32 @@ describe('words of one round', () => {
     expect(storeRate(then.leader)).toBe(storeRate(leader));
   });
 
-  it('are those before while only the copy has answered: it is not ahead', () => {
+  it('are the previous ones while only the replica has responded, so it does not appear ahead', () => {
     const [leader, copy] = [position(1_000, 5_000), position(4_900, 7_000, [900, 5_010])];
     const then = alignToSamePoll(leader, copy);
     expect(then.leader).toBe(leader);
     expect(then.copy).toMatchObject({ lastSeq: 900, time: 5_010 });
   });
 
-  it('are the only ones where there are none before', () => {
+  it('are the current ones when there are no previous ones', () => {
     const [leader, copy] = [position(5_000, 7_000), position(1_000, 5_010)];
     expect(alignToSamePoll(leader, copy)).toEqual({ leader, copy });
   });
 });
 
-describe('a copy is late', () => {
+describe('a replica is late', () => {
   const leader = position(5_000, 20_000, [1_000, 15_000]);
 
-  it('when it has missed a whole round that the other has answered', () => {
+  it('when it missed a full poll that the other side responded to', () => {
     expect(isLate(position(1_000, 10_000), leader)).toBe(true);
   });
 
-  it('not while a round is under way', () => {
+  it('but not while a poll is in progress', () => {
     expect(isLate(position(1_000, 15_040), leader)).toBe(false);
     expect(isLate(position(1_000, 12_000), leader)).toBe(false);
   });
 
-  it('among several, whichever it is', () => {
+  it('whichever of several replicas it is', () => {
     const fine = position(5_000, 20_050, [1_000, 15_050]);
     expect(isAnyLate([leader, fine])).toBe(false);
     expect(isAnyLate([leader, fine, position(1_000, 10_000)])).toBe(true);

@@ -14,49 +14,49 @@ const position = (lastSeq: Count, time = 10_000, before?: [number, number]): Sto
   before: before ? { lastSeq: before[0], time: serverMs(before[1]) } : null,
 });
 
-describe('the store lamp', () => {
-  it('is complete when nothing is missing, and when the follower answered a little later', () => {
+describe('the stream data indicator', () => {
+  it('is in sync when nothing is missing or the follower responded slightly later', () => {
     expect(storeStatus(position(100), position(100), true)).toEqual({ kind: 'complete' });
     expect(storeStatus(position(100), position(198), true)).toEqual({ kind: 'complete' });
   });
 
-  it('is complete while what is missing is on its way: written within the last second', () => {
+  it('is in sync while the missing messages are in flight, written within the last second', () => {
     const leader = { ...position(1_000, 10_000, [0, 5_000]), lastTime: serverMs(9_990) };
     const copy = (lastTime: number) => ({ ...position(950, 10_010), lastTime: serverMs(lastTime) });
     expect(storeStatus(leader, copy(9_740), false)).toEqual({ kind: 'complete' });
-    // Another stands still for as long as it takes to write that much.
+    // Another replica is stalled for as long as it takes to write that many messages.
     const still = { ...position(700, 10_010), lastTime: serverMs(8_500) };
     expect(storeStatus(leader, still, false)).toMatchObject({ kind: 'behind', messages: 300 });
   });
 
-  it('is behind by a single message that was written over a second ago', () => {
+  it('shows lag for a single message written over a second ago', () => {
     const leader = { ...position(1_000, 10_000, [999, 5_000]), lastTime: serverMs(8_900) };
     expect(storeStatus(leader, { ...position(999), lastTime: serverMs(100) }, true)).toMatchObject({ messages: 1 });
     const now = { ...leader, lastTime: serverMs(9_900) };
     expect(storeStatus(now, { ...position(999), lastTime: serverMs(100) }, false)).toEqual({ kind: 'complete' });
   });
 
-  it('compares the times of messages by the clock of the leader', () => {
+  it("compares message times by the leader's clock", () => {
     const leader = { ...position(1_000, 10_000), lastTime: serverMs(3_609_990), shift: -3_600_000 };
     const copy = { ...position(950), shift: 7_000, lastTime: serverMs(3_609_740) };
     expect(storeStatus(leader, copy, false)).toEqual({ kind: 'complete' });
   });
 
-  it('is behind what the leader had a poll ago, however little that is', () => {
+  it("shows any lag behind the leader's position from the previous poll", () => {
     const leader = { ...position(1_000, 10_000, [999, 5_000]), lastTime: serverMs(9_990) };
     expect(storeStatus(leader, position(998, 10_010), true)).toMatchObject({ kind: 'behind', messages: 2 });
     expect(storeStatus(leader, position(999, 10_010), false)).toEqual({ kind: 'complete' });
   });
 
-  it('forgives what is written in a second, and between the two replies', () => {
+  it('tolerates messages written within a second and between the two responses', () => {
     const leader = position(1_000, 10_000, [500, 9_000]);
     expect(storeStatus(leader, position(490, 10_020), false)).toMatchObject({ kind: 'behind', messages: 510 });
     expect(storeStatus(leader, position(500, 9_980, [0, 8_980]), false)).toEqual({ kind: 'complete' });
-    // One that has only come has taken nothing yet.
+    // A replica that just joined has not stored anything yet.
     expect(storeStatus(leader, position(500, 9_980), false)).toMatchObject({ kind: 'behind', messages: 500 });
   });
 
-  it('trusts an even log while the write rate is not known, and while the word of the copy is of an earlier round', () => {
+  it("trusts an in-sync Raft log while the write rate is unknown or the replica's report is from an earlier poll", () => {
     expect(storeStatus(position(1_000), position(900), true)).toEqual({ kind: 'complete' });
     expect(storeStatus(position(1_000), position(900), false)).toMatchObject({ kind: 'behind', messages: 100 });
     const leader = position(1_000, 10_000, [1_000, 9_960]);
@@ -65,7 +65,7 @@ describe('the store lamp', () => {
     expect(storeStatus(leader, position(600, 12_000), true)).toMatchObject({ kind: 'behind', messages: 400 });
   });
 
-  it('shows how far and how fast a copy catches up', () => {
+  it("shows a replica's catch-up progress and rate", () => {
     const leader = position(1_000, 10_000, [900, 9_000]);
     expect(storeStatus(leader, position(600, 10_000, [100, 9_000]), false)).toEqual({
       kind: 'behind',
@@ -74,7 +74,7 @@ describe('the store lamp', () => {
     });
   });
 
-  it('promises no end to a copy that falls back, and no progress to one that stands still', () => {
+  it('gives no remaining time for a replica falling behind, and no progress for a stalled one', () => {
     const leader = position(2_000, 10_000, [1_000, 9_000]);
     const slower = storeStatus(leader, position(600, 10_000, [100, 9_000]), false);
     expect(slower).toMatchObject({ catchUp: { rate: 500, left: null } });
@@ -88,20 +88,20 @@ describe('the store lamp', () => {
     expect(storeStatus(position(big), position(1), false)).toMatchObject({ messages: big - 1n });
   });
 
-  it('has no rate when the store went back or both positions are of one moment', () => {
+  it('has no rate when the store went backwards or both positions have the same time', () => {
     expect(storeRate(position(10, 10_000, [20, 9_000]))).toBeNull();
     expect(storeRate(position(10, 10_000, [5, 10_000]))).toBeNull();
     expect(storeRate(position(10))).toBeNull();
   });
 });
 
-describe('the store lamp of a silent copy', () => {
-  it('says at most, and of when', () => {
+describe('the stream data indicator of an unresponsive replica', () => {
+  it('gives an upper bound with its timestamp', () => {
     const lamp = lastKnownStoreStatus({ lastSeq: 150 }, { lastSeq: 100, asOf: at(5) });
     expect(lamp).toEqual({ kind: 'atMost', messages: 50, asOf: at(5) });
   });
 
-  it('is never complete and never zero', () => {
+  it('is never in sync and never zero', () => {
     expect(lastKnownStoreStatus({ lastSeq: 100 }, { lastSeq: 100, asOf: at(5) })).toEqual({ kind: 'unknown' });
     expect(lastKnownStoreStatus({ lastSeq: 90 }, { lastSeq: 100, asOf: at(5) })).toEqual({ kind: 'unknown' });
     expect(lastKnownStoreStatus({ lastSeq: 90 }, null)).toEqual({ kind: 'unknown' });
@@ -131,19 +131,19 @@ describe('catching up', () => {
     return lamp.kind === 'behind' ? lamp.catchUp : null;
   };
 
-  it('is told by the share of messages held, the rate of the store, and the time left by what it gains', () => {
+  it('is described by the share of messages held, the store rate and the time left at the net rate', () => {
     expect(progress(leader(1, 1_000, 100), copy(600, 600))).toEqual({ share: 0.6, rate: 300, left: 2_000 });
   });
 
-  it('has no time left to tell while the leader writes as fast', () => {
+  it('has no remaining time while the leader writes just as fast', () => {
     expect(progress(leader(1, 1_000, 300), copy(600, 600))).toMatchObject({ rate: 300, left: null });
   });
 
-  it('counts only what the leader still keeps: the rest is never fetched', () => {
+  it('counts only messages the leader still has, since the rest are never fetched', () => {
     expect(progress(leader(901, 1_000), copy(500, 100))).toEqual({ share: 0, rate: 50, left: 2_000 });
   });
 
-  it('is not told of a store that stands still', () => {
+  it('is not reported for a stalled store', () => {
     expect(progress(leader(1, 1_000), copy(600, 0))).toBeNull();
   });
 });

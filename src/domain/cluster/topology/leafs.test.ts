@@ -7,7 +7,7 @@ const edge = hub.with('edge', ['edge']);
 const leafs = (model: TopologyModel) => model.links.filter(({ kind }) => kind === 'leaf');
 
 describe('a leaf node', () => {
-  it('of the same system account is known from both ends, and stands in a cluster of its own name', () => {
+  it('with the same system account is known from both ends and has a cluster named after it', () => {
     const model = edge.join('leaf', 'edge', 'n1', { accounts: ['APP'], rtt: 12 }).model();
     expect(leafs(model)).toMatchObject([
       { from: 'edge', to: 'n1', state: 'both', mark: 'ok', accounts: ['APP'], connections: 1, rtt: 12 },
@@ -15,7 +15,7 @@ describe('a leaf node', () => {
     expect(model.clusters.find(({ name }) => name === 'edge')).toMatchObject({ kind: 'leaf', servers: ['edge'] });
   });
 
-  it('that joins two accounts on one hub is one link of two connections', () => {
+  it('that connects two accounts to one hub is one link with two connections', () => {
     const model = edge.join('leaf', 'edge', 'n1', { accounts: ['APP', 'SYS'] }).model();
     expect(leafs(model)).toMatchObject([{ connections: 2, accounts: ['APP', 'SYS'] }]);
   });
@@ -27,7 +27,7 @@ describe('a leaf node', () => {
     expect(leafs(model.model()).map(({ to }) => to)).toEqual(['n1', 'n2']);
   });
 
-  it('that does not answer this system account is known from its hub only, which is as it should be', () => {
+  it('that does not respond to this system account is known only from its hub, and is healthy', () => {
     const model = hub.join('leaf', 'far', 'n1', { seenBy: 'to', accounts: ['APP'] }).model();
     expect(leafs(model)).toMatchObject([
       { from: 'far', to: 'n1', state: 'oneEnd', mark: 'ok', endStatuses: ['outside', 'listed'] },
@@ -35,12 +35,12 @@ describe('a leaf node', () => {
     expect(model.servers.find(({ name }) => name === 'far')).toMatchObject({ presence: null, cluster: null });
   });
 
-  it('that its hub no longer lists, while it does itself, is one-way', () => {
+  it('is one-way when it lists its hub but the hub no longer lists it', () => {
     const model = edge.join('leaf', 'edge', 'n1', { seenBy: 'from', accounts: ['APP'] }).model();
     expect(leafs(model)).toMatchObject([{ state: 'oneWay', mark: 'warn' }]);
   });
 
-  it('of a silent hub is known from its own side only', () => {
+  it('of an unresponsive hub is known only from its own side', () => {
     const model = edge
       .join('leaf', 'edge', 'n1', { accounts: ['APP'] })
       .server('n1', { presence: 'silent' })
@@ -48,7 +48,7 @@ describe('a leaf node', () => {
     expect(leafs(model)).toMatchObject([{ state: 'oneEnd', mark: 'unknown', endStatuses: ['listed', 'silent'] }]);
   });
 
-  it('of 2.9 is named at neither end: each end shows what it lists', () => {
+  it('on 2.9 is unnamed at both ends, so each end shows what it lists', () => {
     const old = edge.join('leaf', 'edge', 'n1', { accounts: ['APP'] }).server('n1', { names: false });
     const model = old.server('edge', { names: false }).model();
     expect(leafs(model)).toMatchObject([
@@ -57,7 +57,7 @@ describe('a leaf node', () => {
     ]);
   });
 
-  it('is never compared with others: it may be anywhere', () => {
+  it('is never compared with others, since it may be anywhere', () => {
     const far = ['a', 'b', 'c', 'd'].reduce(
       (next, name, index) => next.with(name, [name]).join('leaf', name, 'n1', { rtt: index === 0 ? 900 : 1 }),
       hub,

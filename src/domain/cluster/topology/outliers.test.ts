@@ -3,7 +3,7 @@ import { TestTopology } from '../../../testing/topology';
 
 const names = (count: number) => Array.from({ length: count }, (_, index) => `n${String(index + 1)}`);
 
-/** A cluster whose routes take as long as told. */
+/** A cluster whose routes have the given round-trip times. */
 function timed(count: number, rtt: (from: string, to: string) => number) {
   const mesh = new TestTopology().mesh('C1', names(count));
   return new TestTopology(
@@ -19,42 +19,42 @@ const odd = (topology: TestTopology) =>
     .map(({ from, to }) => `${from} ${String(to)}`);
 
 describe('an outlier', () => {
-  it('is a link that takes far longer than those of its cluster, and says what is usual there', () => {
+  it('is a link much slower than the rest of its cluster, and includes the usual time', () => {
     const topology = timed(5, (from, to) => (from === 'n2' && to === 'n4' ? 40 : 0.3));
     expect(odd(topology)).toEqual(['n2 n4']);
     const link = topology.model().links.find(({ outlier }) => outlier !== null);
     expect(link).toMatchObject({ outlier: 0.3, rtt: 40, state: 'both', mark: 'warn' });
   });
 
-  it('is none while it is only milliseconds slower, as another zone is, or a busy machine', () => {
+  it('is not flagged for a few milliseconds, as with another zone or a busy machine', () => {
     expect(odd(timed(5, (from) => (from === 'n2' ? 5.3 : 0.3)))).toEqual([]);
     expect(odd(timed(5, (from) => (from === 'n2' ? 5.31 : 0.3)))).toHaveLength(3);
   });
 
-  it('is none while it takes no more than three times as long', () => {
+  it('is not flagged at up to three times the usual time', () => {
     expect(odd(timed(5, (from) => (from === 'n2' ? 90 : 30)))).toEqual([]);
     expect(odd(timed(5, (from) => (from === 'n2' ? 91 : 30)))).toHaveLength(3);
   });
 
-  it.each([3, 4, 5, 9])('shows a slow server among %i by all of its links', (count) => {
+  it.each([3, 4, 5, 9])('reveals a slow server among %i through all of its links', (count) => {
     const slow = odd(timed(count, (from, to) => (from === 'n2' || to === 'n2' ? 50 : 0.5)));
     expect(slow).toHaveLength(count - 1);
     expect(slow.every((ends) => ends.includes('n2'))).toBe(true);
   });
 
-  it('is nothing in a cluster over two distant places, where most links are long', () => {
+  it('is not flagged in a cluster across two distant sites, where most links are slow', () => {
     const left = new Set(['n1', 'n2', 'n3']);
     expect(odd(timed(5, (from, to) => (left.has(from) === left.has(to) ? 0.5 : 20)))).toEqual([]);
   });
 
-  it('is told among links with a round trip: one without says nothing', () => {
+  it('is found only among links with a measured round trip', () => {
     const topology = timed(5, () => 0.3)
       .link('n1', 'n2', { rtt: null })
       .link('n2', 'n4', { rtt: 40 });
     expect(odd(topology)).toEqual(['n2 n4']);
   });
 
-  it('is told between two clusters, not by what routes take, nor gateways to elsewhere', () => {
+  it('is judged per pair of clusters, ignoring routes and gateways to other clusters', () => {
     const clusters = ['A', 'B', 'C'].reduce(
       (next, cluster) => next.mesh(cluster, [`${cluster}1`, `${cluster}2`, `${cluster}3`], { gateway: cluster }),
       new TestTopology(),
@@ -68,7 +68,7 @@ describe('an outlier', () => {
     expect(odd(joined.link('A2', 'B1', { rtt: 60 }))).toEqual(['A2 B1']);
   });
 
-  it('stays what it is otherwise: one-way is not made well by being slow', () => {
+  it('keeps its state, so a slow one-way link stays one-way', () => {
     const topology = timed(5, () => 0.3).link('n2', 'n4', { rtt: 40, seenBy: 'from' });
     expect(topology.model().links.find(({ outlier }) => outlier !== null)).toMatchObject({
       state: 'oneWay',

@@ -8,7 +8,10 @@ const presence = fc.constantFrom<TestServer['presence'][]>('answering', 'answeri
 const seenBy = fc.constantFrom<TestLink['seenBy'][]>('both', 'both', 'from', 'to', 'nobody');
 const rtt = fc.option(fc.double({ min: 0.05, max: 300, noNaN: true }), { nil: null });
 
-/** Two clusters with gateways and a leaf node; servers in any condition, links seen by anybody. */
+/**
+ * Two clusters with gateways and a leaf node. Servers are in any state, and links are reported by any combination of
+ * ends.
+ */
 const topology = fc
   .record({
     size: fc.integer({ min: 1, max: 6 }),
@@ -46,8 +49,8 @@ const withOrder = topology.chain((made) =>
   }),
 );
 
-describe('whatever the servers say', () => {
-  it('order and repetition of what came in make no difference', () => {
+describe('for any server reports', () => {
+  it('order and repetition make no difference', () => {
     fc.assert(
       fc.property(withOrder, ({ made, order }) => {
         const straight = made.model();
@@ -57,7 +60,7 @@ describe('whatever the servers say', () => {
     );
   });
 
-  it('the state of each link is what its two ends say, and nothing is good without a word', () => {
+  it("each link's state follows from its two ends, and none is healthy without a report", () => {
     fc.assert(
       fc.property(topology, (made) => {
         for (const { endStatuses: words, state, mark, kind } of made.model().links) {
@@ -73,7 +76,7 @@ describe('whatever the servers say', () => {
     );
   });
 
-  it('no word of a server that does not answer counts', () => {
+  it('reports from unresponsive servers are ignored', () => {
     fc.assert(
       fc.property(topology, (made) => {
         const answering = new Set(
@@ -87,7 +90,7 @@ describe('whatever the servers say', () => {
     );
   });
 
-  it('every pair of a cluster is one link, every key is one link, and every server stands once', () => {
+  it('each pair in a cluster has one link, each key is unique, and each server appears once', () => {
     fc.assert(
       fc.property(topology, (made) => {
         const { links, servers, clusters } = made.model();
@@ -114,7 +117,7 @@ describe('whatever the servers say', () => {
     );
   });
 
-  it('an unchanged picture is the same object, and an equal link of a changed one, too', () => {
+  it('an unchanged model keeps its identity, as do unchanged links in a changed one', () => {
     fc.assert(
       fc.property(topology, (made) => {
         const before = made.model();
@@ -129,7 +132,7 @@ describe('whatever the servers say', () => {
     );
   });
 
-  it('nothing is known any more when nobody keeps it up to date', () => {
+  it('everything is unknown once updates stop', () => {
     fc.assert(
       fc.property(topology, (made) => {
         const { links, servers } = toStaleTopology(made.model());

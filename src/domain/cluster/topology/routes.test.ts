@@ -13,7 +13,7 @@ function route(model: TopologyModel, from: string, to: string): TopologyLink {
 }
 
 describe('the routes of a cluster', () => {
-  it('are its full mesh, each pair once, by name', () => {
+  it('form a full mesh, with each pair once, sorted by name', () => {
     const { links } = mesh.model();
     expect(links.map(({ from, to }) => `${from} ${String(to)}`)).toEqual([
       'n1 n2',
@@ -35,13 +35,13 @@ describe('the routes of a cluster', () => {
     expect(servers.map(({ name }) => name)).toEqual(['n1', 'n2', 'n10']);
   });
 
-  it('count a pool once although it is listed three times at both ends, and accounts of their own apart', () => {
+  it('count a pool once although both ends list it three times, and per-account routes separately', () => {
     const { links } = mesh.link('n1', 'n2', { pool: 3, accounts: ['SYS', 'BUSY'] }).model();
     expect(links[0]).toMatchObject({ connections: 3, accounts: ['BUSY', 'SYS'] });
     expect(linkTallyOf(links)).toMatchObject({ of: 10, up: 10, connections: 5 + 9 * 4 });
   });
 
-  it('are one connection before 2.10, whose peers are found by their ids', () => {
+  it('are a single connection before 2.10, with peers matched by id', () => {
     const old = mesh.servers.reduce((next, { name }) => next.server(name, { names: false }), mesh);
     const plain = new TestTopology(
       old.servers,
@@ -54,12 +54,12 @@ describe('the routes of a cluster', () => {
     );
   });
 
-  it('say what waits at both ends, since each end has its own queue', () => {
+  it('sum the pending bytes at both ends, since each has its own queue', () => {
     const { links } = mesh.link('n1', 'n2', { pendingBytes: 10 }).model();
     expect(links[0]?.pendingBytes).toBe(2 * 4 * 10);
   });
 
-  it('take the middle of all readings for the round trip, so that one late ping does not move it', () => {
+  it('use the median round trip, so one late ping does not affect it', () => {
     const late = mesh.link('n1', 'n2', { rtt: null, pool: 1 }).join('route', 'n1', 'n2', { rtt: 0.4, pool: 2 });
     const { links } = late.join('route', 'n1', 'n2', { rtt: 90, pool: 1, accounts: [] }).model();
     expect(links[0]).toMatchObject({ rtt: 0.4, slowest: 90 });
@@ -67,7 +67,7 @@ describe('the routes of a cluster', () => {
 });
 
 describe('a route', () => {
-  it('that both ends miss while they answer is missing, and critical', () => {
+  it('is missing and critical when neither responding end lists it', () => {
     const model = mesh.link('n2', 'n4', { seenBy: 'nobody' }).model();
     expect(route(model, 'n2', 'n4')).toMatchObject({
       state: 'missing',
@@ -80,12 +80,12 @@ describe('a route', () => {
   it.each([
     ['from', ['listed', 'absent']],
     ['to', ['absent', 'listed']],
-  ] as const)('that only its end "%s" lists, while the other answers, is one-way', (seenBy, words) => {
+  ] as const)('is one-way when only its "%s" end lists it and the other responds', (seenBy, words) => {
     const model = mesh.link('n2', 'n4', { seenBy }).model();
     expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'oneWay', mark: 'warn', endStatuses: words });
   });
 
-  it('whose one end is silent is known by the other end only, and never good', () => {
+  it('with one unresponsive end is known only from the other, and is never healthy', () => {
     const model = mesh.server('n4', { presence: 'silent' }).model();
     expect(route(model, 'n2', 'n4')).toMatchObject({
       state: 'oneEnd',
@@ -94,7 +94,7 @@ describe('a route', () => {
     });
   });
 
-  it('that has ended at the one end while the other is silent has gone with it: not missing', () => {
+  it('is ended, not missing, when one end dropped it and the other is not responding', () => {
     const model = mesh.server('n4', { presence: 'silent' }).link('n2', 'n4', { seenBy: 'nobody' }).model();
     expect(route(model, 'n2', 'n4')).toMatchObject({
       state: 'ended',
@@ -103,7 +103,7 @@ describe('a route', () => {
     });
   });
 
-  it('whose both ends are silent is unknown, whatever they said before', () => {
+  it('is unknown when neither end responds, whatever they reported before', () => {
     const model = mesh.server('n4', { presence: 'silent' }).server('n2', { presence: 'silent' }).model();
     expect(route(model, 'n2', 'n4')).toMatchObject({
       state: 'unknown',
@@ -112,23 +112,23 @@ describe('a route', () => {
     });
   });
 
-  it('is not missing before both ends have told', () => {
+  it('is not missing until both ends have reported', () => {
     const model = mesh.server('n4', { said: null }).link('n2', 'n4', { seenBy: 'nobody' }).model();
     expect(route(model, 'n2', 'n4')).toMatchObject({ state: 'unknown', endStatuses: ['absent', 'untold'] });
   });
 
-  it('is unknown once the words on it are old', () => {
+  it('is unknown once its reports are stale', () => {
     const model = mesh.model(9_001);
     expect(new Set(model.links.map(({ state }) => state))).toEqual(new Set(['unknown']));
     expect(new Set(mesh.model(9_000).links.map(({ state }) => state))).toEqual(new Set(['both']));
   });
 
-  it('is unknown while our own connection does not answer', () => {
+  it('is unknown while our own connection is not responding', () => {
     const lost = mesh.servers.reduce((next, { name }) => next.server(name, { presence: 'unknown' }), mesh);
     expect(new Set(lost.model().links.map(({ mark }) => mark))).toEqual(new Set(['unknown']));
   });
 
-  it('to a former run of a server says nothing of the present one', () => {
+  it("from before a server's restart says nothing about the current process", () => {
     const before = mesh.words();
     const back = mesh.server('n4', { run: 2, said: null });
     expect(route(back.model(1000, before), 'n2', 'n4')).toMatchObject({
@@ -143,20 +143,20 @@ describe('a route', () => {
 });
 
 describe('a server', () => {
-  it('that only routes of others name is drawn where they are, and not called silent', () => {
+  it("known only from others' routes is drawn in their cluster and not marked unresponsive", () => {
     const { servers, links } = mesh.join('route', 'n1', 'stranger', { seenBy: 'from' }).model();
     expect(servers.at(-1)).toMatchObject({ name: 'stranger', cluster: 'C1', presence: null, mark: 'unknown' });
     const own = links.filter(({ to }) => to === 'stranger');
     expect(own.map(({ state }) => state)).toEqual(['oneEnd', 'unknown', 'unknown', 'unknown', 'unknown']);
   });
 
-  it('that never spoke stands in the cluster of those that have a route with it', () => {
+  it('that never responded is placed in the cluster of servers with a route to it', () => {
     const model = mesh.server('n3', { presence: 'neverHeard', said: null }).model();
     expect(model.servers.find(({ name }) => name === 'n3')).toMatchObject({ cluster: 'C1' });
     expect(route(model, 'n1', 'n3')).toMatchObject({ state: 'oneEnd', endStatuses: ['listed', 'silent'] });
   });
 
-  it('that nobody has a route with and that never spoke has no cluster, and no link is expected of it', () => {
+  it('with no routes that never responded has no cluster and no expected links', () => {
     const alone = mesh.with('C1', ['n9'], { presence: 'neverHeard', said: null }).model();
     expect(alone.clusters.map(({ name, servers }) => [name, servers.length])).toEqual([
       ['C1', 5],
@@ -165,7 +165,7 @@ describe('a server', () => {
     expect(alone.links).toHaveLength(10);
   });
 
-  it('has told as of the oldest of its three words, and not before all three are there', () => {
+  it('is dated by the oldest of its three reports, and only once all three have arrived', () => {
     const [routes, gateways, leafs] = new TestTopology().with('C1', ['n1'], { said: 40 }).words();
     const one = new TestTopology().with('C1', ['n1']);
     expect(one.model(1000, [routes!, gateways!]).servers[0]?.asOf).toBeNull();

@@ -12,26 +12,26 @@ function text(oddity: TopologyIssue): string {
     : `${oddity.mark} ${oddity.server} ${String(oddity.links.length)} ${oddity.trouble}`;
 }
 
-describe('what is odd about the links', () => {
-  it('is nothing while every link is as it should be', () => {
+describe('link anomalies', () => {
+  it('are empty while every link is healthy', () => {
     expect(told(five)).toEqual([]);
   });
 
-  it('is told link by link, the worst first', () => {
+  it('are listed per link, worst first', () => {
     const odd = five.link('n1', 'n2', { seenBy: 'from' }).link('n4', 'n5', { seenBy: 'nobody' });
     expect(told(odd)).toEqual(['crit n4-n5 missing', 'warn n1-n2 oneWay']);
   });
 
-  it('is told once of a server that is slow to all', () => {
+  it('are reported once for a server that is slow to all peers', () => {
     const slow = ['n1', 'n2', 'n4', 'n5'].reduce((next, name) => next.link(name, 'n3', { rtt: 40 }), five);
     expect(told(slow)).toEqual(['warn n3 4 slow']);
   });
 
-  it('is told once of a server that does not answer', () => {
+  it('are reported once for an unresponsive server', () => {
     expect(told(five.server('n3', { presence: 'silent' }))).toEqual(['unknown n3 4 oneEnd']);
   });
 
-  it('keeps different troubles of one server apart, and names every link once', () => {
+  it('keep different problems of one server separate and list each link once', () => {
     const odd = ['n1', 'n2', 'n4']
       .reduce((next, name) => next.link(name, 'n3', { seenBy: 'nobody' }), five)
       .link('n3', 'n5', { seenBy: 'from' })
@@ -41,7 +41,7 @@ describe('what is odd about the links', () => {
     expect(new Set(all.map(({ key }) => key)).size).toBe(5);
   });
 
-  it('names gateways that lead to no server by the one that misses them', () => {
+  it('attribute a missing gateway to the server that lacks it', () => {
     const joined = new TestTopology()
       .mesh('EAST', ['e1', 'e2', 'e3'], { gateway: 'EAST' })
       .mesh('WEST', ['w1'], { gateway: 'WEST' })

@@ -28,7 +28,7 @@ import { validateConsumer } from './validate';
 import { consumerRequest, consumerSettings } from './wire';
 
 const full = Boolean(process.env['CONCLAVE_FULL']);
-/** Each rule is broken so often, and so many consumers of mixed settings are tried. */
+/** How often each rule is violated, and how many consumers with mixed settings are tried. */
 const times = full ? 3 : 1;
 const mixed = full ? 400 : 60;
 
@@ -41,7 +41,7 @@ const all: readonly ConsumerCase[] = [
   ...Array.from({ length: mixed }, (_, index) => anyConsumer(seeded(10_000 + index))),
 ];
 
-/** Refused from 2.12 on. Older servers take it, and it means nothing there. */
+/** Rejected from 2.12 on. Older servers accept these settings and ignore them. */
 const refusedLater: readonly ConsumerProblem['rule'][] = [
   'ackWaitNegative',
   'backoffNegative',
@@ -49,7 +49,10 @@ const refusedLater: readonly ConsumerProblem['rule'][] = [
   'priorityTimeoutWithoutPolicy',
 ];
 
-/** Whether the console is stricter than that line on purpose. Before 2.14 another storage is taken, and not used. */
+/**
+ * Whether the console is deliberately stricter than this release line. Before 2.14 a storage change is accepted but not
+ * applied.
+ */
 function isStricter({ rule, fields }: ConsumerProblem, line: Line): boolean {
   if (!isAtLeast(line, 2, 12) && refusedLater.includes(rule)) return true;
   return !isAtLeast(line, 2, 14) && rule === 'fieldChanged' && fields.join() === 'memoryStorage';
@@ -58,7 +61,7 @@ function isStricter({ rule, fields }: ConsumerProblem, line: Line): boolean {
 describeLines('2.11')('what is said of a consumer before it is sent agrees with a server of %s', (line) => {
   const known = parseVersion(`${line}.0`);
   const isKnown = (config: ConsumerConfig | null) => unsupportedFields(consumerFields, config, known).length === 0;
-  // What a line does not know is dropped or refused by its name: see the round trip.
+  // Fields that a release line does not know are dropped or rejected by name. See the round-trip test.
   const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
   let world: ConfigTestbed;
   let limits: Readonly<Record<TestbedAccount, Limits>>;
@@ -79,7 +82,8 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
       );
       const errors = problems.filter(({ severity }) => severity === 'error');
       let answer = await attempt(tried);
-      // When busy, 2.11 takes once in a while for a work queue what it refuses otherwise: one refusal shows the rule.
+      // Under load, 2.11 occasionally accepts a work queue consumer that it otherwise rejects. One rejection proves the
+      // rule.
       for (let again = 0; again < 3 && errors.length > 0 && answer.error === null; again += 1)
         answer = await attempt(tried);
       results.push({ tried, errors, answer });
@@ -94,10 +98,10 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
 
   async function attempt({ home, config, before }: ConsumerCase): Promise<JetStreamApiResult> {
     if (before !== null) await create(home, before);
-    // What is no token of a subject is sent in the body alone, where the server looks at it as well.
+    // A name that is not a valid subject token is sent only in the body, where the server validates it too.
     const name = nameOfConsumer(config);
     const token = /^[^\s.*>]+$/.test(name) ? name : 'X';
-    // An ephemeral consumer without a name has no token of its own.
+    // An unnamed ephemeral consumer has no name token.
     const place = name === '' ? `CONSUMER.CREATE.${home}` : `CONSUMER.CREATE.${home}.${token}`;
     const request = consumerRequest(home, config, before === null ? 'create' : 'update');
     const answer = await world.api(accountOf(home), place, request);
@@ -106,7 +110,7 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
     return answer;
   }
 
-  /** One line for each disagreement. */
+  /** One line per disagreement. */
   const told = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
     [
       `said: ${errors.map(({ rule, fields, code }) => `${rule} (${fields.join(', ')}) ${code}`).join('; ') || 'valid'}`,
@@ -118,21 +122,21 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
       .join(' | ')
       .replace(/\s*\n\s*/g, ' ');
 
-  it('none that is called valid is refused', () => {
+  it('the server accepts every configuration judged valid', () => {
     const refused = results.filter(({ errors, answer }) => errors.length === 0 && answer.error !== null);
     expect(refused.map(told)).toEqual([]);
   });
 
-  // 2.9 knows few of these rules.
-  it.skipIf(line === '2.9')('none that is called invalid is taken', () => {
+  // 2.9 enforces few of these rules.
+  it.skipIf(line === '2.9')('the server rejects every configuration judged invalid', () => {
     const taken = results.filter(
       ({ errors, answer }) => errors.some((error) => !isStricter(error, line)) && answer.error === null,
     );
     expect(taken.map(told)).toEqual([]);
   });
 
-  // Below 2.12 other words and codes tell of the same.
-  it.skipIf(!isAtLeast(line, 2, 12))('the field and the code are those that the server speaks of', () => {
+  // Before 2.12 the same errors have different messages and codes.
+  it.skipIf(!isAtLeast(line, 2, 12))("the field and code match the server's error", () => {
     const wrong = results.filter(({ errors, answer: { error } }) => {
       if (error === null || errors.length === 0) return false;
       const blamed = blamedConsumerFields(error.text) ?? [];
@@ -144,14 +148,17 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
     expect(wrong.map(told)).toEqual([]);
   });
 
-  // On older lines without the rules of what they do not know.
-  it.skipIf(line !== newestLine)('each rule was broken alone, and at least two in five were invalid', () => {
-    const invalid = results.filter(({ errors }) => isRefused(errors));
-    expect(invalid.length / results.length).toBeGreaterThanOrEqual(0.4);
-    rules.forEach((rule, index) => {
-      for (const { errors } of results.slice(index * times, (index + 1) * times))
-        expect([...new Set(errors.map((error) => error.rule))]).toEqual([rule]);
-    });
-    console.log(`consumers: ${results.length} tried, ${invalid.length} called invalid`);
-  });
+  // Older release lines skip the rules for features they lack.
+  it.skipIf(line !== newestLine)(
+    'each rule was violated in isolation, and at least two in five cases were invalid',
+    () => {
+      const invalid = results.filter(({ errors }) => isRefused(errors));
+      expect(invalid.length / results.length).toBeGreaterThanOrEqual(0.4);
+      rules.forEach((rule, index) => {
+        for (const { errors } of results.slice(index * times, (index + 1) * times))
+          expect([...new Set(errors.map((error) => error.rule))]).toEqual([rule]);
+      });
+      console.log(`consumers: ${results.length} tried, ${invalid.length} called invalid`);
+    },
+  );
 });

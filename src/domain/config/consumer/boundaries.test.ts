@@ -7,7 +7,7 @@ import { validateConsumer } from './validate';
 
 type Given = Partial<ConsumerConfig>;
 
-/** Each problem as its rule and the fields to blame. */
+/** Each problem as its rule and offending fields. */
 const told = (given: Given) =>
   validateConsumer(of(given), context).map(({ rule, fields }) => [rule, ...fields].join(' '));
 
@@ -16,7 +16,7 @@ const push = { deliverSubject: 'to.me' } as const;
 const flow = { ...push, ackPolicy: 'flow_control' } as const;
 const group = { priorityPolicy: 'overflow' } as const;
 
-describe('a rule is broken by the first value beyond its bound, not by the last one within, and blames its fields', () => {
+describe('a rule rejects the first value past its limit, accepts the last one within it, and names its fields', () => {
   it.each<[string, Given, Given]>([
     ['nameTooLong durableName', { durableName: 'é'.repeat(127) + 'xx' }, { durableName: 'é'.repeat(127) + 'x' }],
     ['nameTooLong name', { durableName: '', name: 'n'.repeat(256) }, { durableName: '', name: 'n'.repeat(255) }],
@@ -173,7 +173,7 @@ describe('a rule is broken by the first value beyond its bound, not by the last 
   });
 });
 
-it('several rules are told together, each by its own name', () => {
+it('several violated rules are reported together, each by name', () => {
   const all = told({ durableName: 'a.b', ackWait: -1, replicas: 9, rateLimit: 5, filterSubjects: ['s.a', ''] });
   const expected: ConsumerRule[] = [
     'nameHasSeparator',

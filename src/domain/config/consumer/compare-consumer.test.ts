@@ -33,15 +33,15 @@ const told = (more: object = {}): CurrentConsumer => ({
   created: 'then',
 });
 
-describe('a consumer that is asked for', () => {
-  it('is made by a request that says so', () => {
+describe('a requested consumer', () => {
+  it('is sent with the create action', () => {
     const held = hold(standard);
     expect(JSON.parse(held.body ?? '')).toMatchObject({ stream_name: 'S', action: 'create', config: standard });
     expect(held).toMatchObject({ name: 'C', present: null, problems: [] });
     expect(held.cli).toContain('nats consumer add S C');
   });
 
-  it('has its problems told by the names of the servers', () => {
+  it("reports its problems using the server's field names", () => {
     expect(hold({ ...standard, filter_subject: 'S.a', filter_subjects: ['S.b'] }).problems).toContainEqual(
       expect.objectContaining({ rule: 'filtersGivenTwice' }),
     );
@@ -50,19 +50,19 @@ describe('a consumer that is asked for', () => {
     );
   });
 
-  it('differs in nothing from what a server makes of it', () => {
+  it("does not differ from the server's effective configuration", () => {
     expect(hold(standard, told())).toMatchObject({ changes: [], differing: [] });
-    // What is left out is what the account allows, which is not read.
+    // An omitted value defaults to the account limit, which is not read.
     expect(hold(standard, told({ max_ack_pending: 100 })).differing).toEqual([]);
     expect(hold({ ...standard, max_ack_pending: 5 }, told()).differing).toEqual(['max_ack_pending']);
   });
 
-  it('is not changed where a field of it cannot be read: it would be lost', () => {
+  it('is not updated if one of its fields cannot be read, since that field would be lost', () => {
     const held = hold({ ...standard, max_deliver: 4 }, told({ replay_policy: 'of_tomorrow' }));
     expect(held.problems).toEqual([{ rule: 'unknownWord', field: 'replay_policy' }]);
   });
 
-  it('is changed as a whole, but for its pause', () => {
+  it('is updated as a whole, except for its pause', () => {
     const held = hold({ ...standard, max_deliver: 4 }, told({ pause_until: '2040-01-02T03:04:05Z', of_tomorrow: 1 }));
     expect(JSON.parse(held.body ?? '')).toMatchObject({
       action: 'update',
@@ -71,7 +71,7 @@ describe('a consumer that is asked for', () => {
     expect(held.changes.map(({ field }) => field)).toEqual(['max_deliver']);
   });
 
-  it('may have a limit of requests that was not asked for, where the servers do not tell theirs', () => {
+  it('may have an unrequested batch limit when the servers do not report theirs', () => {
     const differing = (serverLimits: ServerLimits | null) =>
       compareConsumerConfig(JSON.stringify(standard), told({ max_batch: 100 }), streamName('S'), {
         ...world,
@@ -82,7 +82,7 @@ describe('a consumer that is asked for', () => {
     expect(differing(limitsOf())).toEqual(['max_batch']);
   });
 
-  it('without a name has none, and what is no JSON is none at all', () => {
+  it('has an empty name if none is given, and is rejected if it is not JSON', () => {
     expect(hold({ ack_policy: 'explicit' }).name).toBe('');
     expect(compareConsumerConfig('[', null, streamName('S'), world)).toMatchObject({
       body: null,

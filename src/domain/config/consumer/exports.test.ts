@@ -14,10 +14,10 @@ import { readConsumerConfig } from './wire';
 
 const any = anyConfig(consumerFields);
 const name = fc.constantFrom('C', ...hostileNames);
-/** Of a name that servers take. */
+/** A configuration with a name that servers accept. */
 const named = fc.tuple(any, name).map(([config, own]) => ({ ...config, name: own, durableName: own }));
 
-/** What `nats` is given by some commands: its arguments, and what is on its standard input where it reads that. */
+/** What each command passes to `nats`: its arguments, and its standard input if it reads any. */
 function given(commands: readonly string[]): readonly { readonly words: readonly string[]; readonly input: string }[] {
   const tool = `nats() { printf '%s\\0' "$@"; printf '\\1\\0'; case "$*" in *--config*) cat;; esac; printf '\\0\\2\\0'; }`;
   const script = [tool, ...commands].join('\n');
@@ -35,7 +35,7 @@ const readFrom = (text: string) => {
   const parsed = parseJsonText(text);
   return readConsumerConfig(parsed.ok ? parsed.value : null).config;
 };
-/** As it is sent: without what is the servers' own. */
+/** The configuration as sent, without server-generated metadata. */
 const sent = (config: ConsumerConfig) => ({
   ...config,
   metadata: Object.fromEntries(Object.entries(config.metadata).filter(([key]) => !isServerMetadata(key))),
@@ -54,7 +54,7 @@ describe('a command line', () => {
   const configs = fc.sample(fc.oneof(named, simple), { numRuns: 200, seed: 11 });
   const streams = configs.map((_, index) => hostileNames[index % hostileNames.length] ?? 'S');
 
-  it('that adds a consumer gives the tool every text as it is, by an option or in a file', () => {
+  it('that adds a consumer passes every string unchanged, as an option or in a file', () => {
     const commands = configs.map((config, index) => natsConsumerAdd(streams[index] ?? '', config));
     const all = given(commands.map(({ text }) => text));
     expect(commands.map(({ text }) => text).join('')).not.toMatch(/[^\P{Cc}\n]/u);
@@ -75,11 +75,11 @@ describe('a command line', () => {
       for (const [key, value] of Object.entries(config.metadata))
         expect(options).toContain(`--metadata=${key}=${value}`);
     });
-    // Both ways are taken.
+    // Both paths are exercised.
     expect(new Set(all.map(({ input }) => input === '')).size).toBe(2);
   });
 
-  it('that edits one gives the tool the whole of it, and names that pass for no option', () => {
+  it('that edits a consumer passes the full configuration, with names that cannot be mistaken for options', () => {
     const commands = configs.map((config, index) => natsConsumerEdit(streams[index] ?? '', config));
     given(commands).forEach(({ words, input }, index) => {
       const config = configs[index] ?? consumerConfig({});
@@ -99,7 +99,7 @@ describe('a command line', () => {
     { description: '\0' },
     { metadata: { a: '\0' } },
     { priorityPolicy: 'prioritized', priorityGroups: ['\0'] },
-  ])('hands %j over in a file, for no argument of a program holds a zero byte', (given) => {
+  ])('passes %j in a file, because an argument cannot contain a zero byte', (given) => {
     const config = consumerConfig({ durableName: 'C', ...given });
     const { text, byFile } = natsConsumerAdd('S', config);
     expect(text).not.toMatch(/[^\P{Cc}\n]/u);
@@ -108,7 +108,7 @@ describe('a command line', () => {
   });
 });
 
-describe('a resource of Kubernetes', () => {
+describe('a Kubernetes resource', () => {
   const scalar = (text: string, key: string) => {
     const line = text.split('\n').find((one) => one.startsWith(`  ${key}: `)) ?? '';
     const value = line.slice(key.length + 4);
@@ -116,13 +116,16 @@ describe('a resource of Kubernetes', () => {
     return read;
   };
 
-  test.prop([any])('has only characters that every reader of YAML takes, none of which ends a line', (config) => {
-    // What may stand in a file of YAML, without the ends of lines of 1.1 and the mark of the order of bytes.
-    const printable = /^[\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]*$/u;
-    expect(kubernetesConsumer('S', config).text).toMatch(printable);
-  });
+  test.prop([any])(
+    'contains only characters that every YAML parser accepts and none treats as a line break',
+    (config) => {
+      // Characters allowed in a YAML file, minus the YAML 1.1 line breaks and the byte order mark.
+      const printable = /^[\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]*$/u;
+      expect(kubernetesConsumer('S', config).text).toMatch(printable);
+    },
+  );
 
-  test.prop([anyText.filter((text) => text !== '')])('holds a text as it is', (text) => {
+  test.prop([anyText.filter((text) => text !== '')])('preserves any string', (text) => {
     const config = consumerConfig({ durableName: 'C', description: text, deliverGroup: text });
     const exported = kubernetesConsumer('S', config);
     expect(scalar(exported.text, 'description')).toBe(text);
@@ -130,21 +133,21 @@ describe('a resource of Kubernetes', () => {
   });
 
   it.each(['yes', 'No', 'ON', 'off', 'Y', 'n', 'null', 'Null', '~', '1', '0x1F', '1e3', '.inf', 'nan', '-', '=', '<<'])(
-    'holds %s as a text',
+    'keeps %s as a string',
     (text) => {
       const exported = kubernetesConsumer('S', consumerConfig({ durableName: text })).text;
       expect(exported).toContain(`\n  durableName: ${JSON.stringify(text)}\n`);
     },
   );
 
-  test.prop([anyText])('has a name that Kubernetes takes, whatever the consumer is called', (text) => {
+  test.prop([anyText])('has a valid Kubernetes name, whatever the consumer is called', (text) => {
     const [, own] = /\n {2}name: "?([^"\n]*)"?\n/.exec(kubernetesConsumer(text, consumerConfig({})).text) ?? [];
     expect(own).toMatch(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/);
   });
 });
 
-describe('a resource of Terraform', () => {
-  /** What Terraform reads in quotation marks: its escapes are fewer than those of JSON. */
+describe('a Terraform resource', () => {
+  /** Parses a quoted string as Terraform does, which has fewer escapes than JSON. */
   const readQuoted = (quoted: string): unknown => {
     expect(quoted.replaceAll('\\\\', '')).not.toMatch(/\\[^nrt"u]/);
     expect(quoted.replace(/\$\$\{|%%\{/g, '_')).not.toMatch(/[$%]\{/);
@@ -156,7 +159,7 @@ describe('a resource of Terraform', () => {
       .find((line) => line.startsWith(`  ${key} `))
       ?.replace(/^[^"]*/, '') ?? '""';
 
-  test.prop([anyText])('holds a text as it is, also one that begins a template', (text) => {
+  test.prop([anyText])('preserves any string, even one that would start a template', (text) => {
     for (const own of [text, `\${${text}}`, `$\${${text}%{`, `\\${text}\b\f\\b`]) {
       const exported = terraformConsumer(own, consumerConfig({ durableName: 'C', description: own })).text;
       expect(readQuoted(attribute(exported, 'stream_id'))).toBe(own);
@@ -164,19 +167,19 @@ describe('a resource of Terraform', () => {
     }
   });
 
-  test.prop([any])('has one line for each attribute and item, whatever they hold', (config) => {
+  test.prop([any])('has one line per attribute and item, whatever they contain', (config) => {
     const { text } = terraformConsumer('S', config);
     for (const line of text.split('\n').slice(1, -1))
       expect(line).toMatch(/^ {2}[a-z_]+ += .+$|^ {4}".*" = ".*"$|^ {2}\}$/s);
   });
 
-  test.prop([anyText])('has a label that Terraform takes, whatever the consumer is called', (text) => {
+  test.prop([anyText])('has a valid Terraform label, whatever the consumer is called', (text) => {
     const [, label] = /^resource "jetstream_consumer" "(.*)" \{$/m.exec(terraformConsumer(text, consumerConfig({})).text) ?? []; // oxfmt-ignore
     expect(label).toMatch(/^[A-Za-z_][A-Za-z0-9_-]*$/);
   });
 });
 
-describe('what is set is written, or told to be missing', () => {
+describe('a field that is set is exported or reported as missing', () => {
   const tools = { Kubernetes: kubernetesConsumer, Terraform: terraformConsumer };
   const fields = Object.keys(consumerSamples) as (keyof typeof consumerSamples)[];
   const cases = fields.flatMap((field) => (['Kubernetes', 'Terraform'] as const).map((tool) => ({ field, tool })));

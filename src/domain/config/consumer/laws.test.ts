@@ -22,20 +22,20 @@ const any = anyConfig(consumerFields);
 const effective = (given: Partial<ConsumerConfig>, limits: Limits | null = null, of = stream) =>
   effectiveConsumer(consumerConfig(given), { stream: of, limits, serverLimits: null });
 
-describe('what a server makes of a configuration', () => {
-  test.prop([any])('it makes of that again', (config) => {
+describe('the effective configuration', () => {
+  test.prop([any])('is idempotent', (config) => {
     const once = effectiveConsumer(config, { stream, limits: null, serverLimits: null });
     expect(effectiveConsumer(once, { stream, limits: null, serverLimits: null })).toEqual(once);
   });
 
-  test.prop([any])('it has told, so that its own word has nothing overruled or doubtful about its limits', (config) => {
+  test.prop([any])('raises no warnings about overridden or doubtful limits', (config) => {
     const once = effectiveConsumer(config, { stream, limits: null, serverLimits: null });
     const rules = validateConsumer(once, { ...world, edited: null }).map(({ rule }) => rule);
     for (const rule of ['limitBelowMinusOne', 'flowHeartbeatOverruled', 'ackWaitOverruled'] as const)
       expect(rules).not.toContain(rule);
   });
 
-  it('it fills in no more than the servers and the account allow', () => {
+  it('has defaults within the server and account limits', () => {
     const serverLimits = limitsOf({ maxAckPending: 500, maxRequestBatch: 100 });
     const filled = (given: Partial<ConsumerConfig>) =>
       effectiveConsumer(consumerConfig(given), { stream, limits: null, serverLimits });
@@ -68,7 +68,7 @@ describe('what a server makes of a configuration', () => {
     expect(effective(given)).toMatchObject(expected);
   });
 
-  it('is what the stream, then the account allows where nothing is said', () => {
+  it('takes unset values from the stream limits, then the account limits', () => {
     const limits = (maxAckPending: number): Limits => ({
       kind: 'flat',
       limits: {
@@ -90,9 +90,9 @@ describe('what a server makes of a configuration', () => {
   });
 });
 
-describe('a configuration of any kind', () => {
+describe('an arbitrary configuration', () => {
   test.prop([any, fc.option(any), fc.constantFrom('2.9.10', '2.10.27', '2.12.0', '2.14.1', '2.15.1')])(
-    'is told its problems, each a rule of the table that blames fields there are, and never stops the telling',
+    'is validated without throwing, and each problem is a known rule with existing fields',
     (config, edited, version) => {
       for (const { rule, fields, code, severity } of validateConsumer(config, {
         ...world,
@@ -106,7 +106,7 @@ describe('a configuration of any kind', () => {
     },
   );
 
-  test.prop([any, any])('differs from another in the fields that make the one of the other', (before, after) => {
+  test.prop([any, any])('differs from another in exactly the fields that turn one into the other', (before, after) => {
     const changes = consumerChanges(before, after);
     const patch = Object.fromEntries(changes.map((change) => [change.field, change.after]));
     expect({ ...before, ...patch }).toEqual(after);
@@ -116,7 +116,7 @@ describe('a configuration of any kind', () => {
     expect(consumerChanges(before, structuredClone(before))).toEqual([]);
   });
 
-  test.prop([any])('differs in nothing from what a server made of it', (config) => {
+  test.prop([any])('does not differ from its effective configuration', (config) => {
     const asked = jsonText(consumerSettings(config));
     const there = readConsumerConfig(consumerSettings(effectiveConsumer(config, world)));
     const present = { ...there, unknown: [], created: 'then' };

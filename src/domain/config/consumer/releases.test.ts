@@ -8,7 +8,7 @@ import { natsConsumerAdd } from './nats-command';
 import { consumerTemplates } from './templates';
 import { validateConsumer } from './validate';
 
-/** The last version of the line before. */
+/** The last version of the previous release line. */
 const before: Readonly<Record<Exclude<SinceRelease, '2.9'>, string>> = {
   '2.10': '2.9.25',
   '2.11': '2.10.29',
@@ -19,7 +19,7 @@ const before: Readonly<Record<Exclude<SinceRelease, '2.9'>, string>> = {
 };
 const stream = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });
 
-/** Fields that are too new for a version, each with the code of the refusal. */
+/** Fields that are too new for a version, each with its error code. */
 function tooNew(config: ConsumerConfig, version: string): readonly string[] {
   const context = {
     version: parseVersion(version),
@@ -40,7 +40,7 @@ const samples = [
   ...Object.entries(moreConsumerSamples).map(([title, sample]) => ({ title, ...sample })),
 ].map(({ title, since, set }) => ({ title, since, config: consumerConfig({ durableName: 'C', ...set }) }));
 
-describe('a configuration is for the release that knows all of it, and for none before', () => {
+describe('a configuration requires the first release that supports all of it', () => {
   it.each(samples)('$title ($since)', ({ since, config }) => {
     expect(tooNew(config, `${since}.0`)).toEqual([]);
     expect(tooNew(config, `${since}.0-RC.1`)).toEqual([]);
@@ -48,7 +48,7 @@ describe('a configuration is for the release that knows all of it, and for none 
     if (since !== '2.9') expect(tooNew(config, before[since])).not.toEqual([]);
   });
 
-  it('an older server drops what it does not know, and refuses it from 2.12 on', () => {
+  it('an older server drops unknown fields, and rejects them from 2.12 on', () => {
     const paused = consumerConfig({ pauseUntil: '2040-01-01T00:00:00Z', metadata: { a: 'b' }, filterSubjects: ['a'] });
     expect(tooNew(paused, '2.9.0')).toEqual(['filterSubjects null', 'pauseUntil null', 'metadata null']);
     expect(tooNew(paused, '2.10.0')).toEqual(['pauseUntil null']);
@@ -58,7 +58,7 @@ describe('a configuration is for the release that knows all of it, and for none 
     expect(tooNew(consumerConfig({ sourcing: true }), '2.12.0')).toEqual(['sourcing 10025']);
   });
 
-  it('a word of an old field may be newer than the field, and a field than its first word', () => {
+  it('an enum value may be newer than its field, and a field newer than its first value', () => {
     const prioritized = consumerConfig({ priorityPolicy: 'prioritized' });
     expect(tooNew(prioritized, '2.11.0')).toEqual(['priorityPolicy null']);
     expect(tooNew(prioritized, '2.10.0')).toEqual(['priorityPolicy null']);
@@ -69,7 +69,7 @@ describe('a configuration is for the release that knows all of it, and for none 
 describe('a template', () => {
   const templates = Object.entries(consumerTemplates);
 
-  it.each(templates)('%s is of its name, and for no release before its own', (_, { since, make }) => {
+  it.each(templates)('%s uses the given name and requires its declared release', (_, { since, make }) => {
     const config = make('漢-1');
     expect(config).toMatchObject({ durableName: '漢-1', name: '漢-1' });
     expect(tooNew(config, `${since}.0`)).toEqual([]);
@@ -77,7 +77,7 @@ describe('a template', () => {
     expect(config.ackPolicy === 'none' || natsConsumerAdd('S', config).text.includes('explicit')).toBe(true);
   });
 
-  it('of patient workers tries once more than it waits', () => {
+  it('for patient workers allows one more delivery than it has backoff steps', () => {
     const { backoff, maxDeliver } = consumerTemplates.patientWorkers.make('C');
     expect(backoff).toEqual([...backoff].sort((a, b) => Number(a) - Number(b)));
     expect(maxDeliver).toBe(backoff.length + 1);

@@ -14,10 +14,10 @@ import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } f
 import { consumerTemplates } from './templates';
 import { consumerRequest, readConsumerConfig } from './wire';
 
-/** The reply to a change may come before every copy has it. */
+/** The response to an update may arrive before every replica has applied it. */
 const applied = { timeout: 10_000, interval: 50 };
 
-/** By way of the form: what a person sees of it, and what is read of that. */
+/** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: ConsumerConfig) => readDrafts(consumerFields, draftsOf(consumerFields, config)).config;
 
 describeLines('2.10')('what is sent is what %s tells again', (line) => {
@@ -54,7 +54,7 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
       .map(([title, sample]) => ({ title, field: null, ...sample }))
       .filter(({ since }) => supportsRelease(known, since)),
   ];
-  // Names of their own: a copy may know the one before for a moment more.
+  // Unique names, because a replica may briefly still have the previous consumer.
   it.each(samples.map((sample, index) => ({ ...sample, name: `RT${index}` })))('$title', async (sample) => {
     const { name, field, since, set, edit } = sample;
     const config = consumerConfig({ durableName: name, ackPolicy: 'explicit', ...set, name });

@@ -15,7 +15,7 @@ const stream = streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 });
 const of = (given: Given) => consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ...given });
 const effective = (given: Given) => effectiveConsumer(of(given), { stream, limits: null, serverLimits: null });
 
-/** What is said of a consumer that is to be another one, by rule and field. */
+/** The problems with changing one consumer configuration into another, as rule and field. */
 function told(before: Given, after: Given, more: Partial<ConsumerContext> = {}): readonly string[] {
   const consumers = [{ name: consumerName('C'), config: effective(before) }];
   const context = {
@@ -37,7 +37,7 @@ const at = (optStartTime: string) => ({ deliverPolicy: 'by_start_time', optStart
 const from = (optStartSeq: number | bigint) => ({ deliverPolicy: 'by_start_sequence', optStartSeq }) as const;
 const ephemeral = { ...push, durableName: '', name: 'C' } as const;
 
-/** Each field before and after, all else alike, and what is said of it. */
+/** For each field: its value before and after, all else equal, and the expected problem. */
 const changes: Readonly<Record<ConsumerField, readonly [before: Given, after: Given, said: string | null]>> = {
   durableName: [{}, { durableName: 'D' }, 'nameChanged name'],
   name: [{ durableName: '', name: 'C' }, { durableName: '', name: 'D' }, 'nameChanged name'],
@@ -79,17 +79,17 @@ const changes: Readonly<Record<ConsumerField, readonly [before: Given, after: Gi
 };
 const fields = Object.keys(changes).filter((key): key is ConsumerField => key in consumerFields);
 
-describe('an edit of one field', () => {
+describe('editing one field', () => {
   it.each(fields)('%s', (field) => {
     const [before, after, said] = changes[field];
     const expected = said === null ? [] : [said];
     expect(told(before, after)).toEqual(expected);
-    // And back again.
+    // And the reverse edit.
     expect(told(after, before)).toEqual(expected);
     expect(told(after, after)).toEqual([]);
   });
 
-  it.each(fields)('is marked as it is refused: %s', (field) => {
+  it.each(fields)('is marked consistently with validation: %s', (field) => {
     const [before, after] = changes[field];
     const mark = consumerChanges(of(before), of(after)).find((change) => change.field === field)?.mark;
     const { edit } = consumerFields[field];
@@ -98,7 +98,7 @@ describe('an edit of one field', () => {
   });
 });
 
-describe('an edit is none', () => {
+describe('a difference is not an edit', () => {
   it.each<[string, Given, Given]>([
     ['of what the server fills in', {}, { maxWaiting: 512, ackWait: 30 * second, maxAckPending: 1_000 }],
     ['of what it takes for the same', { maxWaiting: -1, heartbeat: -1 }, { maxWaiting: 0, heartbeat: 0 }],
@@ -112,29 +112,29 @@ describe('an edit is none', () => {
   });
 });
 
-it('moments that differ by a nanosecond are two, as the server has it', () => {
+it('timestamps one nanosecond apart are different, as on the server', () => {
   expect(told(at('2026-01-02T03:04:05.123456789Z'), at('2026-01-02T03:04:05.123456788Z'))).toEqual([
     'fieldChanged optStartTime',
   ]);
 });
 
-it('push for pull is refused once, not for each field that goes with it', () => {
+it('switching between push and pull is rejected once, not for each related field', () => {
   expect(told(push, {})).toEqual(['pushAndPullExchanged deliverSubject']);
   expect(told({}, push)).toEqual(['pushAndPullExchanged deliverSubject']);
   expect(told(beating, {})).toEqual(['fieldChanged heartbeat', 'pushAndPullExchanged deliverSubject']);
 });
 
-it('the name and the room are asked of new consumers only', () => {
+it('name and consumer limit checks apply only to new consumers', () => {
   const full = { ...stream, maxConsumers: 1 };
   expect(told({ filterSubject: 's.a' }, { filterSubject: 's.b' }, { stream: full })).toEqual([]);
 });
 
-describe('a filter on a work queue that is moved', () => {
+describe('changing a filter on a work queue', () => {
   const queue = { ...stream, retention: 'workqueue' } as const;
   const other = { name: consumerName('D'), config: of({ durableName: 'D', filterSubject: 's.d' }) };
   const move = (before: Given, after: Given) => told(before, after, { stream: queue, consumers: [other] });
 
-  it('to what another consumer takes is told, which a cluster does not refuse', () => {
+  it("is reported if it overlaps another consumer's, which a cluster does not reject", () => {
     const shared = ['workQueueFilterShared filterSubject'];
     expect(move({ filterSubject: 's.a' }, { filterSubject: 's.*' })).toEqual(shared);
     expect(move({ filterSubject: 's.a' }, { filterSubjects: ['s.a', 's.d'] })).toEqual(shared);
@@ -144,7 +144,7 @@ describe('a filter on a work queue that is moved', () => {
     expect(told({ filterSubject: 's.a' }, { filterSubject: 's.b' }, beside)).toEqual(shared);
   });
 
-  it('to what nobody takes is not, nor one that stays', () => {
+  it('is not reported if it overlaps no other consumer or stays the same', () => {
     expect(move({ filterSubject: 's.a' }, { filterSubject: 's.b' })).toEqual([]);
     expect(move({ filterSubject: 's.*' }, { filterSubject: 's.*', description: 'x' })).toEqual([]);
     expect(move({}, { description: 'x' })).toEqual([]);

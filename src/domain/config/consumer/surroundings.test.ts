@@ -18,14 +18,14 @@ const there = (name: string, given: Given = {}) => ({
   config: of({ durableName: name, ...given }),
 });
 
-/** Each problem as its rule and the fields to blame. */
+/** Each problem as its rule and offending fields. */
 const told = (given: Given, world: Partial<ConsumerContext> = {}) =>
   validateConsumer(of(given), { ...context, ...world }).map(({ rule, fields }) => [rule, ...fields].join(' '));
 
 const push = { deliverSubject: 'to.me' } as const;
 const flow = { ...push, ackPolicy: 'flow_control' } as const;
 
-describe('a rule about the stream or the account is broken on one and not on another', () => {
+describe('a stream or account rule is violated in one context but not another', () => {
   const queue = { retention: 'workqueue', replicas: 1 } as const;
   const standard: AccountLimits = {
     ...{ maxMemory: 'unlimited', maxStorage: 'unlimited', maxStreams: 'unlimited', maxConsumers: 'unlimited' },
@@ -106,7 +106,7 @@ describe('a rule about the stream or the account is broken on one and not on ano
       { filterSubjects: ['s.c', 's.*.b'] },
       { consumers: two, ...on(queue) },
     ],
-    // One that has no filter takes everything.
+    // A consumer without a filter matches everything.
     [
       'workQueueFilterTaken filterSubject filterSubjects',
       { filterSubject: 's.a' },
@@ -127,7 +127,7 @@ describe('a rule about the stream or the account is broken on one and not on ano
     expect(told(whole, elsewhere)).toEqual([]);
   });
 
-  it('the limit of consumers holds for those of the same number of copies where there is one for each', () => {
+  it('a tiered consumer limit counts only consumers with the same replica count', () => {
     const tiers = new Map([
       [1, { ...standard, maxConsumers: 2 }],
       [3, { ...standard, maxConsumers: 5 }],
@@ -137,11 +137,11 @@ describe('a rule about the stream or the account is broken on one and not on ano
     expect(told({ replicas: 1 }, { limits, consumers })).toEqual([]);
     const more = [...consumers, there('E', { replicas: 1 })];
     expect(told({ replicas: 1 }, { limits, consumers: more })).toEqual(['tooManyConsumers durableName']);
-    // The stream's own counts all.
+    // The stream's own limit counts all consumers.
     expect(told({}, { limits, consumers, ...on({ maxConsumers: 3 }) })).toEqual(['tooManyConsumers durableName']);
   });
 
-  it('the limit that servers have from 2.15 on holds where neither the stream nor the account has one', () => {
+  it('the server limit added in 2.15 applies when neither the stream nor the account has one', () => {
     const full = { consumers: two, serverLimits: limitsOf({ maxConsumers: 2 }) };
     const none = account({ maxConsumers: 'unlimited' });
     expect(told({}, { ...full, limits: none })).toEqual(['tooManyConsumers durableName']);
@@ -150,7 +150,7 @@ describe('a rule about the stream or the account is broken on one and not on ano
     expect(told({}, { ...full, limits: null })).toEqual([]);
   });
 
-  it('consumers that servers make for mirrors and sources stand beside all others on a work queue', () => {
+  it('internal consumers for mirrors and sources can coexist with any others on a work queue', () => {
     const beside = (given: Given) => ({ consumers: [there('X', given)], ...on(queue) });
     for (const own of [{ direct: true }, { sourcing: true }]) {
       expect(told({ filterSubject: 's.a' }, beside(own))).toEqual([]);
@@ -160,7 +160,7 @@ describe('a rule about the stream or the account is broken on one and not on ano
     expect(told({ durableName: 'X' }, beside({ ackWait: second }))).toEqual(['nameInUse durableName']);
   });
 
-  it('what is not known leaves its rules out', () => {
+  it('rules are skipped when their context is unknown', () => {
     const unknown = { version: null, limits: null };
     const newest = { priorityPolicy: 'prioritized', priorityGroups: ['g'], maxAckPending: 10 ** 9 } as const;
     expect(told(newest, unknown)).toEqual([]);

@@ -17,7 +17,7 @@ const tryOf = (config: Partial<ConsumerConfig>, before: ConsumerConfig | null = 
 });
 const rulesOf = (...args: Parameters<typeof problemsOf>) => problemsOf(...args).map(({ rule }) => rule);
 
-describe('a rule that is broken alone is the only one reported, with the code of its refusal', () => {
+describe('a single violated rule is the only one reported, with its error code', () => {
   const rules = Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[];
   it.each(rules)('%s', (rule) => {
     for (let seed = 1; seed <= 20; seed += 1) {
@@ -28,31 +28,31 @@ describe('a rule that is broken alone is the only one reported, with the code of
   });
 });
 
-it('a plain consumer has no problem', () => {
+it('a plain consumer has no problems', () => {
   expect(problemsOf(tryOf({}))).toEqual([]);
 });
 
-it('another consumer of the same name is refused, the very same one is not', () => {
+it('a different consumer with the same name is rejected, but an identical one is not', () => {
   expect(problemsOf(tryOf({ durableName: 'THERE', description: 'other' }))).toMatchObject([
     { rule: 'nameInUse', code: 10148, fields: ['durableName'] },
   ]);
   expect(rulesOf(tryOf({ durableName: 'THERE' }))).toEqual(['sameConsumerExists']);
 });
 
-describe('what depends on the version of the servers', () => {
-  it('a subject that servers keep for themselves is refused by the patches that do, and taken before', () => {
+describe('version-dependent rules', () => {
+  it('a reserved subject is rejected by patch releases that reserve it, and accepted earlier', () => {
     const tried = tryOf({ deliverSubject: '$JS.EVENT.A' });
     expect(problemsOf(tried, '2.14.10')).toMatchObject([{ rule: 'deliverSubjectReserved', code: 10112 }]);
     expect(rulesOf(tried, '2.15.2')).toEqual([]);
   });
 
-  it('filters that overlap in part are taken from 2.12.5 on', () => {
+  it('partially overlapping filters are accepted from 2.12.5 on', () => {
     const tried = tryOf({ filterSubjects: ['plain.*.a', 'plain.b.*'] });
     expect(rulesOf(tried, '2.12.5')).toEqual([]);
     expect(rulesOf(tried, '2.12.4')).toEqual(['filtersOverlap']);
   });
 
-  it('what a pull consumer may be asked for cannot be negative before 2.12', () => {
+  it('pull request limits cannot be negative before 2.12', () => {
     for (const field of ['maxWaiting', 'maxRequestBatch', 'maxRequestExpires']) {
       const tried = tryOf({ [field]: -1 });
       expect(rulesOf(tried, '2.12.0')).toEqual([]);
@@ -62,21 +62,21 @@ describe('what depends on the version of the servers', () => {
     expect(problemsOf(push, '2.11.17')).toMatchObject([{ rule: 'negativeNotTaken', fields: ['maxWaiting'] }]);
   });
 
-  it('a negative number of deliveries is not taken with a back-off before 2.12', () => {
+  it('a negative max deliver with a backoff is rejected before 2.12', () => {
     const tried = tryOf({ maxDeliver: -3, backoff: [1_000_000_000] });
     expect(rulesOf(tried, '2.12.0')).toEqual(['limitBelowMinusOne']);
     expect(rulesOf(tried, '2.11.17')).toEqual(['limitBelowMinusOne', 'backoffLongerThanDeliveries']);
     expect(rulesOf(tryOf({ maxDeliver: -3 }), '2.11.17')).toEqual(['limitBelowMinusOne']);
   });
 
-  it('a filter for what the stream does not take in is refused by 2.9 only', () => {
+  it("a filter outside the stream's subjects is rejected only by 2.9", () => {
     expect(problemsOf(tryOf({ filterSubject: 'elsewhere' }), '2.9.10')).toMatchObject([
       { code: 10093, severity: 'error' },
     ]);
     expect(rulesOf(tryOf({ filterSubject: 'elsewhere' }))).toEqual(['filterMatchesNothing']);
   });
 
-  it('a word may be newer than its field', () => {
+  it('an enum value may be newer than its field', () => {
     const tried = tryOf({ priorityPolicy: 'prioritized', priorityGroups: ['g'] });
     expect(problemsOf(tried, '2.11.3')).toMatchObject([
       { rule: 'notSupported', fields: ['priorityPolicy'], code: null },
@@ -85,7 +85,7 @@ describe('what depends on the version of the servers', () => {
   });
 });
 
-describe('what is worth a thought and no refusal', () => {
+describe('warnings', () => {
   it.each<[ConsumerRule, Partial<ConsumerConfig>]>([
     ['metadataReserved', { metadata: { '_nats.level': '1' } }],
     ['ackWaitOverruled', { ackWait: second, backoff: [minute], maxDeliver: 4 }],
@@ -97,7 +97,7 @@ describe('what is worth a thought and no refusal', () => {
     expect(rulesOf(tryOf(config))).toEqual([rule]);
   });
 
-  it('a delivery subject that moves, and a pause', () => {
+  it('a changed delivery subject, and a pause', () => {
     const push = consumerConfig({ durableName: 'C', ackPolicy: 'explicit', deliverSubject: 'to.me' });
     expect(rulesOf(tryOf({ deliverSubject: 'to.you' }, push))).toEqual(['deliverSubjectMoves']);
     expect(rulesOf(tryOf({ deliverSubject: 'to.me', pauseUntil: '2030-01-01T00:00:00Z' }, push))).toEqual([
@@ -105,7 +105,7 @@ describe('what is worth a thought and no refusal', () => {
     ]);
   });
 
-  it('the same moment written in another way is no change', () => {
+  it('the same time in another notation is not a change', () => {
     const by = { deliverPolicy: 'by_start_time', optStartTime: '2026-01-02T03:04:05Z' } as const;
     const before = consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ...by });
     expect(rulesOf(tryOf({ ...by, optStartTime: '2026-01-02T04:04:05.000+01:00' }, before))).toEqual([]);

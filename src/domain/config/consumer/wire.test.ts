@@ -12,8 +12,8 @@ const read = (text: string) => {
   return readConsumerConfig(parsed.ok ? parsed.value : null);
 };
 
-test.prop([anyConfig(consumerFields)])('what is written is read again, every digit and every character', (config) => {
-  // Servers' own metadata is never sent.
+test.prop([anyConfig(consumerFields)])('a configuration round-trips with every digit and character', (config) => {
+  // Server-generated metadata is never sent.
   const metadata = Object.fromEntries(Object.entries(config.metadata).filter(([key]) => !isServerMetadata(key)));
   expect(read(jsonText(consumerSettings(config)))).toEqual({
     config: { ...config, metadata },
@@ -22,15 +22,15 @@ test.prop([anyConfig(consumerFields)])('what is written is read again, every dig
   });
 });
 
-describe('a configuration of a server', () => {
-  it('is read from the whole answer as from the part of it', () => {
+describe('a configuration from a server', () => {
+  it('is read the same from the full response as from its config part', () => {
     const config = { durable_name: 'C', ack_policy: 'all' };
     const part = readConsumerConfig(config);
     expect(readConsumerConfig({ stream_name: 'S', name: 'C', config, num_pending: 7 })).toEqual(part);
     expect(part.config).toEqual(consumerConfig({ durableName: 'C', ackPolicy: 'all' }));
   });
 
-  it('keeps what is unknown, with all its digits, and gives it back', () => {
+  it('keeps unknown fields with all their digits and writes them back', () => {
     const { config, unknown, misread } = read(
       '{"durable_name":"C","__proto__":{"a":1},"of_tomorrow":{"deep":[12345678901234567890,null]},"constructor":"x"}',
     );
@@ -65,13 +65,13 @@ describe('a configuration of a server', () => {
     ['opt_start_time', '"2026-04-31T00:00:00+02:00"', 'notTime'],
     ['opt_start_time', '"2026-01-02T24:00:00Z"', 'notTime'],
     ['opt_start_time', '"2026-01-02T03:04:05+24:00"', 'notTime'],
-  ])('with "%s": %s is told as %s, and read as if it were left out', (wire, value, why) => {
+  ])('with "%s": %s is reported as %s and read as if omitted', (wire, value, why) => {
     const { config, misread } = read(`{"durable_name":"C","${wire}":${value}}`);
     expect(misread).toEqual([{ path: [wire], why }]);
     expect(config).toEqual(consumerConfig({ durableName: 'C' }));
   });
 
-  it('tells which item of a list is wrong, and keeps the others', () => {
+  it('reports an invalid list item and keeps the others', () => {
     const { config, misread } = read('{"backoff":[1,"2",9223372036854775807],"filter_subjects":["a",null,"漢.>"]}');
     expect(config).toMatchObject({ backoff: [1, 9223372036854775807n], filterSubjects: ['a', '漢.>'] });
     expect(misread).toEqual([
@@ -80,13 +80,13 @@ describe('a configuration of a server', () => {
     ]);
   });
 
-  it.each(['null', '[]', '"text"', '7', '{"config":[]}'])('is of the form of one, whatever is read: %s', (text) => {
+  it.each(['null', '[]', '"text"', '7', '{"config":[]}'])('has a valid shape, whatever the input: %s', (text) => {
     const { config } = read(text);
     expect(isConfig(consumerFields, config)).toBe(true);
     expect(config).toEqual(consumerConfig({}));
   });
 
-  it('of a leap day, and of the moment that Go has for none, are read', () => {
+  it("may contain a leap day or Go's zero time", () => {
     expect(read('{"opt_start_time":"2024-02-29T00:00:00Z"}').config.optStartTime).toBe('2024-02-29T00:00:00Z');
     expect(read('{"opt_start_time":"0001-01-01T00:00:00Z"}')).toMatchObject({
       config: { optStartTime: null },
@@ -95,7 +95,7 @@ describe('a configuration of a server', () => {
   });
 });
 
-it('a request says the stream, what is to be done, and all that the configuration holds', () => {
+it('a request contains the stream, the action and the full configuration', () => {
   const config = consumerConfig({ durableName: 'C', maxAckPending: 2n ** 63n - 1n });
   expect(consumerRequest('S', config, 'update', [{ path: ['of_tomorrow'], value: 1 }])).toEqual({
     stream_name: 'S',

@@ -3,7 +3,7 @@ import { consumerConfig, type ConsumerConfig } from '../consumer/fields';
 import { minute, second } from '../schema/duration';
 import { previewDeliveries, redeliverySchedule } from './delivery-preview';
 
-/** Sequences in the order of their delivery. */
+/** Sequences in delivery order. */
 function delivered(config: Partial<ConsumerConfig>): readonly number[] {
   return previewDeliveries(consumerConfig(config))
     .filter(({ order }) => order !== null)
@@ -11,7 +11,7 @@ function delivered(config: Partial<ConsumerConfig>): readonly number[] {
     .map(({ example }) => example.sequence);
 }
 
-describe('what a consumer delivers of eight messages and two that come later', () => {
+describe('consumer delivery of eight stored and two later messages', () => {
   it.each([
     ['all', {}, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]],
     ['new', {}, [9, 10]],
@@ -27,17 +27,17 @@ describe('what a consumer delivers of eight messages and two that come later', (
     expect(delivered({ deliverPolicy, ...filters })).toEqual(sequences);
   });
 
-  it('says of each message that is left out why', () => {
+  it('gives the reason for each skipped message', () => {
     const why = (config: Partial<ConsumerConfig>) => previewDeliveries(consumerConfig(config)).map((fate) => fate.why);
     expect(why({ deliverPolicy: 'last', filterSubject: 'a' }).slice(5, 8)).toEqual(['before', 'filtered', 'delivered']);
     expect(why({ deliverPolicy: 'last_per_subject', filterSubject: '>' })[0]).toBe('notLast');
   });
 });
 
-describe('deliveries of a message that nobody acknowledges', () => {
+describe('redeliveries of an unacknowledged message', () => {
   const again = (config: Partial<ConsumerConfig>) => redeliverySchedule(consumerConfig(config));
 
-  it('come after the wait, again and again', () => {
+  it('repeat after each ack wait', () => {
     expect(again({ ackWait: 30 * second })).toEqual({
       again: [30 * second, 60 * second],
       ends: false,
@@ -45,13 +45,13 @@ describe('deliveries of a message that nobody acknowledges', () => {
     });
   });
 
-  it('end after so many', () => {
+  it('stop at the delivery limit', () => {
     expect(again({ ackWait: second, maxDeliver: 3 })).toMatchObject({ again: [second, 2 * second], ends: true });
     expect(again({ ackWait: second, maxDeliver: 1 })).toMatchObject({ again: [], ends: true });
     expect(again({ ackWait: second, maxDeliver: 100 })).toMatchObject({ ends: false });
   });
 
-  it('follow the back-off, the last of which goes on', () => {
+  it('follow the backoff and repeat its last interval', () => {
     expect(again({ ackWait: 5, backoff: [second, minute], maxDeliver: 4 })).toEqual({
       again: [second, 61 * second, 121 * second],
       ends: true,

@@ -9,18 +9,18 @@ import { blankDrafts, draftsOf, readDrafts, restoreDrafts } from './draft';
 
 const origin = { name: 'A', replicas: 3, origins: ['B'] };
 
-describe('a configuration as it is typed', () => {
-  it.each(Object.entries(streamTemplates))('the template %s is the same again when nothing is typed', (_, template) => {
+describe('a configuration draft', () => {
+  it.each(Object.entries(streamTemplates))('round-trips the unedited stream template %s', (_, template) => {
     const config = template.make(origin);
     expect(readDrafts(streamFields, draftsOf(streamFields, config))).toEqual({ config, faults: [] });
   });
 
-  it.each(Object.entries(consumerTemplates))('the template %s of consumers, too', (_, template) => {
+  it.each(Object.entries(consumerTemplates))('round-trips the unedited consumer template %s', (_, template) => {
     const config = template.make('C');
     expect(readDrafts(consumerFields, draftsOf(consumerFields, config))).toEqual({ config, faults: [] });
   });
 
-  it('what is beyond 2^53, unlimited where that is no default, and parts within parts stay exact', () => {
+  it('preserves values above 2^53, non-default unlimited values and nested objects', () => {
     const config = streamConfig({
       name: 'S',
       maxAge: 31_536_000_000_000_000n,
@@ -48,23 +48,23 @@ describe('a configuration as it is typed', () => {
     expect(readDrafts(consumerFields, draftsOf(consumerFields, consumer)).config).toEqual(consumer);
   });
 
-  it('a hundred random ones are the same again', () => {
+  it('round-trips a hundred random configurations', () => {
     for (let seed = 0; seed < 100; seed += 1) {
       const { config } = anyStream(new Random(seed));
       expect(readDrafts(streamFields, draftsOf(streamFields, config))).toEqual({ config, faults: [] });
     }
   });
 
-  it('survives a store of texts', () => {
+  it('survives being stored as text', () => {
     const drafts = draftsOf(streamFields, streamTemplates.aggregate.make(origin));
     expect(restoreDrafts(streamFields, JSON.parse(JSON.stringify(drafts)), blankDrafts(streamFields))).toEqual(drafts);
   });
 });
 
-describe('what is typed and cannot be read', () => {
+describe('invalid input', () => {
   const drafts = blankDrafts(streamFields);
 
-  it('is told with its place, and the field is at its default meanwhile', () => {
+  it('is reported with its path while the field keeps its default', () => {
     const { config, faults } = readDrafts(streamFields, {
       ...drafts,
       maxAge: '30',
@@ -81,7 +81,7 @@ describe('what is typed and cannot be read', () => {
     expect(config).toMatchObject({ replicas: 1, maxAge: 0, maxBytes: 'unlimited', mirror: { optStartTime: null } });
   });
 
-  it('names of metadata are given once, and each has one', () => {
+  it('includes duplicate and missing metadata keys', () => {
     const metadata = [
       { key: 'a', value: '1' },
       { key: 'a', value: '2' },
@@ -96,29 +96,29 @@ describe('what is typed and cannot be read', () => {
     ]);
   });
 
-  it('lines lose their blanks and the empty ones', () => {
+  it('is cleaned up by trimming lines and dropping empty ones', () => {
     expect(readDrafts(streamFields, { ...drafts, subjects: ' a.b \r\n\n\tc.>\n' }).config.subjects).toEqual([
       'a.b',
       'c.>',
     ]);
   });
 
-  it('an unknown word is the default, and "unlimited" may be said in several ways', () => {
+  it('falls back to the default for an unknown enum value, and accepts several spellings of "unlimited"', () => {
     const { config } = readDrafts(consumerFields, { maxAckPending: '-1', ackPolicy: 'often' });
     expect(config).toMatchObject({ maxAckPending: 'unlimited', ackPolicy: 'none' });
     expect(readDrafts(consumerFields, { maxAckPending: ' Unlimited' }).config.maxAckPending).toBe('unlimited');
   });
 });
 
-describe('drafts out of a store', () => {
+describe('restoring stored drafts', () => {
   it.each([null, 7, 'text', [], { name: 7, sources: 'x', metadata: {}, mirror: 4, denyDelete: 'yes' }])(
-    '%j is no danger',
+    'tolerates %j',
     (stored) => {
       expect(restoreDrafts(streamFields, stored, blankDrafts(streamFields))).toEqual(blankDrafts(streamFields));
     },
   );
 
-  it('a part of another release keeps what is known of it', () => {
+  it('keeps the known fields of an object from another release', () => {
     const adopted = restoreDrafts(streamFields, { mirror: { name: 'A', later: 1 } }, blankDrafts(streamFields));
     expect(adopted['mirror']).toEqual({ ...blankDrafts(streamFields.mirror.fields), name: 'A' });
   });

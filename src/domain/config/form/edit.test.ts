@@ -22,13 +22,13 @@ const wanted = (edit: StreamEdit) => editedConfig(streamFields, edit).config;
 const begun = beginEdit(streamFields, opened);
 
 describe('an edit', () => {
-  it('is the fields that were typed', () => {
+  it('consists of the fields the user typed', () => {
     expect(typedFields(streamFields, begun)).toEqual({});
     expect(typedFields(streamFields, type(begun, { maxAge: '2h' }))).toEqual({ maxAge: '2h' });
     expect(wanted(type(begun, { maxAge: '2h' }))).toEqual({ ...opened, maxAge: 120 * minute });
   });
 
-  it('follows what somebody else changes, and keeps what is typed as it is typed', () => {
+  it('picks up concurrent changes and keeps the typed text verbatim', () => {
     const present = { ...opened, subjects: ['a', 'b'], maxMsgs: 5 };
     const edit = carried(type(begun, { maxAge: '120m' }), present);
     expect(wanted(edit)).toEqual({ ...present, maxAge: 120 * minute });
@@ -37,18 +37,18 @@ describe('an edit', () => {
     expect(edit.opened).toBe(opened);
   });
 
-  it('does not bring back what was there for a while', () => {
+  it('does not restore a value that existed only temporarily', () => {
     const edit = carried(type(begun, { subjects: 'a\nmine' }), { ...opened, subjects: ['a', 'theirs'] });
     expect(wanted(edit).subjects).toEqual(['a', 'theirs', 'mine']);
     expect(wanted(carried(edit, opened)).subjects).toEqual(['a', 'mine']);
   });
 
-  it('of what somebody else changed to the same is none any more', () => {
+  it('is dropped when a concurrent change sets the same value', () => {
     const edit = carried(type(begun, { maxAge: '120m' }), { ...opened, maxAge: 120 * minute });
     expect(typedFields(streamFields, edit)).toEqual({});
   });
 
-  it('cannot be read: it stays as it is typed, and no conflict is made of it', () => {
+  it('that cannot be parsed stays as typed and causes no conflict', () => {
     const present = { ...opened, maxAge: 5 * minute };
     const edit = carried(type(begun, { maxAge: 'long' }), present);
     expect(edit.drafts['maxAge']).toBe('long');
@@ -62,7 +62,7 @@ describe('a conflict', () => {
   const present = { ...opened, maxAge: 5 * minute, maxMsgs: 7 };
   const edit = carried(type(begun, { maxAge: '2h' }), present);
 
-  it('is told with all three values, however often it is looked at', () => {
+  it('is reported with all three values, however often it is checked', () => {
     const conflict = { field: 'maxAge', before: 60 * minute, choices: { typed: 120 * minute, present: 5 * minute } };
     expect(conflictsOf(streamFields, edit, present)).toEqual([conflict]);
     expect(conflictsOf(streamFields, carried(edit, present), present)).toEqual([conflict]);
@@ -71,13 +71,13 @@ describe('a conflict', () => {
   it.each([
     ['typed', 120 * minute],
     ['present', 5 * minute],
-  ] as const)('is settled by a choice: %s', (side, maxAge) => {
+  ] as const)('is resolved by choosing a side: %s', (side, maxAge) => {
     const settled = resolveConflict(streamFields, edit, present, { field: 'maxAge', side });
     expect(conflictsOf(streamFields, settled, present)).toEqual([]);
     expect(wanted(settled)).toEqual({ ...present, maxAge });
   });
 
-  it('comes again when the chosen value is changed again', () => {
+  it('reappears when the field changes again after the choice', () => {
     const settled = resolveConflict(streamFields, edit, present, { field: 'maxAge', side: 'typed' });
     expect(conflictsOf(streamFields, settled, { ...present, maxAge: minute })).toHaveLength(1);
   });
@@ -87,7 +87,7 @@ const someConfig = anyConfig(streamFields);
 const someFields = fc.subarray(Object.keys(streamFields));
 
 test.prop([someConfig, someConfig, someConfig, someFields, someFields], tries(30))(
-  'no change of anybody is lost: a field is as the one who changed it has it, or a conflict',
+  'loses no change: a field has the value of whoever changed it, or is a conflict',
   (before, mine, theirs, typed, changed) => {
     const pick = (from: object, fields: readonly string[]) =>
       Object.fromEntries(Object.entries(from).filter(([field]) => fields.includes(field)));

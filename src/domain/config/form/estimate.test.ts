@@ -4,8 +4,8 @@ import { estimateStorage } from './estimate';
 
 const stated = { rate: 100, size: 970 };
 
-describe('what a stream will take', () => {
-  it('counts a day of messages, each with its bookkeeping', () => {
+describe('the storage estimate for a stream', () => {
+  it('counts a day of messages, including per-message overhead', () => {
     expect(estimateStorage(streamConfig({}), stated)).toEqual({
       bytesPerDay: 100 * 1000 * 86_400,
       settled: null,
@@ -15,12 +15,12 @@ describe('what a stream will take', () => {
     });
   });
 
-  it('with a limit for each subject does not grow without end, and how far is for their number to say', () => {
+  it('is bounded by a per-subject limit, at a size that depends on the number of subjects', () => {
     const bucket = estimateStorage(streamConfig({ maxMsgsPerSubject: 1 }), stated);
     expect(bucket).toMatchObject({ settled: null, by: null, isLimitedPerSubject: true });
   });
 
-  it('names the limit that is met first, and when', () => {
+  it('names the limit that is reached first, and when', () => {
     const config = streamConfig({ maxBytes: 1_000_000_000, maxMsgs: 500_000, maxAge: 86_400_000_000_000 });
     expect(estimateStorage(config, stated)).toMatchObject({ settled: 500_000_000, by: 'maxMsgs', fullAfter: 5_000 });
     expect(estimateStorage({ ...config, maxMsgs: 'unlimited' }, stated)).toMatchObject({
@@ -33,7 +33,7 @@ describe('what a stream will take', () => {
     });
   });
 
-  it('without messages it is never full', () => {
+  it('never fills up without messages', () => {
     expect(estimateStorage(streamConfig({ maxBytes: 10 }), { rate: 0, size: 1 })).toMatchObject({
       bytesPerDay: 0,
       settled: 10,

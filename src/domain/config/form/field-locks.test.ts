@@ -7,12 +7,12 @@ import { locksOf } from './field-locks';
 
 const newest = parseVersion('2.15.1');
 
-describe('what cannot be changed of what is there', () => {
-  it('is nothing while something is made', () => {
+describe('locked fields', () => {
+  it('are empty when creating an asset', () => {
     expect(locksOf(streamFields, null, newest).size).toBe(0);
   });
 
-  it('of a plain stream: what it is known by, how it is stored, and a mirror that it is not', () => {
+  it('of a plain stream are its identity, its storage settings and the absent mirror', () => {
     const locks = locksOf(streamFields, streamConfig({ name: 'S' }), newest);
     expect(Object.fromEntries(locks)).toEqual({
       name: 'identity',
@@ -24,14 +24,14 @@ describe('what cannot be changed of what is there', () => {
     });
   });
 
-  it('what is on for good is locked once it is on', () => {
+  it('include one-way flags once they are enabled', () => {
     const locks = locksOf(streamFields, streamConfig({ denyPurge: true, allowMsgTtl: true }), newest);
     expect(locks.get('denyPurge')).toBe('onlyOn');
     expect(locks.get('allowMsgTtl')).toBe('onlyOn');
     expect(locks.has('denyDelete')).toBe(false);
   });
 
-  it('a mirror may be taken away from 2.12 on; retention and consumers depend on the release, too', () => {
+  it('allow removing a mirror from 2.12 on, and depend on the release for retention and max consumers too', () => {
     const mirror = streamTemplates.mirror.make({ name: 'M', replicas: 1, origins: ['O'] });
     expect(locksOf(streamFields, mirror, newest).has('mirror')).toBe(false);
     const old = locksOf(streamFields, mirror, parseVersion('2.9.10'));
@@ -43,7 +43,7 @@ describe('what cannot be changed of what is there', () => {
     );
   });
 
-  it('a pull consumer has no delivery subject to change, a push consumer has', () => {
+  it('include the delivery subject for a pull consumer but not for a push consumer', () => {
     expect(locksOf(consumerFields, consumerConfig({}), newest).get('deliverSubject')).toBe('whileUnbound');
     expect(locksOf(consumerFields, consumerConfig({ deliverSubject: 'to' }), newest).has('deliverSubject')).toBe(false);
     expect(locksOf(consumerFields, consumerConfig({}), newest).get('deliverPolicy')).toBe('started');

@@ -18,7 +18,7 @@ const text = jsonText(streamRequest(config));
 const consumer = consumerConfig({ name: 'C', durableName: 'C', ackPolicy: 'explicit', maxDeliver: 5 });
 const consumerText = jsonText(consumerSettings(consumer));
 
-describe('a configuration is read from what tools write of it', () => {
+describe('importing a configuration from tool output', () => {
   it.each([
     ['the JSON of this console, and what nats stream add --config takes', text],
     ['nats stream info --json, and backup.json', `{"config": ${text}, "created": "x", "state": {"messages": 0}}`],
@@ -36,11 +36,11 @@ describe('a configuration is read from what tools write of it', () => {
     consumerText,
     `{"stream_name": "S", "name": "C", "config": ${consumerText}, "num_pending": 7}`,
     `{"total": 1, "consumers": [{"stream_name": "S", "name": "C", "config": ${consumerText}}]}`,
-  ])('of a consumer: %s', (written) => {
+  ])('reads a consumer: %s', (written) => {
     expect(importConfig(written, 'consumer')).toEqual({ ok: true, value: { config: consumer, unknown: [], set: 4 } });
   });
 
-  it('the file of a server store has a field more, which is told and not sent', () => {
+  it("reports the extra field in a server's store file and does not send it", () => {
     const file = '{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "subjects": ["meters.>"], "num_replicas": 3}';
     expect(read(file)).toMatchObject({
       ok: true,
@@ -49,7 +49,7 @@ describe('a configuration is read from what tools write of it', () => {
   });
 });
 
-describe('a configuration is read as people save it', () => {
+describe('importing a configuration from a hand-saved file', () => {
   it.each([
     ['with blanks around it', `\n\n  ${text}\t\n`],
     ['with a byte order mark', `\ufeff${text}`],
@@ -60,14 +60,14 @@ describe('a configuration is read as people save it', () => {
     expect(read(saved)).toMatchObject({ ok: true, value: { config } });
   });
 
-  it('and blanks within a text stay as they are', () => {
+  it('leaves whitespace inside strings unchanged', () => {
     expect(read('{"name": "S",\u00a0"description": "a\u00a0b \\"\u2003"}')).toMatchObject({
       value: { config: { description: 'a\u00a0b "\u2003' } },
     });
   });
 });
 
-describe('what is nothing to start from is told by name', () => {
+describe('identifies input that cannot be imported', () => {
   it.each([
     ['', { kind: 'empty' }],
     ['  \n', { kind: 'empty' }],
@@ -106,15 +106,15 @@ describe('what is nothing to start from is told by name', () => {
     expect(read(given)).toEqual({ ok: false, error: { kind: 'other', what } });
   });
 
-  it('a stream, where a consumer is to be made', () => {
+  it('a stream configuration when a consumer is expected', () => {
     expect(importConfig(text, 'consumer')).toEqual({ ok: false, error: { kind: 'other', what: 'streamConfig' } });
   });
 
-  it('ten megabytes are refused before they are parsed', () => {
+  it('ten megabytes of text, rejected before parsing', () => {
     expect(read(`{"name": "${'x'.repeat(10_000_000)}"}`)).toEqual({ ok: false, error: { kind: 'tooLong' } });
   });
 
-  it.each([40, 2_800, 5_000])('a field of %i levels is refused for its depth', (depth) => {
+  it.each([40, 2_800, 5_000])('a field nested %i levels, rejected as too deep', (depth) => {
     const deep = `{"name": "S", "later": ${'['.repeat(depth)}${']'.repeat(depth)}}`;
     expect(read(deep)).toEqual({ ok: false, error: { kind: 'tooDeep' } });
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fc, tries } from '../../../testing/property';
 import { jsonFault } from './json-fault';
 
-describe('where a text stops being JSON', () => {
+describe('locating a JSON syntax error', () => {
   it.each([
     ['{"a": 1,}', 1, 9, '}'],
     ['{\n  "a": 1\n  "b": 2\n}', 3, 3, '"'],
@@ -25,7 +25,7 @@ describe('where a text stops being JSON', () => {
     expect(jsonFault(text)).toEqual({ line, column, found });
   });
 
-  it('there is none exactly where the parser finds none', () => {
+  it('finds an error exactly when the parser does', () => {
     const broken = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom('', ',', '}', '"', 'x', '\n', '\\'))
       .map(([text, at, put]) => {
@@ -40,7 +40,7 @@ describe('where a text stops being JSON', () => {
     );
   });
 
-  it('a text of brackets alone does not exhaust the stack', () => {
+  it('does not overflow the stack on a text of only brackets', () => {
     expect(jsonFault('['.repeat(500_000))).toMatchObject({ line: 1, column: 500_001, found: '' });
   });
 });

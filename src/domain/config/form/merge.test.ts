@@ -9,12 +9,12 @@ const both = (value: unknown): MergeResult => ({ typed: value, present: value })
 const subjects = (sides: MergeSides) => mergeValue(streamFields.subjects, sides);
 
 describe('a list of subjects', () => {
-  it('keeps what each side added, and loses what each took away', () => {
+  it('keeps additions and applies removals from both sides', () => {
     const sides = { before: ['a', 'b', 'c'], typed: ['a', 'c', 'mine'], present: ['b', 'c', 'theirs'] };
     expect(subjects(sides)).toEqual(both(['c', 'theirs', 'mine']));
   });
 
-  it('is in the order that somebody gave it', () => {
+  it('keeps the order chosen by either side', () => {
     const before = ['a', 'b', 'c'];
     expect(subjects({ before, typed: ['c', 'b', 'a'], present: ['a', 'b', 'c', 'd'] })).toEqual(
       both(['c', 'b', 'a', 'd']),
@@ -24,7 +24,7 @@ describe('a list of subjects', () => {
     );
   });
 
-  it('with a subject twice is one value: who can tell which of them is meant?', () => {
+  it('is merged as a single value when a duplicate makes it ambiguous', () => {
     const sides = { before: ['a'], typed: ['a', 'b', 'b'], present: ['a', 'c'] };
     expect(subjects(sides)).toEqual({ typed: sides.typed, present: sides.present });
   });
@@ -33,12 +33,12 @@ describe('a list of subjects', () => {
 describe('metadata', () => {
   const merge = (sides: MergeSides) => mergeValue(streamFields.metadata, sides);
 
-  it('are merged name by name', () => {
+  it('is merged key by key', () => {
     const sides = { before: { a: '1', b: '1' }, typed: { a: '2', b: '1' }, present: { a: '1', c: '3' } };
     expect(merge(sides)).toEqual(both({ a: '2', c: '3' }));
   });
 
-  it('conflict in one name: each choice keeps the rest of both sides', () => {
+  it('with a conflict on one key keeps the other changes of both sides in each choice', () => {
     const sides = { before: { a: '1' }, typed: { a: '2', mine: 'x' }, present: { a: '3', theirs: 'y' } };
     expect(merge(sides)).toEqual({
       typed: { a: '2', mine: 'x', theirs: 'y' },
@@ -53,14 +53,14 @@ describe('sources', () => {
   const source = (name: string, change: object = {}) => ({ ...defaults(streamFields.sources.fields), name, ...change });
   const merge = (sides: MergeSides) => mergeValue(streamFields.sources, sides);
 
-  it('are merged one by one, by the stream that they are', () => {
+  it('are merged individually by stream name', () => {
     const before = [source('A'), source('B')];
     const typed = [source('A', { optStartSeq: 7 }), source('B')];
     const present = [source('A'), source('C')];
     expect(merge({ before, typed, present })).toEqual(both([source('A', { optStartSeq: 7 }), source('C')]));
   });
 
-  it('that were both changed are a conflict of that one alone', () => {
+  it('conflict only on the source that both sides changed', () => {
     const before = [source('A')];
     const typed = [source('A', { filterSubject: 'mine' }), source('B')];
     const present = [source('A', { filterSubject: 'theirs' })];
@@ -70,21 +70,21 @@ describe('sources', () => {
     });
   });
 
-  it('of one stream are told apart by what they filter', () => {
+  it('of the same stream are distinguished by filter', () => {
     const [a, b, c] = ['a', 'b', 'c'].map((filterSubject) => source('A', { filterSubject }));
     expect(merge({ before: [a, b], typed: [b], present: [a, b, c] })).toEqual(both([b, c]));
   });
 });
 
-describe('fields that mean something together only', () => {
+describe('interdependent fields', () => {
   it.each([
     ['a placement', streamFields.placement, { cluster: 'A' }, { cluster: 'B' }, { cluster: 'A', tags: ['ssd'] }],
     ['a republish', streamFields.republish, { source: 'a' }, { source: 'b' }, { source: 'a', destination: 'c' }],
-  ])('are one value: %s', (_, shape, before, typed, present) => {
+  ])('are merged as one value: %s', (_, shape, before, typed, present) => {
     expect(mergeValue(shape, { before, typed, present })).toEqual({ typed, present });
   });
 
-  it('unlike limits, which hold one by one', () => {
+  it('do not include limits, which are merged individually', () => {
     const before = { inactiveThreshold: 0, maxAckPending: 0 };
     const typed = { ...before, maxAckPending: 5 };
     const present = { ...before, inactiveThreshold: 9 };
@@ -97,7 +97,7 @@ describe('fields that mean something together only', () => {
 
 const someConfig = anyConfig(streamFields);
 
-test.prop([someConfig, someConfig], tries(30))('what only one side changed is as that side has it', (before, after) => {
+test.prop([someConfig, someConfig], tries(30))("a one-sided change takes that side's value", (before, after) => {
   for (const [field, shape] of Object.entries(streamFields)) {
     const values = (config: typeof before) => new Map<string, unknown>(Object.entries(config)).get(field);
     const [old, fresh] = [values(before), values(after)];
@@ -111,7 +111,7 @@ const letters: readonly string[] = ['a', 'b', 'c', 'd', 'e'];
 const someSubjects = fc.uniqueArray(fc.constantFrom(...letters));
 
 test.prop([someSubjects, someSubjects, someSubjects])(
-  'no subject is lost that somebody added, and none comes back that somebody took away',
+  'no added subject is lost and no removed subject returns',
   (before, typed, present) => {
     const merged = subjects({ before, typed, present });
     expect(isConflict(merged)).toBe(false);
@@ -127,7 +127,7 @@ test.prop([someSubjects, someSubjects, someSubjects])(
 const someEntries = fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.constantFrom('1', '2', '3'));
 
 test.prop([someEntries, someEntries, someEntries])(
-  'each choice holds every change of its own side, and those of the other that do not conflict',
+  'each choice has all changes from its own side and the non-conflicting ones from the other',
   (before, typed, present) => {
     const merged = mergeValue(streamFields.metadata, { before, typed, present });
     for (const [own, other, result] of [

@@ -11,12 +11,12 @@ import { normalizeConfig } from './normalize-config';
 const read = (json: object) => readConfig(streamFields, normalizeConfig(streamFields, isRecord(json) ? json : {}));
 const hour = 3_600_000_000_000;
 
-test.prop([anyConfig(streamFields)])('a configuration as servers tell it stays as it is', (config) => {
+test.prop([anyConfig(streamFields)])("leaves a configuration in the server's format unchanged", (config) => {
   const json = writeConfig(streamFields, config);
   expect(normalizeConfig(streamFields, json)).toEqual(json);
 });
 
-describe('what can mean one thing is understood', () => {
+describe('accepts unambiguous values', () => {
   it.each<[object, object]>([
     [{ max_age: '24h' }, { maxAge: 24 * hour }],
     [
@@ -57,7 +57,7 @@ describe('what can mean one thing is understood', () => {
     expect(read(json)).toMatchObject({ config, unknown: [], misread: [] });
   });
 
-  it('also of a consumer', () => {
+  it('in a consumer configuration too', () => {
     const json = { ack_policy: 'Explicit', ack_wait: '30s', backoff: ['1s', '1m'], deliver_policy: 'LAST_PER_SUBJECT' };
     expect(readConfig(consumerFields, normalizeConfig(consumerFields, json))).toMatchObject({
       config: {
@@ -71,9 +71,9 @@ describe('what can mean one thing is understood', () => {
   });
 });
 
-describe('what can mean several things is not', () => {
+describe('rejects ambiguous values', () => {
   it.each<[object, string]>([
-    // Seconds, or nanoseconds? A month, or a minute? Of 1000 bytes, or of 1024?
+    // Seconds or nanoseconds? A month or a minute? Units of 1000 or 1024 bytes?
     [{ max_age: '86400' }, 'max_age'],
     [{ max_age: '1M' }, 'max_age'],
     [{ max_bytes: '1GB' }, 'max_bytes'],

@@ -9,7 +9,7 @@ import { legacyDraftFields, readSavedEdit, toSavedEdit } from './saved-edit';
 const someConfig = anyConfig(streamFields);
 
 test.prop([someConfig, someConfig, fc.subarray(['maxAge', 'subjects', 'sources', 'metadata'])], tries(30))(
-  'an edit that is kept is the same again after a reload',
+  'a saved edit is unchanged after a reload',
   (opened, other, typed) => {
     const begun = beginEdit(streamFields, opened);
     const drafts = beginEdit(streamFields, other).drafts;
@@ -20,15 +20,15 @@ test.prop([someConfig, someConfig, fc.subarray(['maxAge', 'subjects', 'sources',
   },
 );
 
-describe('a draft that does not say what it began with', () => {
+describe('a draft without its starting configuration', () => {
   it.each([undefined, null, 'x', {}, { opened: '{}' }, { opened: '{}', base: 7 }, { opened: '{}', base: '{broken' }])(
-    'is no edit: %j',
+    'is not restored as an edit: %j',
     (start) => {
       expect(readSavedEdit(streamFields, { drafts: { maxAge: '1h' }, start })).toBeNull();
     },
   );
 
-  it('differs from what is there in what somebody typed, and in what others changed since', () => {
+  it('differs from the current configuration in the typed fields and those others changed since', () => {
     const present = streamConfig({ name: 'S', subjects: ['a', 'theirs'], maxAge: 5 * minute });
     const drafts = { name: 'S', subjects: 'a', maxAge: '1h', maxBytes: 'lots', later: 'unknown' };
     expect(legacyDraftFields(streamFields, drafts, present)).toEqual([

@@ -6,7 +6,7 @@ import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseTi
 const value = <T>(read: { ok: true; value: T } | { ok: false; error: string }): T | string =>
   read.ok ? read.value : read.error;
 
-describe('sizes as they are typed', () => {
+describe('parsing sizes', () => {
   it.each([
     ['500', 500],
     ['10GiB', 10_737_418_240],
@@ -33,11 +33,11 @@ describe('sizes as they are typed', () => {
     ['10 XiB', 'unknownUnit'],
     ['0.5', 'notWhole'],
     ['0.1KiB', 'notWhole'],
-  ])('%s is refused: %s', (text, fault) => {
+  ])('rejects %s: %s', (text, fault) => {
     expect(value(parseBytes(text))).toBe(fault);
   });
 
-  it('a size is shown so that the same is read again, exactly', () => {
+  it('round-trips a formatted size exactly', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n }), (bytes) => {
         expect(value(parseBytes(bytesText(count(bytes))))).toBe(count(bytes));
@@ -48,7 +48,7 @@ describe('sizes as they are typed', () => {
   });
 });
 
-describe('counts as they are typed', () => {
+describe('parsing counts', () => {
   it.each([
     ['250', 250],
     ['1,000,000', 1_000_000],
@@ -63,12 +63,12 @@ describe('counts as they are typed', () => {
     ['1.5', 'notWhole'],
     ['1KiB', 'unknownUnit'],
     ['many', 'notNumber'],
-  ])('%s is refused: %s', (text, fault) => {
+  ])('rejects %s: %s', (text, fault) => {
     expect(value(parseCount(text))).toBe(fault);
   });
 });
 
-describe('lengths of time as they are typed', () => {
+describe('parsing durations', () => {
   it.each([
     ['2m', 120_000_000_000],
     ['36h', 129_600_000_000_000],
@@ -91,17 +91,17 @@ describe('lengths of time as they are typed', () => {
     ['30', 'unitMissing'],
     ['1h30', 'unitMissing'],
     ['1mo', 'unknownUnit'],
-    // A month to the `nats` tool.
+    // The `nats` CLI reads this as a month.
     ['1M', 'unknownUnit'],
     ['.5ns', 'notWhole'],
     ['soon', 'notNumber'],
     ['', 'notNumber'],
     ['1h, 2h', 'notNumber'],
-  ])('%s is refused: %s', (text, fault) => {
+  ])('rejects %s: %s', (text, fault) => {
     expect(value(parseDuration(text))).toBe(fault);
   });
 
-  it('a length is shown in its largest exact unit, and the same is read again', () => {
+  it('formats a duration in its largest exact unit and round-trips it', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n }), (ns) => {
         expect(value(parseDuration(durationText(count(ns))))).toBe(count(ns));
@@ -113,7 +113,7 @@ describe('lengths of time as they are typed', () => {
   });
 });
 
-describe('moments as they are typed', () => {
+describe('parsing timestamps', () => {
   it.each([
     ['2026-01-02T03:04:05.123456789Z', '2026-01-02T03:04:05.123456789Z'],
     ['2026-01-02T03:04:05+02:00', '2026-01-02T03:04:05+02:00'],
@@ -125,7 +125,7 @@ describe('moments as they are typed', () => {
   });
 
   it.each(['tomorrow', '2026-02-30', '2026-13-01', '2026-01-01 24:00', '2026-01-01 25:00', ''])(
-    '%s is refused',
+    'rejects %s',
     (text) => {
       expect(value(parseTimestamp(text))).toBe('notTime');
     },

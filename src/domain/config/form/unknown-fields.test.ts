@@ -15,12 +15,12 @@ const [a, b] = present.config.sources;
 const inSources = (sources: typeof present.config.sources) =>
   relocateUnknownFields(streamFields, present, { ...present.config, sources });
 
-describe('fields that this console does not know', () => {
-  it('stay where they are while nothing moves', () => {
+describe('fields unknown to the console', () => {
+  it('stay in place when nothing is reordered', () => {
     expect(relocateUnknownFields(streamFields, present, { ...present.config, maxMsgs: 5 })).toEqual(present.unknown);
   });
 
-  it('go where the source goes that they are of, also when it was changed', () => {
+  it('follow their source, even if it was edited', () => {
     expect(
       inSources([
         { ...b!, filterSubject: 'x' },

@@ -34,14 +34,14 @@ const differing = (
 ) => differingFields(streamFields, expected, told, lenient);
 const at = (path: string, value: unknown): UnknownField => ({ path: path.split('.'), value });
 
-describe('a configuration held against one', () => {
-  test.prop([anyConfig(streamFields)])('that is the same differs in nothing', (config) => {
+describe('comparing configurations', () => {
+  test.prop([anyConfig(streamFields)])('finds no differences when they are equal', (config) => {
     expect(changes(reading(config), reading(config))).toEqual([]);
     expect(differing(reading(config), reading(config))).toEqual([]);
   });
 
   test.prop([anyConfig(streamFields), anyConfig(streamFields)])(
-    'differs in the fields that a request holds otherwise, and each is said with both',
+    'reports each field that differs in the request, with both values',
     (before, after) => {
       const [was, is] = [writeConfig(streamFields, before), writeConfig(streamFields, after)];
       const wires = Object.values(streamFields).map(({ wire }) => wire);
@@ -57,13 +57,13 @@ describe('a configuration held against one', () => {
     },
   );
 
-  test.prop([anyText, anyText])('says a value in one line, blanks and all', (one, other) => {
+  test.prop([anyText, anyText])('prints a value on one line, preserving whitespace', (one, other) => {
     const [change] = changes(reading({ description: `${one}\n  ${other}` }), reading({}));
     expect(change?.before).not.toContain('\n');
     expect(JSON.parse(change?.before ?? '')).toBe(`${one}\n  ${other}`);
   });
 
-  it('tells what is final', () => {
+  it('flags irreversible changes', () => {
     const final: ChangeMark = { kind: 'cannotUndo', why: 'staysOn' };
     expect(changes(reading({}), reading({ sealed: true }), final)).toEqual([
       { field: 'sealed', before: null, after: 'true', isFinal: true },
@@ -72,13 +72,13 @@ describe('a configuration held against one', () => {
     expect(changes(reading({}), reading({ storage: 'memory' }), refusedMark)[0]?.isFinal).toBe(false);
   });
 
-  it('may leave a field out that depends on what was not read', () => {
+  it('can skip a field that depends on data that was not read', () => {
     expect(differing(reading({ maxAge: 5, replicas: 3 }), reading({}))).toEqual(['num_replicas', 'max_age']);
     expect(differing(reading({ maxAge: 5, replicas: 3 }), reading({}), ['maxAge'])).toEqual(['num_replicas']);
   });
 });
 
-describe('a moment', () => {
+describe('timestamps', () => {
   const from = (optStartTime: string) =>
     reading({ sources: [source({ name: 'A' }), source({ name: 'B', optStartTime })] });
   it.each([
@@ -90,25 +90,25 @@ describe('a moment', () => {
     ['2026-01-02T03:04:05.1Z', '2026-01-02T03:04:05.01Z', false],
     ['2026-01-02T03:04:05Z', '2026-01-02T03:04:06Z', false],
     ['2026-01-02T03:04:05+01:00', '2026-01-02T03:04:05Z', false],
-  ])('%s and %s are one: %s', (one, other, same) => {
+  ])('%s and %s are equal: %s', (one, other, same) => {
     expect(differing(from(one), from(other))).toEqual(same ? [] : ['sources']);
     expect(changes(from(one), from(other)).map(({ field }) => field)).toEqual(same ? [] : ['sources']);
   });
 
-  it('that was left out is another one than any', () => {
+  it('differ when one of them is omitted', () => {
     const without = reading({ sources: [source({ name: 'A' }), source({ name: 'B' })] });
     expect(differing(from('2026-01-02T03:04:05Z'), without)).toEqual(['sources']);
   });
 });
 
-describe('a field that is not known', () => {
-  it('is missed, by its path, where a server dropped it or holds another value', () => {
+describe('an unknown field', () => {
+  it('is reported by path when the server dropped it or has a different value', () => {
     const expected = reading({}, [at('later', 1), at('mirror.newer', { a: [1] }), at('same', [2n ** 60n])]);
     const told = reading({}, [at('later', 2), at('same', [2n ** 60n]), at('filled.in', true)]);
     expect(differing(expected, told)).toEqual(['later', 'mirror.newer']);
   });
 
-  it('is a change where it comes, or becomes another one', () => {
+  it('counts as a change when added or modified', () => {
     const before = reading({}, [at('same', 1), at('later', { a: 'x' })]);
     const after = reading({}, [at('same', 1), at('later', { a: 'y' }), at('mirror.newer', null)]);
     expect(changes(before, after)).toEqual([
@@ -117,21 +117,21 @@ describe('a field that is not known', () => {
     ]);
   });
 
-  it('that is asked for stands before the one that is there, which is kept otherwise', () => {
+  it('takes the requested value if there is one, and otherwise keeps the existing value', () => {
     const asked = [at('a', 1), at('b.c', 2)];
     expect(mergeUnknownFields(asked, [at('b.c', 3), at('d', 4)])).toEqual([...asked, at('d', 4)]);
     expect(mergeUnknownFields([], [at('d', 4)])).toEqual([at('d', 4)]);
     expect(mergeUnknownFields(asked, [])).toEqual(asked);
   });
 
-  it('are not put into whatever stands at the place of a source now', () => {
+  it('is not carried over to whichever source now has the same index', () => {
     const ofSource: UnknownField = { path: ['sources', 0, 'later'], value: 1 };
     expect(mergeUnknownFields([], [ofSource])).toEqual([]);
     expect(mergeUnknownFields([ofSource], [ofSource])).toEqual([ofSource]);
   });
 });
 
-describe('a text that is asked for', () => {
+describe('a requested configuration text', () => {
   it.each([
     ['', 'notJson', ''],
     ['{"name":', 'notJson', ''],
@@ -140,11 +140,11 @@ describe('a text that is asked for', () => {
     ['{"name": 1}', 'notText', 'name'],
     ['{"config": {"sources": [{"name": "A"}, {"opt_start_seq": "x"}]}}', 'notInteger', 'sources.1.opt_start_seq'],
     ['{"compression": "zstd"}', 'unknownWord', 'compression'],
-  ])('%s is wrong: %s at %j', (text, rule, field) => {
+  ])('%s is invalid: %s at %j', (text, rule, field) => {
     expect(readRequestedConfig(text, readStreamConfig).problems).toEqual([{ rule, field }]);
   });
 
-  it('is too long beyond what is read', () => {
+  it('is rejected above the size limit', () => {
     const long = `{"name": "${'x'.repeat(1024 * 1024)}"}`;
     expect(readRequestedConfig(long, readStreamConfig)).toEqual({
       reading: null,
@@ -152,14 +152,14 @@ describe('a text that is asked for', () => {
     });
   });
 
-  it('is read with what is right of it', () => {
+  it('is parsed as far as it is valid', () => {
     const { reading: read, problems } = readRequestedConfig('{"name": "S", "max_age": "1h"}', readStreamConfig);
     expect(read?.config).toEqual(streamConfig({ name: 'S' }));
     expect(problems).toEqual(misreadProblems(read?.misread ?? []));
   });
 });
 
-describe('what a server would refuse', () => {
+describe('a validation problem', () => {
   const problem = (field: string, severity: 'error' | 'warning' = 'error') => ({
     ...(severity === 'error' ? serverError(10052) : warningOnly),
     rule: 'aRule',
@@ -178,17 +178,17 @@ describe('what a server would refuse', () => {
     ['republish.headersOnly', 'republish.headers_only'],
     ['metadata.a.b', 'metadata.a.b'],
     ['unheardOf.x', 'unheardOf.x'],
-  ])('at %s is told at %s, as requests have it', (field, wire) => {
+  ])('at %s is reported at %s, the path used in requests', (field, wire) => {
     expect(blockingProblems(streamFields, [problem(field)])).toEqual([{ rule: 'aRule', field: wire }]);
   });
 
-  it('is none of what is only worth a thought', () => {
+  it('is not a rejection if it is only a warning', () => {
     expect(blockingProblems(streamFields, [problem('name', 'warning')])).toEqual([]);
   });
 });
 
 test.prop([fc.array(fc.tuple(anyText, fc.integer())), fc.array(fc.tuple(anyText, fc.integer()))])(
-  'of what is not known nothing is kept twice, and nothing is lost',
+  'merges unknown fields without duplicating or losing any',
   (asked, present) => {
     const unknown = (all: readonly (readonly [string, number])[]) =>
       [...new Map(all)].map(([key, value]): UnknownField => ({ path: [key], value }));

@@ -6,13 +6,16 @@ import { streamFields } from '../stream/fields';
 import { assertConfig, defaults, isConfig, isInteger } from './config';
 
 describe('a configuration', () => {
-  test.prop([anyConfig(streamFields)])('is one by its form, and none with a field more or less', (config) => {
-    expect(isConfig(streamFields, config)).toBe(true);
-    expect(isConfig(streamFields, { ...config, more: 1 })).toBe(false);
-    const { name, ...less } = config;
-    expect(isConfig(streamFields, less)).toBe(false);
-    expect(isConfig(streamFields, { ...less, Name: name })).toBe(false);
-  });
+  test.prop([anyConfig(streamFields)])(
+    'is recognized by its shape, and rejected with an extra or missing field',
+    (config) => {
+      expect(isConfig(streamFields, config)).toBe(true);
+      expect(isConfig(streamFields, { ...config, more: 1 })).toBe(false);
+      const { name, ...less } = config;
+      expect(isConfig(streamFields, less)).toBe(false);
+      expect(isConfig(streamFields, { ...less, Name: name })).toBe(false);
+    },
+  );
 
   it.each<[keyof typeof fields, readonly unknown[], readonly unknown[]]>([
     ['text', ['', '\0'], [null, 1, undefined, ['a']]],
@@ -27,18 +30,18 @@ describe('a configuration', () => {
     ['choice', ['a', 'b'], ['', 'c', 'constructor', null, 0]],
     ['part', [null, { name: '' }], [{}, [], { name: 1 }, { name: '', more: 1 }, undefined]],
     ['parts', [[], [{ name: '' }]], [null, [null], [{}], { name: '' }]],
-  ])('holds of %s only what is of its form', (field, good, bad) => {
+  ])('accepts only values of the right type for %s', (field, good, bad) => {
     const config = (value: unknown) => ({ ...defaults(fields), [field]: value });
     for (const value of good) expect(isConfig(fields, config(value)), String(value)).toBe(true);
     for (const value of bad) expect(isConfig(fields, config(value)), String(value)).toBe(false);
   });
 
-  it('that our own code put together wrongly is an error of ours', () => {
+  it('throws when our own code builds it incorrectly', () => {
     expect(() => assertConfig(fields, {})).toThrow('does not fit its catalogue');
     expect(() => assertConfig(fields, defaults(fields))).not.toThrow();
   });
 
-  test.prop([fc.double()])('holds a number where that is exact', (value) => {
+  test.prop([fc.double()])('accepts a number only if it is a safe integer', (value) => {
     expect(isInteger(value)).toBe(Number.isInteger(value) && Math.abs(value) < 2 ** 53);
   });
 });

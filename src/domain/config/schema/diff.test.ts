@@ -5,17 +5,17 @@ import { deepEqual } from '../../base/equality';
 import { streamConfig, streamFields, type StreamConfig, type StreamField } from '../stream/fields';
 import { changesBetween, type ChangeMark } from './diff';
 
-describe('two configurations', () => {
+describe('diffing two configurations', () => {
   const free: ChangeMark = { kind: 'free' };
   const changed = (before: StreamConfig, after: StreamConfig) =>
     changesBetween(streamFields, before, after, () => free);
 
-  test.prop([anyConfig(streamFields)])('that are the same differ in nothing', (config) => {
+  test.prop([anyConfig(streamFields)])('finds no changes when they are equal', (config) => {
     expect(changed(config, structuredClone(config))).toEqual([]);
   });
 
   test.prop([anyConfig(streamFields), anyConfig(streamFields)])(
-    'differ in what makes the one of the other, the same both ways, in the order of the catalogue',
+    'lists the changes from one to the other, symmetrically and in catalogue order',
     (before, after) => {
       const there = changed(before, after);
       const back = changed(after, before);
@@ -31,7 +31,7 @@ describe('two configurations', () => {
     },
   );
 
-  it('are marked by who knows the field', () => {
+  it('marks each change using the supplied callback', () => {
     const mark = (field: StreamField): ChangeMark =>
       field === 'name' ? { kind: 'cannotChange', why: 'identity' } : free;
     const found = changesBetween(streamFields, streamConfig({}), streamConfig({ name: 'S', replicas: 3 }), mark);

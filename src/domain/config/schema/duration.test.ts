@@ -3,7 +3,7 @@ import { fc, test } from '../../../testing/property';
 import { count } from '../../base/count';
 import { day, durationNs, goDuration, hour, millisecond, minute, second, wholeSeconds } from './duration';
 
-/** Reads Go's form back, written down independently. */
+/** Independent parser for Go's duration format. */
 function read(text: string): bigint {
   const sizes: Readonly<Record<string, bigint>> = {
     h: 3_600_000_000_000n,
@@ -18,20 +18,20 @@ function read(text: string): bigint {
   return text.startsWith('-') ? -sum : sum;
 }
 
-test.prop([fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })])('a duration is written exactly', (value) => {
+test.prop([fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })])('formats a duration exactly', (value) => {
   expect(read(goDuration(count(value)))).toBe(value);
 });
 
-it('is written as people do', () => {
+it('formats durations readably', () => {
   expect([0, 90 * minute, 100 * millisecond, day, 1].map(goDuration)).toEqual(['0s', '1h30m', '100ms', '24h', '1ns']);
 });
 
-it('a year is exact, though no plain number of nanoseconds', () => {
+it('represents a year exactly, although its nanoseconds exceed a safe integer', () => {
   expect(durationNs(365, day)).toBe(31_536_000_000_000_000n);
   expect(durationNs(2, hour)).toBe(7_200_000_000_000);
 });
 
-it('tells whole seconds from others', () => {
+it('distinguishes whole seconds from fractional ones', () => {
   expect(wholeSeconds(90 * second)).toBe(90);
   expect(wholeSeconds(1_500 * millisecond)).toBeNull();
 });

@@ -4,7 +4,7 @@ import { defaults } from './config';
 import { goDuration } from './duration';
 import { exportFields, exportValue } from './export-values';
 
-describe('a value in the form of another tool', () => {
+describe("a value in another tool's format", () => {
   const spelled = (field: keyof typeof fields, value: unknown) => exportValue(fields[field], value, goDuration);
   it.each<[keyof typeof fields, unknown, unknown]>([
     ['text', '', ''],
@@ -35,7 +35,7 @@ describe('a value in the form of another tool', () => {
     expect(spelled(field, value)).toEqual(expected);
   });
 
-  it('is missing where the tool has no word for its field, or no form for the value, and only where it is set', () => {
+  it('is reported missing when it is set and the tool cannot express the field or the value', () => {
     const names = { text: 'Text', count: null, duration: 'Duration', durations: 'Durations' };
     const whole = (value: number | bigint) => (BigInt(value) % 1000n === 0n ? Number(value) / 1000 : null);
     const spell = (given: object) => exportFields(fields, { ...defaults(fields), ...given }, names, whole);

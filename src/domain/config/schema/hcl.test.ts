@@ -11,7 +11,7 @@ const blockOf = (blocks: fc.Arbitrary<readonly HclBlock[]>) => fc.record({ head:
 const leaf = blockOf(fc.constant([]));
 const anyBlock = blockOf(fc.array(blockOf(fc.array(leaf, { maxLength: 2 })), { maxLength: 2 }));
 
-test.prop([anyBlock])('what is written is read again, whatever its texts, keys and labels are', (block) => {
+test.prop([anyBlock])('round-trips arbitrary strings, keys and labels', (block) => {
   expect(readHcl(hclText(block))).toEqual(block);
 });
 
@@ -20,7 +20,7 @@ const written = (text: string) =>
     .split(' = ')[1]
     ?.slice(0, -'\n}'.length);
 
-describe('a text', () => {
+describe('a string', () => {
   it.each([
     ['${a}', '"$${a}"'],
     ['%{if a}', '"%%{if a}"'],
@@ -31,7 +31,7 @@ describe('a text', () => {
     ['$ {', '"$ {"'],
     ['$', '"$"'],
     ['100%', '"100%"'],
-  ])('begins no template: %j', (text, expected) => {
+  ])('never starts a template: %j', (text, expected) => {
     expect(written(text)).toBe(expected);
   });
 
@@ -45,16 +45,16 @@ describe('a text', () => {
     ['\\b', '"\\\\b"'],
     ['\\\b', '"\\\\\\u0008"'],
     ['\\u0041', '"\\\\u0041"'],
-  ])('has the escapes of this language, not all of JSON: %j', (text, expected) => {
+  ])("uses HCL escapes, which do not include all of JSON's: %j", (text, expected) => {
     expect(written(text)).toBe(expected);
   });
 
-  it('of any script stands as it is', () => {
+  it('in any script is written unescaped', () => {
     expect(written('漢字 é 🙂')).toBe('"漢字 é 🙂"');
   });
 });
 
-it('the names of attributes are of one width, and a block stands below an empty line', () => {
+it('aligns attribute names and puts an empty line before a block', () => {
   const block: HclBlock = {
     head: ['resource', 'jetstream_stream', 'S'],
     attributes: [

@@ -3,13 +3,13 @@ import { anyJson, anyText } from '../../../testing/asset-config/any-config';
 import { test } from '../../../testing/property';
 import { jsonText, parseJsonText } from './json-text';
 
-test.prop([anyJson])('what is written is JSON of every reader, and read again with all its digits', (json) => {
+test.prop([anyJson])('writes standard JSON that round-trips without losing digits', (json) => {
   const text = jsonText(json);
   expect(() => void JSON.parse(text)).not.toThrow();
   expect(parseJsonText(text)).toEqual({ ok: true, value: json });
 });
 
-test.prop([anyText])('a text is written as every JSON writer does', (text) => {
+test.prop([anyText])('writes a string like any JSON serializer', (text) => {
   expect(jsonText(text)).toBe(JSON.stringify(text));
   expect(jsonText({ [text]: [text] })).toBe(JSON.stringify({ [text]: [text] }, null, 2));
 });
@@ -26,18 +26,18 @@ describe('an integer', () => {
     ['18446744073709551616', 2n ** 64n],
     ['123456789012345678901234567890', 123_456_789_012_345_678_901_234_567_890n],
     ['1000000000000000', 1e15],
-  ])('%s is read with all its digits', (text, value) => {
+  ])('%s is parsed without losing digits', (text, value) => {
     expect(parseJsonText(text)).toEqual({ ok: true, value });
     expect(parseJsonText(`{"a":[${text},${text}]}`)).toEqual({ ok: true, value: { a: [value, value] } });
     expect(jsonText(value)).toBe(text);
   });
 
-  it.each(['1e3', '1.0', '1.5e3', '-1E+2'])('in another form is a number: %s', (text) => {
+  it.each(['1e3', '1.0', '1.5e3', '-1E+2'])('in another notation is parsed as a number: %s', (text) => {
     expect(parseJsonText(text)).toEqual({ ok: true, value: Number(text) });
   });
 });
 
-describe('a text that looks like an integer stays one', () => {
+describe('a string that looks like an integer stays a string', () => {
   const digits = '12345678901234567';
   it.each([
     `{"${digits}": "${digits}"}`,
@@ -52,7 +52,7 @@ describe('a text that looks like an integer stays one', () => {
   });
 });
 
-describe('what is pasted', () => {
+describe('pasted text', () => {
   it.each([
     '',
     ' ',
@@ -67,11 +67,11 @@ describe('what is pasted', () => {
     'undefined',
     '{"a":1}}',
     '\ufeff{}',
-  ])('is refused where it is not JSON: %j', (text) => {
+  ])('is rejected if it is not JSON: %j', (text) => {
     expect(parseJsonText(text)).toEqual({ ok: false, error: 'notJson' });
   });
 
-  it('is read up to 1 MiB, and not beyond', () => {
+  it('is limited to 1 MiB', () => {
     const most = 1024 * 1024;
     const text = (length: number) => `"${'x'.repeat(length - 2)}"`;
     expect(parseJsonText(text(most)).ok).toBe(true);
@@ -80,21 +80,21 @@ describe('what is pasted', () => {
     expect(parseJsonText('9'.repeat(most)).ok).toBe(true);
   });
 
-  it('is read up to 32 levels, and not beyond', () => {
+  it('is limited to 32 levels of nesting', () => {
     const nested = (depth: number) => parseJsonText(`${'{"[{":['.repeat(depth / 2)}${']}'.repeat(depth / 2)}`);
     expect(nested(32).ok).toBe(true);
     for (const depth of [34, 2_800, 5_000, 100_000]) expect(nested(depth)).toEqual({ ok: false, error: 'tooDeep' });
     expect(parseJsonText(`[${'[{}],'.repeat(100)}1]`).ok).toBe(true);
   });
 
-  it('says the last of two fields of one name, as servers take it', () => {
+  it('uses the last of two duplicate keys, as the server does', () => {
     expect(parseJsonText('{"a": 1, "a": 12345678901234567}')).toEqual({
       ok: true,
       value: { a: 12_345_678_901_234_567n },
     });
   });
 
-  it('changes no object that others use', () => {
+  it('does not pollute prototypes', () => {
     const parsed = parseJsonText('{"__proto__": {"admin": true}}');
     expect(parsed.ok && Object.keys(Object(parsed.value) as object)).toEqual(['__proto__']);
     expect('admin' in {}).toBe(false);

@@ -6,12 +6,12 @@ import { defaults, isConfig } from './config';
 import { parseJsonText } from './json-text';
 import { readConfig } from './read';
 
-test.prop([fc.string()])('any text is read or refused, never thrown at', (text) => {
+test.prop([fc.string()])('parses or rejects any text without throwing', (text) => {
   expect(typeof parseJsonText(text).ok).toBe('boolean');
 });
 
-describe('reading', () => {
-  it('nothing is every default, and is written as nothing but what is always said', () => {
+describe('reading a configuration', () => {
+  it('fills an empty object with defaults, and writes back only the fields that are always sent', () => {
     const { config, unknown, misread } = readStreamConfig({});
     expect(config).toEqual(defaults(streamFields));
     expect({ unknown, misread }).toEqual({ unknown: [], misread: [] });
@@ -24,17 +24,17 @@ describe('reading', () => {
     });
   });
 
-  it('zero and -1 are no limit, and what is below stays to be told', () => {
+  it('treats 0 and -1 as unlimited, and keeps lower values so they can be reported', () => {
     const { config } = readStreamConfig({ max_msgs: 0, max_bytes: -1, max_msg_size: -7 });
     expect(config).toMatchObject({ maxMsgs: 'unlimited', maxBytes: 'unlimited', maxMsgSize: -7 });
   });
 
-  it('takes the configuration out of what `nats stream info --json` prints', () => {
+  it('extracts the configuration from `nats stream info --json` output', () => {
     const { config } = readStreamConfig({ config: { name: 'S', subjects: ['a'] }, state: {}, created: 'x' });
     expect(config).toMatchObject({ name: 'S', subjects: ['a'] });
   });
 
-  it('keeps fields that it does not know, and puts them back where they were', () => {
+  it('keeps unknown fields and writes them back in place', () => {
     const sent = {
       name: 'S',
       later: { deep: [1] },
@@ -54,7 +54,7 @@ describe('reading', () => {
     });
   });
 
-  it("drops the servers' own metadata, both ways", () => {
+  it('drops server-generated metadata when reading and writing', () => {
     const { config } = readStreamConfig({ metadata: { '_nats.level': '3', team: 'a' } });
     expect(config.metadata).toEqual({ team: 'a' });
     expect(streamRequest(streamConfig({ metadata: { '_nats.level': '3', team: 'a' } }))).toMatchObject({
@@ -62,7 +62,7 @@ describe('reading', () => {
     });
   });
 
-  it('tells what holds something else than it should, and takes the default', () => {
+  it('reports fields with invalid values and falls back to the default', () => {
     const bad = {
       name: 5,
       max_age: 'long',
@@ -87,7 +87,7 @@ describe('reading', () => {
     expect({ ...config, sources: [] }).toEqual(defaults(streamFields));
   });
 
-  it('takes a moment that does not exist for none', () => {
+  it('treats a nonexistent date as unset', () => {
     const read = (time: string) => readStreamConfig({ mirror: { name: 'M', opt_start_time: time } });
     expect(read('2026-13-40T00:00:00Z').misread).toMatchObject([{ why: 'notTime' }]);
     expect(read('0001-01-01T00:00:00Z').config.mirror?.optStartTime).toBeNull();
@@ -95,12 +95,12 @@ describe('reading', () => {
   });
 });
 
-test.prop([fc.anything()])('whatever is read, a whole configuration comes of it', (value) => {
+test.prop([fc.anything()])('produces a complete configuration from any input', (value) => {
   expect(isConfig(streamFields, readConfig(streamFields, value).config)).toBe(true);
 });
 
 test.prop([fc.dictionary(fc.constantFrom(...Object.values(streamFields).map(({ wire }) => wire)), fc.anything())])(
-  'what was read once is written and read the same again',
+  'round-trips a configuration once it has been read',
   (value) => {
     const { config } = readConfig(streamFields, value);
     expect(readStreamConfig(streamRequest(config)).config).toEqual(config);

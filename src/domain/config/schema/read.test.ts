@@ -12,22 +12,22 @@ import { isObject, writeConfig, type Json, type JsonObject } from './write';
 const readStream = (json: unknown) => readConfig(streamFields, json);
 const names = (places: readonly { readonly path: JsonPath }[]) => places.map(({ path }) => path.join('.'));
 
-describe('what is written is read again', () => {
-  test.prop([anyConfig(streamFields)])('of a stream, whatever its fields hold', (config) => {
+describe('writing and reading back', () => {
+  test.prop([anyConfig(streamFields)])('preserves any stream configuration', (config) => {
     expect(readStream(writeConfig(streamFields, config))).toEqual({ config, unknown: [], misread: [] });
   });
 
-  test.prop([anyConfig(consumerFields)])('of a consumer, whatever its fields hold', (config) => {
+  test.prop([anyConfig(consumerFields)])('preserves any consumer configuration', (config) => {
     expect(readConfig(consumerFields, writeConfig(consumerFields, config)).config).toEqual(config);
   });
 
-  test.prop([anyConfig(streamFields)])('by way of a text, integers beyond 2^53 and all scripts exactly', (config) => {
+  test.prop([anyConfig(streamFields)])('preserves integers above 2^53 and all scripts through JSON text', (config) => {
     const parsed = parseJsonText(jsonText(writeConfig(streamFields, config)));
     expect(readStream(parsed.ok ? parsed.value : null).config).toEqual(config);
   });
 });
 
-describe('fields that are not known', () => {
+describe('unknown fields', () => {
   const stranger = anyText.map((name) => `x ${name}`);
   const strangers = fc.uniqueArray(fc.tuple(stranger, anyJson), { selector: ([name]) => name, maxLength: 3 });
   const withStrangers = (json: JsonObject, more: readonly (readonly [string, Json])[]): JsonObject =>
@@ -35,13 +35,13 @@ describe('fields that are not known', () => {
       ...Object.entries(json).map(([key, value]) => [key, within(key, value, more)] as const),
       ...more,
     ]);
-  /** Into all parts, and not among a user's own names. */
+  /** Adds them to every nested object except user metadata. */
   const within = (key: string, value: Json, more: readonly (readonly [string, Json])[]): Json => {
     if (Array.isArray(value)) return value.map((item: Json) => within(key, item, more));
     return isObject(value) && key !== 'metadata' ? withStrangers(value, more) : value;
   };
 
-  test.prop([anyConfig(streamFields), strangers])('come back to where they were, at every depth', (config, more) => {
+  test.prop([anyConfig(streamFields), strangers])('are written back in place at every depth', (config, more) => {
     const json = withStrangers(writeConfig(streamFields, config), more);
     const read = readStream(json);
     expect(read.misread).toEqual([]);
@@ -52,19 +52,19 @@ describe('fields that are not known', () => {
     ['an empty placement', { placement: { zones: 3 } }],
     ['a placement whose known fields are empty', { placement: { cluster: '', tags: [], zones: 3 } }],
     ['limits of consumers', { consumer_limits: { max_waiting: 9 } }],
-  ])('keep %s, which is none otherwise', (_, sent) => {
+  ])('preserve %s, which would otherwise be dropped', (_, sent) => {
     const { config, unknown } = readStream(sent);
     expect(config).toMatchObject({ placement: null, consumerLimits: null });
     expect(writeConfig(streamFields, config, unknown)).toMatchObject(sent);
   });
 
-  it('keep their part when it is set, too', () => {
+  it('are kept when their parent object is set', () => {
     const { config, unknown } = readStream({ placement: { cluster: '', zones: 3 } });
     const moved = { ...config, placement: { cluster: 'C1', tags: [], preferred: '' } };
     expect(writeConfig(streamFields, moved, unknown)).toMatchObject({ placement: { cluster: 'C1', zones: 3 } });
   });
 
-  it('go with the part that held them', () => {
+  it('are removed with their parent object', () => {
     const { config, unknown } = readStream({
       placement: { cluster: 'C1', zones: 3 },
       mirror: { name: 'M', external: { api: 'hub.api', newer: true }, subject_transforms: [{ src: 'a', newer: 1 }] },
@@ -77,7 +77,7 @@ describe('fields that are not known', () => {
   });
 });
 
-describe('each form of a field', () => {
+describe('field types', () => {
   const fields = {
     text: text('text'),
     subject: subject('subject'),
@@ -122,18 +122,18 @@ describe('each form of a field', () => {
     ['part', { name: 1 }, 'part.name', 'notText'],
     ['parts', { name: 'a' }, 'parts', 'notList'],
     ['parts', [{ name: 'a' }, 'b'], 'parts.1', 'notObject'],
-  ])('%s that holds %j is blamed at %3$s', (key, value, path, why) => {
+  ])('%s set to %j is reported at %3$s', (key, value, path, why) => {
     const { misread } = read({ [key]: value });
     expect(misread.map((one) => [one.path.join('.'), one.why])).toEqual([[path, why]]);
   });
 
-  it.each([undefined, null])('%j is what left out is', (nothing) => {
+  it.each([undefined, null])('%j is the same as omitted', (nothing) => {
     const json = Object.fromEntries(Object.values(fields).map(({ wire }) => [wire, nothing]));
     expect(read(json)).toEqual(read({}));
     expect(read({}).misread).toEqual([]);
   });
 
-  it('what is misread in a list is left out of it, and the rest stays', () => {
+  it('invalid list items are dropped and the rest kept', () => {
     const { config } = read({ subjects: ['a', 1, 'b'], durations: [1, 'x', 2], entries: { a: 1, b: 'c' } });
     expect(config).toMatchObject({ subjects: ['a', 'b'], durations: [1, 2], entries: { b: 'c' } });
   });
@@ -145,7 +145,7 @@ describe('each form of a field', () => {
     [-2, -2, -2],
     [1, 1, 1],
     [2n ** 63n - 1n, 2n ** 63n - 1n, 2n ** 63n - 1n],
-  ])('a limit of %s is %s, or %s where none is zero', (given, unlimited, zero) => {
+  ])('a limit of %s is read as %s, or %s when zero means no limit', (given, unlimited, zero) => {
     expect(read({ limit: given, none: given }).config).toMatchObject({ limit: unlimited, none: zero });
   });
 
@@ -158,36 +158,36 @@ describe('each form of a field', () => {
     [-(2 ** 53), -(2n ** 53n)],
     [9_007_199_254_740_993n, 9_007_199_254_740_993n],
     [2n ** 80n, 2n ** 80n],
-  ])('an integer is one value, however it came: %s', (given, expected) => {
+  ])('an integer has one representation, whatever its input form: %s', (given, expected) => {
     expect(Object.is(read({ count: given }).config.count, expected)).toBe(true);
   });
 });
 
-describe('words of a choice', () => {
-  it.each(['', null, undefined])('%j is the default', (word) => {
+describe('enum values', () => {
+  it.each(['', null, undefined])('%j means the default', (word) => {
     expect(readStream({ retention: word })).toMatchObject({ config: { retention: 'limits' }, misread: [] });
   });
 
-  it.each(['Limits', 'work_queue', 'constructor', '__proto__', 'toString', 0, ['limits']])('%j is none', (word) => {
+  it.each(['Limits', 'work_queue', 'constructor', '__proto__', 'toString', 0, ['limits']])('%j is invalid', (word) => {
     expect(readStream({ retention: word }).misread).toEqual([{ path: ['retention'], why: 'unknownWord' }]);
   });
 });
 
 describe('metadata', () => {
-  it.each(['_nats.level', '_nats.ver', '_nats.req.level'])('%s is a note of the servers', (key) => {
+  it.each(['_nats.level', '_nats.ver', '_nats.req.level'])('%s is server metadata', (key) => {
     expect(isServerMetadata(key)).toBe(true);
     expect(readStream({ metadata: { [key]: 5 } })).toEqual({ config: streamConfig({}), unknown: [], misread: [] });
   });
 
   it.each(['_nats.mine', '_nats.levels', '_nats.', 'nats.level', '_NATS.level', ' _nats.level', '_natsx.level'])(
-    '%s is of a user',
+    '%s is user metadata',
     (key) => {
       expect(isServerMetadata(key)).toBe(false);
       expect(readStream({ metadata: { [key]: 'x' } }).config.metadata).toEqual({ [key]: 'x' });
     },
   );
 
-  it('may be called as what every object has', () => {
+  it('may use Object.prototype property names as keys', () => {
     const given: unknown = JSON.parse('{"metadata": {"__proto__": "a", "constructor": "b", "": "c"}}');
     const { config } = readStream(given);
     expect(Object.entries(config.metadata)).toEqual([
@@ -199,7 +199,7 @@ describe('metadata', () => {
   });
 });
 
-describe('a moment', () => {
+describe('a timestamp', () => {
   it.each([
     '2026-01-02T03:04:05Z',
     '2026-01-02T03:04:05.1Z',
@@ -210,7 +210,7 @@ describe('a moment', () => {
     '2026-01-01T00:30:00+01:00',
     '2026-12-31T23:30:00-01:00',
     '9999-12-31T23:59:59.999999999Z',
-  ])('%s is one', (moment) => {
+  ])('%s is valid', (moment) => {
     expect(isTime(moment)).toBe(true);
   });
 
@@ -241,23 +241,23 @@ describe('a moment', () => {
     '2026-01-02T03:04:05Z\n',
     '٢٠٢٦-01-02T03:04:05Z',
     '',
-  ])('%j is none: a server refuses it', (moment) => {
+  ])('%j is invalid because a server rejects it', (moment) => {
     expect(isTime(moment)).toBe(false);
   });
 
-  it.each([null, undefined, 0, 1e12, {}, new Date()])('%s is none: it is no text', (value) => {
+  it.each([null, undefined, 0, 1e12, {}, new Date()])('%s is invalid because it is not a string', (value) => {
     expect(isTime(value)).toBe(false);
   });
 
   test.prop([fc.date({ noInvalidDate: true, min: new Date(0), max: new Date('9999-12-31T23:59:59Z') })])(
-    'every date is one as it is written',
+    'is valid for any date in ISO format',
     (date) => {
       expect(isTime(date.toISOString())).toBe(true);
     },
   );
 });
 
-it.each([null, undefined, 5, 'text', [], true])('%j is no configuration, and is read as one of defaults', (json) => {
+it.each([null, undefined, 5, 'text', [], true])('reads %j, which is not a configuration, as all defaults', (json) => {
   expect(readStream(json)).toEqual({
     config: streamConfig({}),
     unknown: [],

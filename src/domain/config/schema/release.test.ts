@@ -11,19 +11,19 @@ import { codeOfUnknownField, hasFix, supportsRelease, unsupportedFields } from '
 const releases: readonly SinceRelease[] = ['2.9', '2.10', '2.11', '2.12', '2.14', '2.15'];
 
 describe.each(releases.map((since, index) => ({ since, before: releases[index - 1] })))(
-  'what came with $since',
+  'a feature added in $since',
   ({ since, before }) => {
-    it('is known from its first release on, betas included', () => {
+    it('is supported from that release on, including betas', () => {
       for (const version of [`${since}.0`, `${since}.31`, `v${since}.0-beta.1`, `${since}.0-RC.2`, '2.99.0', '3.0.0'])
         expect(supportsRelease(parseVersion(version), since)).toBe(true);
     });
 
-    it('is not known before', () => {
+    it('is not supported earlier', () => {
       for (const version of ['1.4.1', '2.8.4', ...(before === undefined ? [] : [`${before}.999`])])
         expect(supportsRelease(parseVersion(version), since)).toBe(false);
     });
 
-    it('is for the server to judge where no version is known', () => {
+    it('is left to the server when the version is unknown', () => {
       expect(supportsRelease(null, since)).toBe(true);
     });
   },
@@ -38,7 +38,7 @@ it.each([
   ['2.16.0', true],
   ['3.0.0', true],
   ['unreadable', true],
-])('what came with 2.14.10 and 2.15.3 is in %s: %s', (version, expected) => {
+])('a fix from 2.14.10 and 2.15.3 is in %s: %s', (version, expected) => {
   expect(hasFix(parseVersion(version), [14, 10], [15, 3])).toBe(expected);
 });
 
@@ -47,29 +47,29 @@ it.each([
   ['2.12.0', 10025],
   ['2.15.1', 10025],
   ['unreadable', 10025],
-])('a field that %s does not know is refused with %s', (version, code) => {
+])('error code of %s for an unknown field: %s', (version, code) => {
   expect(codeOfUnknownField(parseVersion(version))).toBe(code);
 });
 
-describe('what is too new', () => {
-  test.prop([anyConfig(streamFields)])('is nothing on the newest, nor where no version is known', (config) => {
+describe('finding unsupported fields', () => {
+  test.prop([anyConfig(streamFields)])('finds none on the latest or an unknown version', (config) => {
     expect(unsupportedFields(streamFields, config, parseVersion('2.15.0'))).toEqual([]);
     expect(unsupportedFields(streamFields, config, null)).toEqual([]);
   });
 
-  test.prop([anyConfig(streamFields)])('is less and less the newer the servers are', (config) => {
+  test.prop([anyConfig(streamFields)])('finds fewer the newer the servers are', (config) => {
     const found = releases.map((since) =>
       unsupportedFields(streamFields, config, parseVersion(`${since}.0`)).map(({ path }) => path),
     );
     for (const [index, paths] of found.entries())
       for (const path of paths) {
         const before: readonly string[] = found[index - 1] ?? paths;
-        // Of an older one the whole part may be too new.
+        // On an older version the entire parent object may be unsupported.
         expect(before.some((one) => path === one || path.startsWith(`${one}.`))).toBe(true);
       }
   });
 
-  it('is told by the innermost place that is', () => {
+  it('reports the innermost unsupported path', () => {
     const consumer = { name: '', deliverSubject: '' };
     const config = streamConfig({
       sources: [
@@ -86,7 +86,7 @@ describe('what is too new', () => {
     ]);
   });
 
-  it('is a word of a choice, too', () => {
+  it('covers enum values too', () => {
     const fields = {
       mode: { kind: 'choice', wire: 'mode', since: '2.9', options: { old: '2.9', young: '2.12' }, default: 'old' },
     } as const;
@@ -96,7 +96,7 @@ describe('what is too new', () => {
     expect(unsupportedFields(fields, { mode: 'young' }, parseVersion('2.12.0'))).toEqual([]);
   });
 
-  it.each([null, 5, 'text', []])('is nothing of %j', (nothing) => {
+  it.each([null, 5, 'text', []])('finds none in %j', (nothing) => {
     expect(unsupportedFields(streamFields, nothing, parseVersion('2.9.0'))).toEqual([]);
     expect(unsupportedFields(streamFields, defaults(streamFields), parseVersion('2.9.0'))).toEqual([]);
   });

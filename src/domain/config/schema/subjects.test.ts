@@ -11,44 +11,47 @@ const literal = fc
   .array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 5 })
   .map((tokens) => tokens.join('.'));
 
-/** Does a pattern match a subject? Written down independently. */
+/** Independent implementation of subject matching. */
 function matches(subject: string, wide: string): boolean {
   const parts = wide.split('.').map((one) => (one === '*' ? '[^.]+' : one === '>' ? '.+' : one));
   return new RegExp(`^${parts.join('\\.')}$`).test(subject);
 }
 
-test.prop([pattern, pattern, literal])('two patterns that match one subject overlap', (a, b, subject) => {
+test.prop([pattern, pattern, literal])('two patterns that match the same subject overlap', (a, b, subject) => {
   if (matches(subject, a) && matches(subject, b)) expect(subjectsOverlap(a, b)).toBe(true);
 });
 
-test.prop([pattern, literal])('a pattern and a subject overlap if the one matches the other', (wide, subject) => {
+test.prop([pattern, literal])('a pattern overlaps a subject if it matches it', (wide, subject) => {
   expect(subjectsOverlap(wide, subject)).toBe(matches(subject, wide));
   expect(isSubset(subject, wide)).toBe(matches(subject, wide));
 });
 
-test.prop([pattern, pattern, literal])('what a narrow pattern matches, the wider one does', (narrow, wide, subject) => {
-  expect(subjectsOverlap(narrow, wide)).toBe(subjectsOverlap(wide, narrow));
-  if (isSubset(narrow, wide) && matches(subject, narrow)) expect(matches(subject, wide)).toBe(true);
-});
+test.prop([pattern, pattern, literal])(
+  'a wider pattern matches everything a narrower one does',
+  (narrow, wide, subject) => {
+    expect(subjectsOverlap(narrow, wide)).toBe(subjectsOverlap(wide, narrow));
+    if (isSubset(narrow, wide) && matches(subject, narrow)) expect(matches(subject, wide)).toBe(true);
+  },
+);
 
 describe('a subject', () => {
-  it.each(['a', 'a.b', '*', '>', 'a.*.b', 'a.>', '$KV.x.>', 'ü.*x', 'a>b'])('%s is one', (text) => {
+  it.each(['a', 'a.b', '*', '>', 'a.*.b', 'a.>', '$KV.x.>', 'ü.*x', 'a>b'])('%s is valid', (text) => {
     expect(isSubject(text)).toBe(true);
   });
-  it.each(['', '.', 'a.', '.a', 'a..b', 'a.>.b', 'a b', 'a.\tb', '>.a'])('%j is none', (text) => {
+  it.each(['', '.', 'a.', '.a', 'a..b', 'a.>.b', 'a b', 'a.\tb', '>.a'])('%j is invalid', (text) => {
     expect(isSubject(text)).toBe(false);
   });
-  it('is literal without a wildcard of its own', () => {
+  it('is literal unless a whole token is a wildcard', () => {
     expect(['a*', '>a', 'a.b'].map(isLiteral)).toEqual([true, true, true]);
     expect(['a.*', '>', '*.a'].map(isLiteral)).toEqual([false, false, false]);
   });
-  it('of two lists, the first pair that overlaps is told', () => {
+  it('overlap between two lists is reported as the first overlapping pair', () => {
     expect(overlapBetween(['a', 'b.*'], ['c', 'b.x'])).toEqual({ own: 'b.*', other: 'b.x' });
     expect(overlapBetween(['a'], ['b'])).toBeNull();
   });
 });
 
-it('subjects of the servers themselves are reserved, whatever comes after', () => {
+it('server-internal subjects are reserved, whatever their suffix', () => {
   expect(
     ['$JS.ACK.x', '$JS.FC.x.y', '$JS.leaf.API.INFO', '_R_.x', '_GR_.x', '$GR.x'].filter(isReservedSubject),
   ).toHaveLength(6);
@@ -70,7 +73,7 @@ describe('a transform', () => {
     ['a.*', '{{split(1,-)}}'],
     ['a.*', '{{left(1,2)}}'],
     ['a.*', ''],
-  ])('from %j to %j is one', (source, destination) => {
+  ])('from %j to %j is valid', (source, destination) => {
     expect(mappingFault(source, destination, newest)).toBeNull();
   });
   it.each([
@@ -84,10 +87,10 @@ describe('a transform', () => {
     ['a.*', '{{wildcard(x)}}', 'badArguments'],
     ['a.*', '{{split(1)}}', 'badArguments'],
     ['a.*', '{{random(99999999999)}}', 'badArguments'],
-  ])('from %j to %j is none: %s', (source, destination, kind) => {
+  ])('from %j to %j is invalid: %s', (source, destination, kind) => {
     expect(mappingFault(source, destination, newest)).toMatchObject({ kind });
   });
-  it('that cuts from the left or the right is for mappings from 2.15 on, for republishing always', () => {
+  it('using left or right needs 2.15 in a mapping but always works for republishing', () => {
     const version = { major: 2, minor: 14, patch: 0, pre: '' };
     expect(mappingFault('a.*', '{{left(1,2)}}', version)).toMatchObject({ kind: 'unknownFunction' });
     expect(transformFault('a.*', '{{left(1,2)}}')).toBeNull();

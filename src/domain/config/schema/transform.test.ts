@@ -7,18 +7,18 @@ import { mappingFault, transformFault } from './transform';
 
 const fault = (source: string, destination: string) => mappingFault(source, destination, null)?.kind ?? null;
 
-describe('a function', () => {
+describe('a mapping function', () => {
   const two = ['SplitFromLeft', 'SplitFromRight', 'SliceFromLeft', 'SliceFromRight', 'Left', 'Right'];
 
   it.each(['wildcard', 'Wildcard', 'splitfromleft', 'splitFromLeft', 'SplitfromLeft', 'SliceFromRight'])(
-    'may have a capital at the beginning of each word: %s',
+    'may capitalize the first letter of each word: %s',
     (name) => {
       expect(fault('a.*', `{{${name}(1${/^w/i.test(name) ? '' : ',2'})}}`)).toBeNull();
     },
   );
 
   it.each(['WILDCARD', 'wildCard', 'sPlitFromLeft', 'SPLITFROMLEFT', 'pArtition', 'wildcards', 'wíldcard', ''])(
-    'is not known with another: %s',
+    'is unknown with any other spelling: %s',
     (name) => {
       expect(fault('a.*', `{{${name}(1)}}`)).toBe('unknownFunction');
     },
@@ -33,7 +33,7 @@ describe('a function', () => {
     ['{{wildcard(1,2)}}', 'badArguments'],
     ['{{wildcard(+1)}}', null],
     ['{{wildcard(01)}}', null],
-    // Dots end a token before anything else is looked at.
+    // The destination is split at dots before anything else is parsed.
     ['{{wildcard(1.0)}}', null],
     ['{{wildcard(1e0)}}', 'badArguments'],
     ['{{wildcard(0x1)}}', 'badArguments'],
@@ -111,7 +111,7 @@ describe('source and destination', () => {
     expect(fault(source, destination)).toBe(kind);
   });
 
-  it('the token at fault is told, or all of it where no token alone is', () => {
+  it('reports the invalid token, or the whole destination if no single token is at fault', () => {
     expect(mappingFault('a.*', 'b.$2.c', null)).toEqual({ kind: 'noSuchWildcard', token: '$2' });
     expect(mappingFault('a.*', 'b.{{x(1)}}.$9', null)).toEqual({ kind: 'unknownFunction', token: '{{x(1)}}' });
     expect(mappingFault('a.*', 'b.>', null)).toEqual({ kind: 'wildcardsDiffer', token: 'b.>' });
@@ -124,7 +124,7 @@ describe('republishing', () => {
     ['a.*', 'b.{{left(1,2)}}', null],
     ['a.*', 'b.{{x(1)}}', 'unknownFunction'],
     ['a.*', 'b.$2', 'noSuchWildcard'],
-  ])('looks at no white space, and knows all functions: from %j to %j: %s', (source, destination, kind) => {
+  ])('ignores whitespace and supports all functions: from %j to %j: %s', (source, destination, kind) => {
     expect(transformFault(source, destination)?.kind ?? null).toBe(kind);
   });
 });
@@ -134,19 +134,19 @@ it.each([
   ['Right', '2.10.27', 'unknownFunction'],
   ['left', '2.15.0', null],
   ['splitfromleft', '2.10.27', null],
-])('%s in a mapping of %s: %s', (name, version, kind) => {
+])('%s in a mapping on %s: %s', (name, version, kind) => {
   expect(mappingFault('*', `{{${name}(1,2)}}`, parseVersion(version))?.kind ?? null).toBe(kind);
 });
 
-test.prop([anyText, anyText])('any two texts are a transform or none', (source, destination) => {
+test.prop([anyText, anyText])('classifies any two strings as a valid or invalid transform', (source, destination) => {
   const found = mappingFault(source, destination, null);
   if (found === null && destination !== '') expect(isSubject(destination.replace(/\{\{[^.]*\}\}/g, 'call'))).toBe(true);
-  // What a mapping takes, republishing does.
+  // Any valid mapping is also valid for republishing.
   if (found === null) expect(transformFault(source, destination)).toBeNull();
 });
 
 test.prop([fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 5 })])(
-  'a wildcard is there as often as the source has one',
+  'accepts wildcard indexes up to the number of wildcards in the source',
   (wildcards, index) => {
     const source = ['a', ...Array.from({ length: wildcards }, () => '*')].join('.');
     const expected = index <= wildcards ? null : 'noSuchWildcard';

@@ -24,7 +24,7 @@ import { isRefused, validateStream } from './validate';
 import { streamRequest } from './wire';
 
 const full = Boolean(process.env['CONCLAVE_FULL']);
-/** Each rule is broken so often, and so many streams of mixed settings are tried. */
+/** How often each rule is violated, and how many streams with mixed settings are tried. */
 const times = full ? 3 : 1;
 const mixed = full ? 600 : 60;
 
@@ -37,7 +37,7 @@ const all: readonly StreamCase[] = [
   ...Array.from({ length: mixed }, (_, index) => anyStream(seeded(10_000 + index))),
 ];
 
-/** Called invalid, and taken all the same: each with its reason. */
+/** Rules that the console enforces although the server accepts the request, each with its reason. */
 const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
   filterInvalid:
     'the meta leader takes it; who is to hold the stream refuses it, on a busy machine now and then too late',
@@ -46,7 +46,7 @@ const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
 describeLines('2.14')('what is said of a stream before it is sent agrees with a server of %s', (line) => {
   const known = parseVersion(`${line}.0`);
   const isKnown = (config: StreamConfig | null) => unsupportedFields(streamFields, config, known).length === 0;
-  // What a line does not know is dropped or refused by its name: see the round trip.
+  // Fields that a release line does not know are dropped or rejected by name. See the round-trip test.
   const tries = all.filter(({ config, before }) => isKnown(config) && isKnown(before));
   let world: ConfigTestbed;
   let limits: Readonly<Record<TestbedAccount, Limits>>;
@@ -61,7 +61,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
     for (const tried of tries) {
       const problems = validateStream(tried.config, contextOf(tried, limits, room, world.cluster.version));
       const errors = problems.filter(({ severity }) => severity === 'error');
-      // 2.9 knows few of these rules, and leaves some of what breaks them unanswered for good.
+      // 2.9 enforces few of these rules and never responds to some violations.
       if (line === '2.9' && errors.length > 0) continue;
       results.push({ tried, errors, answer: await attempt(tried) });
     }
@@ -74,7 +74,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
   }
 
   async function attempt({ account, config, before, consumer }: StreamCase): Promise<JetStreamApiResult> {
-    // What is no token of a subject is sent in the body alone, where the server looks at it as well.
+    // A name that is not a valid subject token is sent only in the body, where the server validates it too.
     const token = /^[^\s.*>]+$/.test(config.name) ? config.name : 'X';
     if (before === null) {
       const answer = await world.api(account, `STREAM.CREATE.${token}`, streamRequest(config));
@@ -95,7 +95,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
     return answer;
   }
 
-  /** One line for each disagreement. */
+  /** One line per disagreement. */
   const told = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
     [
       `said: ${errors.map(({ rule, fields, code }) => `${rule} (${fields.join(', ')}) ${code}`).join('; ') || 'valid'}`,
@@ -107,15 +107,15 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
       .join(' | ')
       .replace(/\s*\n\s*/g, ' ');
 
-  it('none that is called valid is refused', () => {
+  it('the server accepts every configuration judged valid', () => {
     const refused = results.filter(({ errors, answer }) => errors.length === 0 && answer.error !== null);
     expect(refused.map(told)).toEqual([]);
   });
 
-  // None of them is sent to 2.9.
-  it.skipIf(line === '2.9')('at most one in fifty that is called invalid is taken, each for a known reason', () => {
+  // Invalid configurations are not sent to 2.9.
+  it.skipIf(line === '2.9')('the server accepts at most one in fifty judged invalid, each for a known reason', () => {
     const taken = results.filter(({ errors, answer }) => errors.length > 0 && answer.error === null);
-    // 2.10 takes one that is no subject, and transforms nothing.
+    // 2.10 accepts a source that is not a valid subject and transforms nothing.
     const isKnown = (rule: StreamProblem['rule']) =>
       rule in stricter || (rule === 'transformSource' && !isAtLeast(line, 2, 11));
     const unexplained = taken.filter(({ errors }) => !errors.some(({ rule }) => isKnown(rule)));
@@ -123,8 +123,8 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
     expect(taken.length).toBeLessThanOrEqual(results.length / 50);
   });
 
-  // Below 2.12 other words and codes tell of the same.
-  it.skipIf(!isAtLeast(line, 2, 12))('the field and the code are those that the server speaks of', () => {
+  // Before 2.12 the same errors have different messages and codes.
+  it.skipIf(!isAtLeast(line, 2, 12))("the field and code match the server's error", () => {
     const wrong = results.filter(({ errors, answer: { error } }) => {
       if (error === null || errors.length === 0) return false;
       const blamed = blamedStreamFields(error.text) ?? [];
@@ -136,14 +136,17 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
     expect(wrong.map(told)).toEqual([]);
   });
 
-  // On older lines without the rules of what they do not know.
-  it.skipIf(line !== newestLine)('each rule was broken alone, and at least two in five were invalid', () => {
-    const invalid = results.filter(({ errors }) => isRefused(errors));
-    expect(invalid.length / results.length).toBeGreaterThanOrEqual(0.4);
-    rules.forEach((rule, index) => {
-      for (const { errors } of results.slice(index * times, (index + 1) * times))
-        expect([...new Set(errors.map((error) => error.rule))]).toEqual([rule]);
-    });
-    console.log(`streams: ${results.length} tried, ${invalid.length} called invalid`);
-  });
+  // Older release lines skip the rules for features they lack.
+  it.skipIf(line !== newestLine)(
+    'each rule was violated in isolation, and at least two in five cases were invalid',
+    () => {
+      const invalid = results.filter(({ errors }) => isRefused(errors));
+      expect(invalid.length / results.length).toBeGreaterThanOrEqual(0.4);
+      rules.forEach((rule, index) => {
+        for (const { errors } of results.slice(index * times, (index + 1) * times))
+          expect([...new Set(errors.map((error) => error.rule))]).toEqual([rule]);
+      });
+      console.log(`streams: ${results.length} tried, ${invalid.length} called invalid`);
+    },
+  );
 });

@@ -9,13 +9,13 @@ import { streamTemplates } from './templates';
 describe('a key-value bucket', () => {
   const plain = { ...emptyBuckets.keyValue, name: 'CONFIG' };
 
-  it('is the stream that clients make for it', () => {
+  it('is the same stream that clients create for it', () => {
     const template = streamTemplates.keyValue.make({ name: 'CONFIG', replicas: 1, origins: [] });
     expect(keyValueStream(plain)).toEqual(template);
     expect(bucketOf(keyValueStream(plain).name)).toEqual({ kind: 'keyValue', name: 'CONFIG' });
   });
 
-  it('has its words where the stream has others', () => {
+  it('maps its settings to stream fields', () => {
     const config = { ...plain, history: 5, ttl: 30 * second, maxValueSize: 1024, compression: true, markerTtl: minute };
     expect(keyValueStream(config)).toMatchObject({
       maxMsgsPerSubject: 5,
@@ -29,7 +29,7 @@ describe('a key-value bucket', () => {
     });
   });
 
-  it('has the duplicate window that clients ask for, or as much of it as the servers allow', () => {
+  it('has the duplicate window that clients request, capped at the server limit', () => {
     const window = (ttl: number, most: number) => {
       const serverLimits = limitsOf({ duplicateWindow: most });
       const context = { version: null, find: () => null, serverLimits };
@@ -43,7 +43,7 @@ describe('a key-value bucket', () => {
     expect([window(0, minute), window(30 * second, minute)]).toEqual([minute, 30 * second]);
   });
 
-  it('has a name that clients take, and at most 64 revisions of a key', () => {
+  it('has a name that clients accept and at most 64 revisions per key', () => {
     expect(bucketProblems(plain)).toEqual([]);
     expect(bucketProblems({ name: 'a b', history: 65 }).map(({ rule }) => rule)).toEqual([
       'bucketName',
@@ -54,7 +54,7 @@ describe('a key-value bucket', () => {
 });
 
 describe('an object store', () => {
-  it('has one subject for chunks and one for what is known of them', () => {
+  it('has one subject for chunks and one for metadata', () => {
     const stream = objectStream({ ...emptyBuckets.objects, name: 'FILES', maxBytes: 1000 });
     expect(stream).toMatchObject({
       name: 'OBJ_FILES',
@@ -70,7 +70,7 @@ describe('an object store', () => {
   });
 });
 
-it('a problem of the stream is one of the field that it comes from', () => {
+it('a stream problem maps back to the bucket field it came from', () => {
   expect(bucketPath('maxAge')).toBe('ttl');
   expect(bucketPath('maxMsgsPerSubject')).toBe('history');
   expect(bucketPath('placement.tags')).toBe('placement.tags');

@@ -18,7 +18,7 @@ const world: StreamEnvironment = {
   members: [],
 };
 const asked = (more: object = {}) => JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...more });
-/** As a server tells what was asked for, with what it fills in. */
+/** The requested configuration as a server reports it, with defaults filled in. */
 const told = (more: object = {}, stored: Partial<StoredData> = {}): CurrentStream => ({
   config: { ...(JSON.parse(asked()) as object), duplicate_window: 120_000_000_000, ...more },
   created: '2026-01-02T03:04:05.123456789Z',
@@ -32,15 +32,15 @@ const told = (more: object = {}, stored: Partial<StoredData> = {}): CurrentStrea
   },
 });
 
-describe('a stream that is asked for', () => {
-  it('and not there is written as asked, with the command line, and nothing to compare with', () => {
+describe('a requested stream', () => {
+  it('that does not exist is sent as requested, with a command line and no diff', () => {
     const held = compareStreamConfig(asked({ max_age: 3_600_000_000_000 }), null, world);
     expect(held).toMatchObject({ name: 'S', replicas: 3, present: null, problems: [], changes: [], differing: [] });
     expect(JSON.parse(held.body ?? '')).toMatchObject({ name: 'S', num_replicas: 3, max_age: 3_600_000_000_000 });
     expect(held.cli).toContain('nats stream add S');
   });
 
-  it('has its problems told with the fields to blame, by the names of the servers', () => {
+  it("reports its problems using the server's field names", () => {
     const held = compareStreamConfig(
       asked({ subjects: ['S.a', 'taken.x'], deny_purge: true, allow_rollup_hdrs: true }),
       null,
@@ -62,8 +62,8 @@ describe('a stream that is asked for', () => {
   });
 });
 
-describe('a change that is asked for', () => {
-  it('differs in nothing from what a server makes of it, however that writes its moments', () => {
+describe('a requested change', () => {
+  it("does not differ from the server's effective configuration, however timestamps are formatted", () => {
     expect(compareStreamConfig(asked(), told(), world)).toMatchObject({
       changes: [],
       differing: [],
@@ -79,7 +79,7 @@ describe('a change that is asked for', () => {
     expect(mirror.differing).toEqual([]);
   });
 
-  it('names what differs, before and after, and what of it is final', () => {
+  it('lists each difference with both values and whether it is irreversible', () => {
     const held = compareStreamConfig(asked({ max_msgs: 50, deny_delete: true }), told({ description: 'old' }), world);
     expect(held.changes).toEqual([
       { field: 'description', before: '"old"', after: null, isFinal: false },
@@ -89,7 +89,7 @@ describe('a change that is asked for', () => {
     expect(held.differing).toEqual(['description', 'max_msgs', 'deny_delete']);
   });
 
-  it('may have a shorter duplicate window than usual where the servers do not tell their limits', () => {
+  it('may have a shorter duplicate window than usual when the servers do not report their limits', () => {
     const server = (limits: ServerLimits | null) => aServer({ name: 'n1', tags: [], leads: true, totals: { limits } });
     const on = (limits: ServerLimits | null) => ({
       ...world,
@@ -106,7 +106,7 @@ describe('a change that is asked for', () => {
     expect(differing(null, shorter, { duplicate_window: 2 * minute })).toEqual(['duplicate_window']);
   });
 
-  it('keeps fields that this console does not know, and misses those that a server dropped', () => {
+  it('keeps fields unknown to the console, and reports those that the server dropped', () => {
     const held = compareStreamConfig(
       asked({ of_tomorrow: { a: 1 } }),
       told({ of_today: 9_007_199_254_740_993n }),
@@ -117,17 +117,17 @@ describe('a change that is asked for', () => {
     expect(held.changes).toEqual([{ field: 'of_tomorrow', before: null, after: '{"a": 1}', isFinal: false }]);
   });
 
-  it('does not miss what stood in a part that it takes away', () => {
+  it('does not report fields inside a removed object as dropped', () => {
     const mirror = { name: 'O', newer: true, external: { api: 'hub.api', deliver: '', newer: 1 } };
     const present = told({ subjects: [], mirror, sources: [], duplicate_window: 0 });
     const held = compareStreamConfig(asked({ description: 'promoted', mirror: null }), present, world);
     expect(held.body).not.toContain('newer');
     expect(held.changes.map(({ field }) => field)).toEqual(['description', 'subjects', 'mirror', 'duplicate_window']);
-    // As long as the server tells of the mirror, it is the mirror that differs.
+    // While the server still reports the mirror, the mirror is what differs.
     expect(held.differing).toEqual(['description', 'subjects', 'mirror', 'duplicate_window']);
   });
 
-  it('keeps a placement of which nothing is known, and does not take it for a move', () => {
+  it('keeps a placement with only unknown fields, and does not treat it as a move', () => {
     const held = compareStreamConfig(asked({ description: 'new' }), told({ placement: { zones: 2 } }), world);
     expect(JSON.parse(held.body ?? '')).toMatchObject({ placement: { zones: 2 } });
     expect(held).toMatchObject({ moves: false, differing: ['description'] });
@@ -139,13 +139,13 @@ describe('a change that is asked for', () => {
     [{ retention: 'tiered' }, 'unknownWord', 'retention'],
     [{ max_age: '1h' }, 'notInteger', 'max_age'],
     [{ subjects: ['S.>', { filter: 'x' }] }, 'notText', 'subjects.1'],
-  ])('has a problem where it would lose what is there and cannot be read: %j', (present, rule, field) => {
+  ])('reports a problem if it would lose an existing value that cannot be read: %j', (present, rule, field) => {
     expect(compareStreamConfig(asked({ description: 'new' }), told(present), world).problems).toEqual([
       { rule, field },
     ]);
   });
 
-  it('never sends what servers note for themselves', () => {
+  it('never sends server-generated metadata', () => {
     const metadata = { '_nats.level': '4', team: 'a' };
     const held = compareStreamConfig(asked({ metadata }), told({ metadata }), world);
     expect(held.body).not.toContain('_nats');
@@ -177,14 +177,14 @@ describe('a change that is asked for', () => {
     expect(held.changes[0]).toMatchObject({ field: 'max_age', isFinal: messages !== 0 });
   });
 
-  it('nothing of an empty stream is deleted by any change', () => {
+  it('deletes nothing from an empty stream', () => {
     const change = { retention: 'interest', max_msgs: 1, max_bytes: 1, max_msgs_per_subject: 1, max_age: 1e9 };
     const held = compareStreamConfig(asked(change), told({}, { messages: 0, bytes: 0 }), world);
     expect(held.messages).toBe(0);
     expect(held.changes.filter(({ isFinal }) => isFinal)).toEqual([]);
   });
 
-  it('tells that it seals, and that copies move', () => {
+  it('reports when it seals the stream or moves replicas', () => {
     expect(compareStreamConfig(asked({ sealed: true, duplicate_window: 120_000_000_000 }), told(), world).seals).toBe(
       true,
     );
@@ -196,7 +196,7 @@ describe('a change that is asked for', () => {
     expect(compareStreamConfig(asked({ placement: { tags: ['a'] } }), told(), world).moves).toBe(true);
   });
 
-  it('has one text for what is there, whatever the order of its fields', () => {
+  it('serializes the current configuration identically, whatever its field order', () => {
     const { config } = told();
     const turned = Object.fromEntries(Object.entries(config as object).reverse());
     expect(compareStreamConfig(asked(), told(turned), world).present).toBe(

@@ -9,12 +9,12 @@ import { streamConfig, streamFields, type StreamConfig } from './fields';
 
 const config = anyConfig(streamFields);
 
-test.prop([config, config])('every change that no server takes is of a field that is not free', (before, after) => {
+test.prop([config, config])('every rejected change is to a restricted field', (before, after) => {
   for (const { field, mark } of streamChanges(before, after, null))
     if (mark.kind === 'cannotChange') expect(streamFields[field].edit).toMatchObject({ why: mark.why });
 });
 
-test.prop([config, config])('what newer servers take away of a refusal, they never give back', (before, after) => {
+test.prop([config, config])('a change allowed on older servers is never rejected on newer ones', (before, after) => {
   const refused = (version: string) =>
     streamChanges(before, after, parseVersion(version))
       .filter(({ mark }) => mark.kind === 'cannotChange')
@@ -29,27 +29,27 @@ describe('a limit', () => {
   const [deletes, free] = [['cannotUndo'], ['free']];
 
   it.each(['maxMsgs', 'maxBytes', 'maxMsgsPerSubject'] as const)(
-    'that becomes tighter deletes at once, and one that becomes wider does not: %s',
+    'deletes messages immediately when tightened, but not when relaxed: %s',
     (field) => {
       expect(marks({ [field]: 10 }, { [field]: 9 })).toEqual(deletes);
       expect(marks({ [field]: 9 }, { [field]: 10 })).toEqual(free);
       expect(marks({}, { [field]: 2n ** 63n - 1n })).toEqual(deletes);
       expect(marks({ [field]: 2n ** 60n }, { [field]: 2 ** 53 - 1 })).toEqual(deletes);
       expect(marks({ [field]: 5 }, {})).toEqual(free);
-      // Below zero there is none, as servers take it.
+      // Servers treat a negative limit as unlimited.
       expect(marks({ [field]: 5 }, { [field]: -7 })).toEqual(free);
       expect(marks({ [field]: -7 }, { [field]: 5 })).toEqual(deletes);
     },
   );
 
-  it('of age is none at zero', () => {
+  it('on age is unlimited at zero', () => {
     expect(marks({ maxAge: 0 }, { maxAge: hour })).toEqual(deletes);
     expect(marks({ maxAge: hour }, { maxAge: minute })).toEqual(deletes);
     expect(marks({ maxAge: minute }, { maxAge: hour })).toEqual(free);
     expect(marks({ maxAge: minute }, { maxAge: 0 })).toEqual(free);
   });
 
-  it('of what comes in deletes nothing that is there', () => {
+  it('on incoming data deletes nothing already stored', () => {
     expect(marks({}, { maxMsgSize: 1, maxConsumers: 1, duplicateWindow: minute })).toEqual(['free', 'free', 'free']);
   });
 });

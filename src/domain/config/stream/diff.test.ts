@@ -12,12 +12,12 @@ const marks = (before: Partial<StreamConfig>, after: Partial<StreamConfig>, vers
     return `${field} ${mark.kind}${'why' in mark ? ` ${mark.why}` : ''}`;
   });
 
-describe('what an edit of a stream changes', () => {
-  it('is nothing where nothing differs', () => {
+describe('a stream diff', () => {
+  it('is empty when nothing differs', () => {
     expect(marks({ name: 'S', metadata: { a: 'b' } }, { metadata: { a: 'b' }, name: 'S' })).toEqual([]);
   });
 
-  it('is told field by field, with both values', () => {
+  it('lists each field with both values', () => {
     const [change] = streamChanges(streamConfig({ maxAge: hour }), streamConfig({ maxAge: minute }), null);
     expect(change).toMatchObject({ field: 'maxAge', before: hour, after: minute });
   });
@@ -50,11 +50,11 @@ describe('what an edit of a stream changes', () => {
   });
 });
 
-describe('what an edit of a consumer changes', () => {
+describe('a consumer diff', () => {
   const marked = (before: Parameters<typeof consumerConfig>[0], after: Parameters<typeof consumerConfig>[0]) =>
     consumerChanges(consumerConfig(before), consumerConfig(after)).map(({ field, mark }) => `${field} ${mark.kind}`);
 
-  it('may be refused: where it starts, how it acknowledges, push for pull', () => {
+  it('rejects changes to the deliver policy, ack policy and push or pull mode', () => {
     expect(marked({}, { deliverPolicy: 'new', ackPolicy: 'all' })).toEqual([
       'deliverPolicy cannotChange',
       'ackPolicy cannotChange',
@@ -62,7 +62,7 @@ describe('what an edit of a consumer changes', () => {
     expect(marked({}, { deliverSubject: 'to.me' })).toEqual(['deliverSubject cannotChange']);
   });
 
-  it('may be taken: the subject of a push consumer, limits, filters', () => {
+  it("allows changes to a push consumer's subject, limits and filters", () => {
     expect(marked({ deliverSubject: 'to.me' }, { deliverSubject: 'to.you' })).toEqual(['deliverSubject free']);
     expect(marked({}, { filterSubject: 'a', maxDeliver: 5 })).toEqual(['filterSubject free', 'maxDeliver free']);
   });

@@ -24,14 +24,14 @@ const made = (
 const sources = [source({ name: 'A' })];
 const mirrored = { subjects: [], mirror: source({ name: 'A' }) };
 
-test.prop([anyConfig(streamFields)])('what a server has made of a configuration it leaves as it is', (given) => {
+test.prop([anyConfig(streamFields)])('the effective configuration is idempotent', (given) => {
   const once = effectiveStream(given, { version: null, find: () => null, serverLimits: null });
   const again = effectiveStream(once, { version: null, find: () => null, serverLimits: null });
   expect(again).toEqual(once);
   expect(normalizeForTools(once)).toEqual(once);
 });
 
-test.prop([anyConfig(streamFields)])('it never changes what a stream is', (given) => {
+test.prop([anyConfig(streamFields)])("the effective configuration keeps a stream's defining fields", (given) => {
   const {
     name,
     storage,
@@ -50,7 +50,7 @@ test.prop([anyConfig(streamFields)])('it never changes what a stream is', (given
   });
 });
 
-describe('what is filled in', () => {
+describe('defaults', () => {
   it.each<[string, Given, string, Given]>([
     ['the name for a subject', { subjects: [] }, '2.15.1', { subjects: ['S'] }],
     ['no subject without a name', { name: '', subjects: [] }, '2.15.1', { subjects: [] }],
@@ -77,7 +77,7 @@ describe('what is filled in', () => {
   });
 });
 
-describe('beside a limit that the servers set', () => {
+describe('with a server limit', () => {
   const limits = limitsOf({ duplicateWindow: minute });
   it.each<[string, Given, Given]>([
     ['the window is as long as that', {}, { duplicateWindow: minute }],
@@ -88,7 +88,7 @@ describe('beside a limit that the servers set', () => {
   });
 });
 
-describe('what is changed without a word', () => {
+describe('silent adjustments', () => {
   const nothing = { cluster: '', tags: [], preferred: '' };
   it.each<[string, Given, Given]>([
     [
@@ -127,7 +127,7 @@ describe('what is changed without a word', () => {
     expect(made(given)).toMatchObject(expected);
   });
 
-  it('republishing of everything follows the transform of the only subject, also where that is the name', () => {
+  it('republishing everything follows the transform of the only subject, even if that is the stream name', () => {
     const republish = { source: '', destination: '>', headersOnly: false };
     const subjectTransform = { source: 'S', destination: 't' };
     const followed = { source: 't', destination: 't', headersOnly: false };
@@ -136,7 +136,7 @@ describe('what is changed without a word', () => {
     expect(made({ republish, subjectTransform, subjects: ['S', 'T'] }).republish).toMatchObject({ destination: '>' });
   });
 
-  it('a mirror is read directly as its origin is, where that is known and here', () => {
+  it('a mirror inherits direct get from its upstream when that is known and local', () => {
     const direct = streamConfig({ name: 'A', allowDirect: true });
     expect(made(mirrored, '2.15.1', direct).mirrorDirect).toBe(true);
     expect(made({ ...mirrored, mirrorDirect: true }, '2.15.1', streamConfig({ name: 'A' })).mirrorDirect).toBe(false);

@@ -22,13 +22,13 @@ const streamsOf = (account: string, domain = hub, change: Partial<NonNullable<St
   return existingStreams({ ...model, streams }, { account: accountId(account), domain });
 };
 
-it('has the streams of that account and domain whose configuration was read', () => {
+it('lists the streams in the account and domain whose configuration was read', () => {
   expect(streamsOf('APP').map(({ name }) => name)).toEqual(['ORDERS']);
   expect(streamsOf('OTHER').map(({ name }) => name)).toEqual(['FOREIGN']);
   expect(streamsOf('APP', domainName('edge'))).toEqual([]);
 });
 
-it('reads them as the wizard does: without limits, with their origins', () => {
+it('reads them as the wizard does, with unlimited values and upstreams', () => {
   const [plain] = streamsOf('APP');
   expect(plain?.config).toMatchObject({ name: 'ORDERS', replicas: 3, maxBytes: 'unlimited', mirror: null });
   const [fed] = streamsOf('APP', hub, {

@@ -16,12 +16,12 @@ import { readStreamConfig } from './wire';
 
 const config = anyConfig(streamFields);
 const objectOf = (json: Json | undefined): JsonObject => (json !== undefined && isObject(json) ? json : {});
-/** Without what is left out because it is the default. */
+/** Omits a value that equals the default. */
 const orNothing = <T>(value: T, standard: unknown) => (value === standard ? undefined : value);
 const limitOf = (value: number | bigint | 'unlimited') => (value === 'unlimited' ? undefined : value);
 
-describe('whatever a stream holds', () => {
-  test.prop([config])('its resource of Kubernetes says the same', (given) => {
+describe('for any stream configuration', () => {
+  test.prop([config])('the Kubernetes resource has the same values', (given) => {
     const { metadata, spec, ...head } = objectOf(readYaml(kubernetesStream(given).text));
     expect(head).toEqual({ apiVersion: 'jetstream.nats.io/v1beta2', kind: 'Stream' });
     expect(metadata).toEqual({ name: resourceName(given.name) });
@@ -39,28 +39,33 @@ describe('whatever a stream holds', () => {
     expect(objectOf(spec)['sources'] ?? []).toMatchObject(sources);
   });
 
-  test.prop([config])('its resource of Terraform says the same, and names what is not whole seconds', (given) => {
-    const { text, missing } = terraformStream(given);
-    const { head, attributes, blocks } = readHcl(text);
-    expect(head).toEqual(['resource', 'jetstream_stream', resourceLabel(given.name)]);
-    expect(new Set(attributes.map(([name]) => name)).size).toBe(attributes.length);
-    const said = new Map(attributes);
-    expect(said.get('name')).toBe(given.name);
-    expect(said.get('description')).toBe(orNothing(given.description, ''));
-    expect(said.get('subjects')).toEqual(given.subjects.length === 0 ? undefined : given.subjects);
-    expect(said.get('metadata') ?? {}).toEqual(given.metadata);
-    const seconds = wholeSeconds(given.maxAge);
-    expect(said.get('max_age') ?? null).toBe(seconds === 0 ? null : seconds);
-    expect(missing.includes('maxAge')).toBe(seconds === null);
-    const sources = blocks.filter(({ head: [kind] }) => kind === 'source');
-    expect(sources.map((block) => new Map(block.attributes).get('name'))).toEqual(
-      given.sources.map(({ name }) => name),
-    );
-    const mirror = blocks.find(({ head: [kind] }) => kind === 'mirror');
-    expect(mirror && new Map(mirror.attributes).get('filter_subject')).toBe(orNothing(given.mirror?.filterSubject, ''));
-  });
+  test.prop([config])(
+    'the Terraform resource has the same values and reports fractional seconds as missing',
+    (given) => {
+      const { text, missing } = terraformStream(given);
+      const { head, attributes, blocks } = readHcl(text);
+      expect(head).toEqual(['resource', 'jetstream_stream', resourceLabel(given.name)]);
+      expect(new Set(attributes.map(([name]) => name)).size).toBe(attributes.length);
+      const said = new Map(attributes);
+      expect(said.get('name')).toBe(given.name);
+      expect(said.get('description')).toBe(orNothing(given.description, ''));
+      expect(said.get('subjects')).toEqual(given.subjects.length === 0 ? undefined : given.subjects);
+      expect(said.get('metadata') ?? {}).toEqual(given.metadata);
+      const seconds = wholeSeconds(given.maxAge);
+      expect(said.get('max_age') ?? null).toBe(seconds === 0 ? null : seconds);
+      expect(missing.includes('maxAge')).toBe(seconds === null);
+      const sources = blocks.filter(({ head: [kind] }) => kind === 'source');
+      expect(sources.map((block) => new Map(block.attributes).get('name'))).toEqual(
+        given.sources.map(({ name }) => name),
+      );
+      const mirror = blocks.find(({ head: [kind] }) => kind === 'mirror');
+      expect(mirror && new Map(mirror.attributes).get('filter_subject')).toBe(
+        orNothing(given.mirror?.filterSubject, ''),
+      );
+    },
+  );
 
-  test.prop([config])('its file for the nats tool is read again as what servers take it for', (given) => {
+  test.prop([config])('the nats CLI file parses back to the configuration as servers interpret it', (given) => {
     const [, document = ''] = /<<'END_*'\n([^]*)\nEND_*$/.exec(natsStreamEdit(given)) ?? [];
     const parsed = parseJsonText(document);
     expect(parsed.ok && readStreamConfig(parsed.value)).toEqual({
@@ -71,18 +76,18 @@ describe('whatever a stream holds', () => {
   });
 
   test.prop([config])(
-    'its command holds no control character, and says which fields an option has no form for',
+    'the command has no control characters and lists the fields that options cannot express',
     (given) => {
       const { text, byFile } = natsStreamAdd(given);
       expect(byFile.length > 0).toBe(text.startsWith('nats stream add --config /dev/stdin <<'));
-      // A name with one is refused before anything is written.
+      // A name containing a zero byte is rejected before anything is generated.
       if (!given.name.includes('\0')) expect(text).not.toMatch(/[^\P{Cc}\n]/u);
     },
   );
 });
 
-describe('a resource is named as its tool allows, whatever the stream is called', () => {
-  test.prop([config])('of Kubernetes and of Terraform', ({ name }) => {
+describe('a resource name is valid for its tool, whatever the stream is called', () => {
+  test.prop([config])('in Kubernetes and Terraform', ({ name }) => {
     expect(resourceName(name)).toMatch(/^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/);
     expect(resourceLabel(name)).toMatch(/^[A-Za-z_][A-Za-z0-9_-]*$/);
   });
@@ -97,7 +102,7 @@ describe('a resource is named as its tool allows, whatever the stream is called'
     ['no', 'no', 'no'],
     [`${'a'.repeat(62)}_b`, 'a'.repeat(62), `${'a'.repeat(62)}_b`],
     ['a'.repeat(255), 'a'.repeat(63), 'a'.repeat(255)],
-  ])('%s is %s and %s', (name, kubernetes, terraform) => {
+  ])('%s becomes %s and %s', (name, kubernetes, terraform) => {
     expect(resourceName(name)).toBe(kubernetes);
     expect(resourceLabel(name)).toBe(terraform);
   });
@@ -113,12 +118,15 @@ it.each([
   [2 ** 31, '2G'],
   [1024 ** 4, '1T'],
   [2n ** 62n, '4194304T'],
-])('%s bytes are an option that the tool reads without a loss: %s', (maxBytes, option) => {
+])('%s bytes become an option that the CLI reads losslessly: %s', (maxBytes, option) => {
   expect(natsStreamAdd(streamConfig({ name: 'S', maxBytes })).text).toContain(`--max-bytes=${option} `);
 });
 
-it.each([2 ** 31 + 1, 2n ** 63n - 1n, 2 ** 53 - 1])('%s bytes are none, and go by a file', (maxBytes) => {
-  const { text, byFile } = natsStreamAdd(streamConfig({ name: 'S', maxBytes }));
-  expect(byFile).toEqual(['maxBytes']);
-  expect(isInteger(maxBytes) && text.includes(`"max_bytes": ${maxBytes}`)).toBe(true);
-});
+it.each([2 ** 31 + 1, 2n ** 63n - 1n, 2 ** 53 - 1])(
+  '%s bytes cannot be an option and are passed in a file',
+  (maxBytes) => {
+    const { text, byFile } = natsStreamAdd(streamConfig({ name: 'S', maxBytes }));
+    expect(byFile).toEqual(['maxBytes']);
+    expect(isInteger(maxBytes) && text.includes(`"max_bytes": ${maxBytes}`)).toBe(true);
+  },
+);

@@ -25,7 +25,7 @@ const rich = streamConfig({
 });
 
 describe('nats stream add', () => {
-  it('says each field by an option, quoted for a shell', () => {
+  it('passes each field as a shell-quoted option', () => {
     expect(natsStreamAdd(rich).text.split(' \\\n  ')).toEqual([
       'nats stream add ORDERS --defaults',
       `'--description=all of the shop'\\''s'`,
@@ -43,7 +43,7 @@ describe('nats stream add', () => {
     ]);
   });
 
-  it('gives the subject that the tool would ask for, and turns off what it turns on', () => {
+  it('supplies the subject that the CLI would prompt for, and disables what it enables by default', () => {
     const { text } = natsStreamAdd(streamConfig({ name: 'S' }));
     expect(text).toContain('--subjects=S');
     expect(text).toContain('--no-allow-direct');
@@ -63,13 +63,13 @@ describe('nats stream add', () => {
     ['subjectTransform', { subjectTransform: { source: '', destination: 'b' } }],
     ['subjectTransform', { subjectTransform: { source: '*', destination: 'a\0.$1' } }],
     ['republish', { republish: { source: '', destination: 'b', headersOnly: false } }],
-  ])('hands over a file where %s has no option that says it', (field, given) => {
+  ])('uses a file when no option can express %s', (field, given) => {
     const { text, byFile } = natsStreamAdd(streamConfig({ name: 'S', subjects: ['s'], ...given }));
     expect(byFile).toEqual([field]);
     expect(text).toMatch(/^nats stream add --config \/dev\/stdin <<'END'\n\{[^]*\}\nEND$/);
   });
 
-  it('says as the servers take it what the tool would refuse', () => {
+  it('normalizes values that the CLI would reject, as servers do', () => {
     const { text } = natsStreamAdd(
       streamConfig({ name: 'S', subjects: ['s'], maxMsgs: -7, maxBytes: -2, replicas: 0 }),
     );
@@ -78,14 +78,14 @@ describe('nats stream add', () => {
     expect(natsStreamEdit(streamConfig({ name: 'S', replicas: 0 }))).toContain('"num_replicas": 1');
   });
 
-  it('edits by the whole configuration', () => {
+  it('edits with the full configuration', () => {
     expect(natsStreamEdit(streamConfig({ name: 'S', maxAge: durationNs(365, day) }))).toContain(
       '"max_age": 31536000000000000',
     );
   });
 });
 
-it('the stream of a key-value bucket is edited from another file than that on which the tool asks', () => {
+it("a key-value bucket's stream is edited from a different file than the one the CLI prompts on", () => {
   expect(natsStreamEdit(streamConfig({ name: 'KV_a' }))).toMatch(
     /^nats stream edit --config \/dev\/fd\/3 KV_a --force 3<</,
   );
@@ -95,7 +95,7 @@ describe('nats consumer add', () => {
   const added = (given: Partial<ConsumerConfig>) =>
     natsConsumerAdd('S', consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ...given }));
 
-  it('says each field by an option', () => {
+  it('passes each field as an option', () => {
     expect(
       added({ filterSubject: 'a.*', ackWait: minute, maxDeliver: 5, sampleFrequency: '50' }).text.split(' \\\n  '),
     ).toEqual([
@@ -123,7 +123,7 @@ describe('nats consumer add', () => {
     ['direct', { direct: true }],
     ['durableName', { durableName: '@file' }],
     ['sampleFrequency', { sampleFrequency: '50%' }],
-  ])('hands over a file where %s has no option that says it', (field, given) => {
+  ])('uses a file when no option can express %s', (field, given) => {
     expect(added(given).byFile).toEqual([field]);
   });
 });
@@ -132,19 +132,19 @@ describe('nats consumer edit', () => {
   const edited = (stream: string, given: Partial<ConsumerConfig>) =>
     natsConsumerEdit(stream, consumerConfig({ durableName: 'C', name: 'C', ...given })).split(' <<')[0];
 
-  it('takes the whole configuration, and names that look like options for names', () => {
+  it('passes the full configuration, and option-like names as names', () => {
     expect(edited('S', {})).toBe('nats consumer edit --config /dev/stdin S C --force');
     expect(edited('-S', {})).toBe('nats consumer edit --config /dev/stdin --force -- -S C');
   });
 
-  it('is adding where the tool refuses to edit', () => {
+  it('falls back to add when the CLI refuses to edit', () => {
     expect(edited('S', { durableName: '' })).toBe('nats consumer add --config /dev/stdin S');
     expect(edited('@S', { backoff: [second] })).toBe('nats consumer add --config /dev/stdin -- @S');
   });
 });
 
-describe('a resource of Kubernetes', () => {
-  it('of a stream', () => {
+describe('a Kubernetes resource', () => {
+  it('describes a stream', () => {
     const { text, missing } = kubernetesStream(rich);
     expect(missing).toEqual([]);
     expect(text.split('\n')).toEqual([
@@ -177,7 +177,7 @@ describe('a resource of Kubernetes', () => {
     ]);
   });
 
-  it('tells what it has no field for', () => {
+  it('reports fields it cannot express', () => {
     const consumer = { name: 'C', deliverSubject: 'to.me' };
     const lost = { allowBatchPublish: true, mirror: source({ name: 'M', consumer }) };
     expect(kubernetesStream(streamConfig(lost)).missing).toEqual(['allowBatchPublish', 'mirror']);
@@ -185,7 +185,7 @@ describe('a resource of Kubernetes', () => {
     expect(kubernetesConsumer('S', flow).missing).toEqual(['durableName', 'ackPolicy', 'maxAckPending']);
   });
 
-  it('of a consumer', () => {
+  it('describes a consumer', () => {
     const { text } = kubernetesConsumer(
       'S',
       consumerConfig({
@@ -198,20 +198,20 @@ describe('a resource of Kubernetes', () => {
     );
     expect(text).toContain('  name: s-c\n');
     expect(text).toContain('  deliverPolicy: lastPerSubject\n');
-    // What YAML could read as a truth is a text in quotation marks.
+    // A string that YAML could read as a boolean is quoted.
     expect(text).toContain('  filterSubject: "yes"\n');
     expect(text).toContain('  backoff:\n    - "1s"\n    - "1h"');
   });
 
-  it('is YAML that reads no text as something else', () => {
+  it('is YAML in which no string can be read as another type', () => {
     expect(yamlText({ a: '1', b: 'null', c: '', d: 'a: b', e: [], f: {}, g: [{ h: [1] }], i: '- x', j: 'a\nb' })).toBe(
       'a: "1"\nb: "null"\nc: ""\nd: "a: b"\ne: []\nf: {}\ng:\n  - h:\n      - 1\ni: "- x"\nj: "a\\nb"',
     );
   });
 });
 
-describe('a resource of Terraform', () => {
-  it('of a stream', () => {
+describe('a Terraform resource', () => {
+  it('describes a stream', () => {
     const { text, missing } = terraformStream(rich);
     expect(missing).toEqual([]);
     expect(text.replace(/ +=/g, ' =').split('\n')).toEqual([
@@ -241,12 +241,12 @@ describe('a resource of Terraform', () => {
     ]);
   });
 
-  it('keeps the window no longer than messages live', () => {
+  it('caps the duplicate window at the max age', () => {
     expect(terraformStream(streamConfig({ name: 'S', maxAge: minute })).text).toMatch(/duplicate_window += 60/);
     expect(terraformStream(streamConfig({ name: 'S' })).text).toMatch(/duplicate_window += 120/);
   });
 
-  it('writes no text that begins a template', () => {
+  it('escapes strings that would start a template', () => {
     expect(terraformStream(streamConfig({ name: 'S', description: '${a} %{b}' })).text).toContain('"$${a} %%{b}"');
   });
 
@@ -255,14 +255,14 @@ describe('a resource of Terraform', () => {
     expect(terraformStream(streamConfig({ placement })).text).toMatch(/placement_preferred += "n1"/);
   });
 
-  it('tells what it has no form for', () => {
+  it('reports fields it cannot express', () => {
     const lost = { maxAge: 1_500 * millisecond, sealed: true, placement: { cluster: '', tags: ['a'], preferred: '' } };
     expect(terraformStream(streamConfig(lost)).missing).toEqual(['maxAge', 'sealed', 'placement']);
     const paused = consumerConfig({ durableName: 'C', pauseUntil: '2040-01-01T00:00:00Z', ackWait: millisecond });
     expect(terraformConsumer('S', paused).missing).toEqual(['pauseUntil', 'ackWait']);
   });
 
-  it('leaves out what the provider refuses beside something else', () => {
+  it('omits fields that the provider rejects in combination', () => {
     const push = terraformConsumer('S', consumerConfig({ durableName: 'C', deliverSubject: 'to.me', maxWaiting: 5 }));
     expect(push.text).not.toContain('max_waiting');
     expect(push.missing).toEqual(['maxWaiting']);
@@ -272,7 +272,7 @@ describe('a resource of Terraform', () => {
     expect(grouped.missing).toEqual(['priorityTimeout']);
   });
 
-  it('of a consumer, where the own choices of the tool are said', () => {
+  it('describes a consumer, spelling out values where the provider has its own defaults', () => {
     const { text } = terraformConsumer(
       'S',
       consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ackWait: minute }),

@@ -7,7 +7,7 @@ import type { ConfigFields } from '../schema/field';
 import { streamConfig, streamFields, type StreamConfig, type StreamPath } from './fields';
 import type { StreamSourceConfig } from './source-fields';
 
-it('the types are those of the catalogue', () => {
+it('the types match the catalogue', () => {
   expectTypeOf<StreamConfig['retention']>().toEqualTypeOf<'limits' | 'interest' | 'workqueue'>();
   expectTypeOf<StreamConfig['maxMsgs']>().toEqualTypeOf<Limit>();
   expectTypeOf<StreamConfig['maxAge']>().toEqualTypeOf<DurationNs>();
@@ -34,27 +34,27 @@ describe.each<[string, ConfigFields]>([
 ])('the catalogue of %s', (_, fields) => {
   const all = Object.values(fields);
 
-  it('has each name of the wire once, as the server writes it', () => {
+  it("has unique wire names in the server's format", () => {
     const wires = all.map(({ wire }) => wire);
     expect(new Set(wires).size).toBe(wires.length);
     expect(wires.filter((wire) => !/^[a-z]+(_[a-z]+)*$/.test(wire))).toEqual([]);
   });
 
-  it('has a default among the words of each choice', () => {
+  it("has a default that is one of each enum's values", () => {
     for (const field of all) if (field.kind === 'choice') expect(Object.keys(field.options)).toContain(field.default);
   });
 
-  it('calls irreversible only what can be turned on and never off', () => {
+  it('marks only one-way flags as irreversible', () => {
     for (const { irreversible, edit } of all) if (irreversible) expect(edit).toMatchObject({ why: 'onlyOn' });
   });
 });
 
-it('has 38 fields of a stream and 35 of a consumer, as nats-server 2.15 has', () => {
+it('has 38 stream fields and 35 consumer fields, like nats-server 2.15', () => {
   expect(Object.keys(streamFields)).toHaveLength(38);
   expect(Object.keys(consumerFields)).toHaveLength(35);
 });
 
-it('a value of another form is no configuration', () => {
+it('a value with the wrong shape is not a configuration', () => {
   const good = streamConfig({ name: 'S' });
   expect(isConfig(streamFields, good)).toBe(true);
   for (const bad of [

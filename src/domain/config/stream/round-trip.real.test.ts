@@ -12,10 +12,10 @@ import { streamConfig, streamFields, type StreamConfig, type StreamField } from 
 import { streamTemplates } from './templates';
 import { readStreamConfig, streamRequest } from './wire';
 
-/** The reply to a change may come before every copy has it. */
+/** The response to an update may arrive before every replica has applied it. */
 const applied = { timeout: 10_000, interval: 50 };
 
-/** By way of the form: what a person sees of it, and what is read of that. */
+/** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: StreamConfig) => readDrafts(streamFields, draftsOf(streamFields, config)).config;
 
 describeLines('2.12')('what is sent is what %s tells again', (line) => {
@@ -46,7 +46,7 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
       .map(([title, sample]) => ({ title, field: null, ...sample }))
       .filter(({ since }) => supportsRelease(first, since)),
   ];
-  // Names of their own: a copy may know the one before for a moment more.
+  // Unique names, because a replica may briefly still have the previous stream.
   it.each(samples.map((sample, index) => ({ ...sample, name: `RT${index}` })))('$title', async (sample) => {
     const { name, field, since, set, edit } = sample;
     const config = streamConfig({ name, subjects: ['RT.>'], ...set });
@@ -59,7 +59,7 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
     await world.make('APP', 'STREAM', name, streamRequest(typed(config)));
     try {
       if (field !== null && !supportsRelease(known, since)) {
-        // An older server says nothing of a field that it does not know: it is not in what it tells.
+        // An older server silently drops an unknown field, so its response omits it.
         expect((await told(name))[field]).toEqual(streamFields[field].default);
         return;
       }

@@ -9,12 +9,12 @@ import { validateStream } from './validate';
 type Given = Partial<StreamConfig>;
 
 describe('a name', () => {
-  it.each([' ', '\t', '\r', '\n', '\f', '.', '*', '>'])('holds no %j', (character) => {
+  it.each([' ', '\t', '\r', '\n', '\f', '.', '*', '>'])('must not contain %j', (character) => {
     expect(errorsOf({ name: `a${character}b` })).toEqual(['nameHasSeparator name']);
     expect(errorsOf({ name: character })).toEqual(['nameHasSeparator name']);
   });
 
-  it.each(['/', '\\'])('holds no %j, which would be a path', (character) => {
+  it.each(['/', '\\'])('must not contain the path separator %j', (character) => {
     expect(errorsOf({ name: `a${character}b` })).toEqual(['nameHasPathSeparator name']);
     expect(errorsOf({ name: `${character}.` })).toEqual(['nameHasPathSeparator name']);
   });
@@ -32,7 +32,7 @@ describe('a name', () => {
     '\ufeff',
     '\ud800',
     '\v',
-  ])('holds no %j, which is in no subject that this console sends', (character) => {
+  ])('must not contain %j, which the console never sends in a subject', (character) => {
     expect(errorsOf({ name: `a${character}b` })).toEqual(['nameNotSendable name']);
   });
 
@@ -60,12 +60,12 @@ describe('a name', () => {
     ['é', 127, 128],
     ['漢', 85, 86],
     ['🙂', 63, 64],
-  ])('of %s alone has %i at most', (character, most, beyond) => {
+  ])('made only of %s has at most %i characters', (character, most, beyond) => {
     expect(errorsOf({ name: character.repeat(most) })).toEqual([]);
     expect(errorsOf({ name: character.repeat(beyond) })).toEqual(['nameTooLong name']);
   });
 
-  it('is in use once: for the same stream that is no refusal, and for a change it is its own', () => {
+  it('must be unique, except for an identical stream or the stream being edited', () => {
     const there = withExistingStreams({ name: 'S', subjects: ['s.>'] });
     expect(errorsOf({}, there)).toEqual([]);
     expect(errorsOf({ duplicateWindow: 2 * minute }, there)).toEqual([]);
@@ -77,7 +77,7 @@ describe('a name', () => {
   });
 });
 
-describe('what is written beside a stream is as long as servers take it, in bytes', () => {
+describe("description and metadata are limited to the server's sizes, in bytes", () => {
   it.each<[string, Given, Given]>([
     ['descriptionTooLong description', { description: 'x'.repeat(4096) }, { description: 'x'.repeat(4097) }],
     ['descriptionTooLong description', { description: '漢'.repeat(1365) }, { description: '漢'.repeat(1366) }],
@@ -98,7 +98,7 @@ describe('what is written beside a stream is as long as servers take it, in byte
   });
 });
 
-describe('an integer that the JSON of a server does not hold is blamed, and the last that it does is not', () => {
+describe("an integer is accepted up to the server's JSON range and rejected beyond it", () => {
   const int64 = 2n ** 63n - 1n;
   const uint64 = 2n ** 64n - 1n;
   const from = (optStartSeq: bigint | number) => source({ name: 'A', optStartSeq });
@@ -136,13 +136,13 @@ describe('an integer that the JSON of a server does not hold is blamed, and the 
     expect(errorsOf(beyond)).toEqual([`outOfRange ${field}`]);
   });
 
-  it('with what would be taken', () => {
+  it('with the allowed range', () => {
     const [problem] = validateStream(streamConfig({ name: 'S', firstSeq: 2n ** 64n }), emptyStreamContext);
     expect(problem).toMatchObject({ rule: 'outOfRange', code: 10025, parameters: { least: 0n, most: uint64 } });
   });
 });
 
-describe('each bound is told where it is passed, and not before', () => {
+describe('each limit is reported only once it is exceeded', () => {
   const perSubject = { discardNewPerSubject: true, discard: 'new', maxMsgsPerSubject: 1 } as const;
   it.each<[string, Given, Given]>([
     ['replicasNegative replicas', { replicas: 0 }, { replicas: -1 }],
@@ -191,7 +191,7 @@ describe('each bound is told where it is passed, and not before', () => {
   });
 });
 
-describe('what excludes what is told of both together, and of neither alone', () => {
+describe('mutually exclusive settings are reported together, but not individually', () => {
   const mirror = { subjects: [], mirror: source({ name: 'A' }) };
   it.each<[string, Given, Given]>([
     ['rollupNeedsPurge allowRollup denyPurge', { allowRollup: true }, { denyPurge: true }],
@@ -230,7 +230,7 @@ describe('what excludes what is told of both together, and of neither alone', ()
   });
 });
 
-describe('a field of a newer release', () => {
+describe('a field from a newer release', () => {
   const at = (version: string, given: Given) =>
     validateStream(streamConfig({ name: 'S', subjects: ['s.>'], ...given }), {
       ...emptyStreamContext,
@@ -256,7 +256,7 @@ describe('a field of a newer release', () => {
     ['allowBatchPublish', '2.14', '2.12.4', '2.14.0', { allowBatchPublish: true }],
     ['mirror.consumer', '2.14', '2.12.4', '2.14.0', { subjects: [], mirror }],
     ['sources.1.consumer', '2.14', '2.12.4', '2.14.0', { sources: [source({ name: 'B' }), mirror] }],
-  ])('%s is for %s, not for %s', (field, since, older, newer, given) => {
+  ])('%s needs %s and is rejected on %s', (field, since, older, newer, given) => {
     expect(at(older, given)).toEqual([[field, since, older.startsWith('2.12') ? 10025 : null]]);
     expect(at(newer, given)).toEqual([]);
     expect(at(newer.replace('.0', '.0-beta.1'), given)).toEqual([]);

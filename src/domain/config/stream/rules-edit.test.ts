@@ -22,7 +22,7 @@ const change = (before: Given, after: Given, version = '2.15.1', consumers: Edit
 
 const mirror = (name: string) => ({ subjects: [], duplicateWindow: 0, mirror: source({ name }) });
 
-describe('a change that servers refuse', () => {
+describe('a change that servers reject', () => {
   it.each<[string, Given, Given]>([
     ['nameChanged name', {}, { name: 'T' }],
     ['storageChanged storage', {}, { storage: 'memory' }],
@@ -42,11 +42,11 @@ describe('a change that servers refuse', () => {
     ['mirrorChanged mirror', {}, mirror('A')],
     ['mirrorChanged mirror', mirror('A'), { ...mirror('A'), mirror: source({ name: 'A', filterSubject: 'x' }) }],
     ['movedAndScaled placement replicas', {}, { replicas: 3, placement: { cluster: 'C1', tags: [], preferred: '' } }],
-  ])('is told alone, with its field: %s', (expected, before, after) => {
+  ])('is the only problem reported, with its field: %s', (expected, before, after) => {
     expect(change(before, after)).toEqual([expected]);
   });
 
-  it('is that of a sealed stream, whatever else is sealed with it', () => {
+  it('includes unsealing, along with any other sealed settings that are lifted', () => {
     const sealed = { sealed: true, denyDelete: true, denyPurge: true, discard: 'new' } as const;
     expect(change(sealed, { ...sealed, sealed: false })).toEqual(['unsealed sealed']);
     expect(change(sealed, {})).toEqual([
@@ -56,14 +56,14 @@ describe('a change that servers refuse', () => {
     ]);
   });
 
-  it('is that of a purge forbidden, which markers allow again', () => {
+  it('includes enabling delete markers, which would allow a denied purge again', () => {
     expect(change({ denyPurge: true }, { denyPurge: true, subjectDeleteMarkerTtl: minute })).toEqual([
       'denyPurgeRemoved denyPurge',
     ]);
   });
 });
 
-describe('a change that servers take', () => {
+describe('a change that servers accept', () => {
   it.each<[string, Given, Given]>([
     ['nothing', {}, {}],
     ['limits to interest', {}, { retention: 'interest' }],
@@ -80,21 +80,21 @@ describe('a change that servers take', () => {
     ['copies, and no placement any more', { placement: { cluster: 'C1', tags: [], preferred: '' } }, { replicas: 3 }],
     ['consumers', { maxConsumers: 5 }, {}],
     ['times to live that markers keep on', { allowMsgTtl: true }, { subjectDeleteMarkerTtl: minute }],
-  ])('is no problem: %s', (_, before, after) => {
+  ])('has no problems: %s', (_, before, after) => {
     expect(change(before, after)).toEqual([]);
   });
 
   const fields = Object.keys(streamFields).filter((field): field is StreamField => field in streamSamples);
-  it.each(fields.filter((field) => streamSamples[field].edit !== null))('is that of %s', (field) => {
+  it.each(fields.filter((field) => streamSamples[field].edit !== null))('includes editing %s', (field) => {
     const { set, edit } = streamSamples[field];
     const before = { subjects: ['RT.>'], ...set };
     const refusals = change(before, { ...before, ...edit, ...(set.mirror ? { duplicateWindow: 0 } : {}) });
-    // What is a mirror alone ends with it.
+    // Mirror-only settings end with the mirror.
     expect(refusals.filter((one) => !one.startsWith('placementPreferred'))).toEqual([]);
   });
 });
 
-describe('what depends on the release', () => {
+describe('release-dependent rules', () => {
   const republish = { source: 's.>', destination: 'r.>', headersOnly: false };
   it.each<[string, string, string, Given, Given]>([
     ['retentionChanged retention', '2.9.25', '2.10.0', {}, { retention: 'interest' }],
@@ -103,13 +103,13 @@ describe('what depends on the release', () => {
     ['mirrorChanged mirror', '2.11.9', '2.12.0', mirror('A'), {}],
     ['maxConsumersChanged maxConsumers', '2.12.4', '2.12.5', {}, { maxConsumers: 5 }],
     ['maxConsumersChanged maxConsumers', '2.12.4', '2.12.5', { maxConsumers: 5 }, {}],
-  ])('%s is told of %s, not of %s', (expected, older, newer, before, after) => {
+  ])('%s is reported on %s but not on %s', (expected, older, newer, before, after) => {
     expect(change(before, after, older)).toEqual([expected]);
     expect(change(before, after, newer)).toEqual([]);
   });
 });
 
-describe('limits for consumers', () => {
+describe('consumer limits', () => {
   const beyond = 'consumersBeyondLimit consumerLimits';
   const limits = (inactiveThreshold: number, maxAckPending: number) => ({
     consumerLimits: { inactiveThreshold, maxAckPending },
@@ -127,11 +127,11 @@ describe('limits for consumers', () => {
     [limits(0, 1), one(0, 'unlimited'), []],
     [limits(0, 1), [], []],
     [limits(0, 0), one(hour, 100), []],
-  ])('%j are above what consumers there have: %j', (after, consumers, expected) => {
+  ])('%j are checked against existing consumers: %j', (after, consumers, expected) => {
     expect(change({}, after, '2.15.1', consumers)).toEqual(expected);
   });
 
-  it('are only looked at where one changes, and then both', () => {
+  it('are both checked, but only when one of them changes', () => {
     expect(change(limits(0, 50), limits(0, 50), '2.15.1', one(0, 100))).toEqual([]);
     expect(change(limits(0, 50), limits(hour, 50), '2.15.1', one(0, 100))).toEqual([beyond]);
     expect(change(limits(0, 50), {}, '2.15.1', one(0, 100))).toEqual([]);

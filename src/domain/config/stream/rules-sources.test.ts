@@ -8,11 +8,11 @@ import type { StreamSourceConfig } from './source-fields';
 type Given = Partial<StreamConfig>;
 const asMirror = (given: Partial<StreamSourceConfig>, more: Given = {}, context: Partial<StreamContext> = {}) =>
   errorsOf({ subjects: [], mirror: source({ name: 'A', ...given }), ...more }, context);
-/** As the second source, after one that is good. */
+/** Validates it as the second source, after a valid one. */
 const asSource = (given: Partial<StreamSourceConfig>, more: Given = {}, context: Partial<StreamContext> = {}) =>
   errorsOf({ sources: [source({ name: 'FIRST' }), source({ name: 'A', ...given })], ...more }, context);
 
-describe('a mirror has nothing of its own', () => {
+describe('a mirror has no input of its own', () => {
   it.each<[string, Given]>([
     ['mirrorWithFirstSeq firstSeq mirror', { firstSeq: 1 }],
     ['mirrorWithSubjects subjects mirror', { subjects: ['s'] }],
@@ -26,18 +26,18 @@ describe('a mirror has nothing of its own', () => {
     expect(asMirror({})).toEqual([]);
   });
 
-  it('and alone may be read directly as one', () => {
+  it('and is the only kind of stream that can set mirror direct', () => {
     expect(errorsOf({ mirrorDirect: true })).toEqual(['mirrorDirectNeedsMirror mirrorDirect mirror']);
     expect(asMirror({}, { mirrorDirect: true })).toEqual([]);
   });
 });
 
-describe('the stream that is copied', () => {
-  it.each(['', 'a.b', 'a b', '*', '>', 'a/b', 'a\\b', '\t'])('has a name that a stream may have, not %j', (name) => {
+describe('the upstream', () => {
+  it.each(['', 'a.b', 'a b', '*', '>', 'a/b', 'a\\b', '\t'])('must have a valid stream name, not %j', (name) => {
     expect(asMirror({ name })).toEqual(['mirrorNameInvalid mirror.name']);
     expect(asSource({ name })).toEqual(['sourceNameInvalid sources.1.name']);
     const external = { api: 'hub.api', deliver: '' };
-    // Of a mirror elsewhere servers do not look at it.
+    // Servers do not validate the name of an external mirror.
     expect(asMirror({ name, external })).toEqual([]);
     expect(asSource({ name, external })).toEqual(['sourceNameInvalid sources.1.name']);
   });
@@ -48,12 +48,12 @@ describe('the stream that is copied', () => {
     [1000, 'unlimited', true],
     ['unlimited', 1, true],
     [1, -1, true],
-  ] as const)('with messages of %s bytes is copied by one with %s: %s', (theirs, own, isGood) => {
+  ] as const)('with a max message size of %s can be replicated by a stream with %s: %s', (theirs, own, isGood) => {
     const there = withExistingStreams({ name: 'A', subjects: ['a'], maxMsgSize: theirs });
     const said = (rule: string, at: string) => (isGood ? [] : [`${rule} maxMsgSize ${at}`]);
     expect(asMirror({}, { maxMsgSize: own }, there)).toEqual(said('mirrorMessageSize', 'mirror.name'));
     expect(asSource({}, { maxMsgSize: own }, there)).toEqual(said('sourceMessageSize', 'sources.1.name'));
-    // What is elsewhere is another one of that name.
+    // An external upstream is a different stream with the same name.
     expect(asSource({ external: { api: 'hub.api', deliver: '' } }, { maxMsgSize: own }, there)).toEqual([]);
   });
 
@@ -64,19 +64,19 @@ describe('the stream that is copied', () => {
     ['a b', false],
     ['.', false],
     ['>.a', false],
-  ])('is filtered by %j: %s', (filterSubject, isGood) => {
+  ])('can be filtered by %j: %s', (filterSubject, isGood) => {
     expect(asMirror({ filterSubject })).toEqual(isGood ? [] : ['filterInvalid mirror.filterSubject']);
     expect(asSource({ filterSubject })).toEqual(isGood ? [] : ['filterInvalid sources.1.filterSubject']);
   });
 
-  it('is filtered in one way', () => {
+  it('cannot have both a filter and transforms', () => {
     const both = { filterSubject: 'a', subjectTransforms: [{ source: 'b', destination: '' }] };
     expect(asMirror(both)).toEqual(['mirrorTwoFilters mirror.filterSubject mirror.subjectTransforms']);
     expect(asSource(both)).toEqual(['sourceTwoFilters sources.1.filterSubject sources.1.subjectTransforms']);
   });
 });
 
-describe('transforms on the way', () => {
+describe('mirror and source transforms', () => {
   const both = (transforms: readonly (readonly [string, string])[]) => {
     const subjectTransforms = transforms.map(([from, destination]) => ({ source: from, destination }));
     return [...asMirror({ subjectTransforms }), ...asSource({ subjectTransforms })];
@@ -132,7 +132,7 @@ describe('transforms on the way', () => {
       ],
       [],
     ],
-    // Sources are only kept apart where one is within the other.
+    // For sources, an overlap is rejected only if one subject is a subset of the other.
     [
       [
         ['a.*.c', ''],
@@ -145,7 +145,7 @@ describe('transforms on the way', () => {
   });
 });
 
-describe('a consumer made beforehand', () => {
+describe('a pre-created consumer', () => {
   const good = { name: 'C', deliverSubject: 'to.me' };
   const broken = (path: string) => [`mirrorConsumerInvalid mirror.${path}`, `sourceConsumerInvalid sources.1.${path}`];
   const both = (given: Partial<StreamSourceConfig>) =>
@@ -195,7 +195,7 @@ describe('the same source twice', () => {
     expect(errorsOf({ sources: [...sources, source({ name: 'a' })] })).toEqual(isSame ? ['sourceTwice sources.1'] : []);
   });
 
-  it('by one consumer is told as such', () => {
+  it('through the same consumer is reported as a duplicate consumer', () => {
     const led = (from: string, name = 'C') =>
       source({ name: 'A', consumer: { ...consumer, name }, ...transforms([from, '']) });
     expect(errorsOf({ sources: [led('a'), led('b')] })).toEqual(['sourceConsumerTwice sources.1.consumer.name']);
@@ -203,7 +203,7 @@ describe('the same source twice', () => {
   });
 });
 
-describe('a prefix of elsewhere', () => {
+describe('an external prefix', () => {
   const at = (
     api: string,
     deliver: string,
@@ -225,7 +225,7 @@ describe('a prefix of elsewhere', () => {
     expect(at(api, deliver)).toEqual(expected);
   });
 
-  it('must not deliver into what a source of this account takes in', () => {
+  it('must not deliver to a subject that a source in this account listens on', () => {
     const there = withExistingStreams({ name: 'B', subjects: ['to.>'] });
     const overlap = ['externalDeliverOverlaps sources.0.external.deliver'];
     expect(at('hub.api', 'to', there, [source({ name: 'B' })])).toEqual(overlap);
@@ -234,7 +234,7 @@ describe('a prefix of elsewhere', () => {
   });
 });
 
-describe('a circle', () => {
+describe('a cycle', () => {
   const circle = (path: string) => [`copiesInCircle ${path}.name`];
   const copies = (name: string, from: string, filterSubject = '') => ({
     name,
@@ -242,7 +242,7 @@ describe('a circle', () => {
     sources: [source({ name: from, filterSubject })],
   });
 
-  it('is found through any number of streams, and blamed on the first step', () => {
+  it('is found through any number of streams and reported at the first step', () => {
     expect(asMirror({ name: 'S' })).toEqual(circle('mirror'));
     expect(asSource({ name: 'S' })).toEqual(circle('sources.1'));
     expect(asSource({}, {}, withExistingStreams(copies('A', 'S')))).toEqual(circle('sources.1'));
@@ -254,7 +254,7 @@ describe('a circle', () => {
     );
   });
 
-  it('is none where the filter lets nothing through, or the stream is of elsewhere', () => {
+  it('does not exist when the filter matches nothing or the stream is external', () => {
     const external = { api: 'hub.api', deliver: '' };
     expect(asSource({ name: 'S', external })).toEqual([]);
     expect(asSource({}, {}, withExistingStreams(copies('A', 'S', 'x.>')))).toEqual([]);

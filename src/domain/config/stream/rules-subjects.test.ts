@@ -9,7 +9,7 @@ const of = (...subjects: readonly string[]) => errorsOf({ subjects });
 
 describe('subjects', () => {
   it.each(['', '.', 'a.', '.a', 'a..b', '>.a', 'a.>.b', 'a b', 'a\tb', 'a.\n', ' ', 'a.\r.b', '\f'])(
-    'are valid: %j is none, and is blamed where it stands',
+    'must be valid: %j is reported at its index',
     (subject) => {
       expect(of(subject)).toEqual(['subjectInvalid subjects.0']);
       expect(of('s.a', subject, 's.b')).toEqual(['subjectInvalid subjects.1']);
@@ -30,24 +30,24 @@ describe('subjects', () => {
     [['s.>', 's.a.b'], 'subjectsOverlapEachOther subjects.1'],
     [['s.*.a', 's.b.*'], 'subjectsOverlapEachOther subjects.1'],
     [['s.a', 's.b', 's.*.c', 's.d.>'], 'subjectsOverlapEachOther subjects.3'],
-  ])('of one stream are apart: %j', (subjects, expected) => {
+  ])('within one stream must not overlap: %j', (subjects, expected) => {
     expect(of(...subjects)).toEqual([expected]);
   });
 
   it.each([[['s', 's.*', 's.*.*', 's.*.*.>']], [['s.a', 's.b', 'S.a']], [['s.*.a', 's.*.b']], [['s.*', 's.a.>']]])(
-    'that are apart are no problem: %j',
+    'that do not overlap are accepted: %j',
     (subjects) => {
       expect(of(...subjects)).toEqual([]);
     },
   );
 
-  it('left out are the name, which must be apart from others, too', () => {
+  it('default to the stream name, which must not overlap other streams either', () => {
     const there = withExistingStreams({ name: 'OTHER', subjects: ['S'] });
     expect(errorsOf({ subjects: [] }, there)).toEqual(['subjectsOverlapStream subjects.0']);
     expect(errorsOf({ subjects: ['s'] }, there)).toEqual([]);
   });
 
-  it('of another stream are told with that stream, once for each', () => {
+  it('that overlap another stream are each reported once, with that stream', () => {
     const there = withExistingStreams(
       { name: 'A', subjects: ['a.>'] },
       { name: 'B', subjects: ['b', '*.x'] },
@@ -59,16 +59,16 @@ describe('subjects', () => {
     ]);
   });
 
-  it('of the stream itself, as it is there, are its own', () => {
+  it("do not conflict with the stream's own current subjects", () => {
     const there = withExistingStreams({ name: 'S', subjects: ['s.>'] });
     const edited = { config: streamConfig({ name: 'S', subjects: ['s.>'] }), members: [], consumers: [] };
     expect(errorsOf({ subjects: ['s.>', 't'] }, { ...there, edited })).toEqual([]);
   });
 });
 
-describe('subjects of the servers', () => {
+describe('system subjects', () => {
   it.each(['$JS.>', '$JS.API.>', '$JS.*', '$JSC.x', '$NRG.>', '*.API.>', '$JS.EVENT', '$JS.*.x', '*.x'])(
-    'that JetStream answers on are taken without acknowledgements only: %s',
+    'that JetStream responds on require no-ack: %s',
     (subject) => {
       const found = of(subject).filter((one) => !one.startsWith('subjectOfSystem'));
       expect(found).toEqual(['subjectOfJetStreamNeedsNoAck subjects.0 noAck']);
@@ -76,10 +76,13 @@ describe('subjects of the servers', () => {
     },
   );
 
-  it.each(['$SYS.>', '$SYS.REQ.>', '$SYS.ACCOUNT', '*.REQ'])('of the system account, too: %s', (subject) => {
-    expect(of(subject)).toContain('subjectOfSystemNeedsNoAck subjects.0 noAck');
-    expect(errorsOf({ subjects: [subject], noAck: true })).toEqual([]);
-  });
+  it.each(['$SYS.>', '$SYS.REQ.>', '$SYS.ACCOUNT', '*.REQ'])(
+    'of the system account also require no-ack: %s',
+    (subject) => {
+      expect(of(subject)).toContain('subjectOfSystemNeedsNoAck subjects.0 noAck');
+      expect(errorsOf({ subjects: [subject], noAck: true })).toEqual([]);
+    },
+  );
 
   it.each([
     '$JS.EVENT.>',
@@ -89,7 +92,7 @@ describe('subjects of the servers', () => {
     '$KV.x.>',
     '$JSX',
     '$js.x',
-  ])('that tell of events, and those that only look alike, are free: %s', (subject) => {
+  ])('for events, and lookalikes, are unrestricted: %s', (subject) => {
     expect(of(subject)).toEqual([]);
   });
 
@@ -102,12 +105,12 @@ describe('subjects of the servers', () => {
     ],
     [{ noAck: true, replicas: 0 }, []],
     [{ noAck: true, replicas: 1 }, []],
-  ])('all of them at once: %j', (given, expected) => {
+  ])('captured by the full wildcard: %j', (given, expected) => {
     expect(errorsOf({ subjects: ['>'], ...given })).toEqual(expected);
   });
 });
 
-describe('a transform of a stream', () => {
+describe("a stream's subject transform", () => {
   it.each([
     [{ source: 's.*', destination: 't.$1' }, []],
     [{ source: '', destination: '' }, []],
@@ -144,7 +147,7 @@ describe('republishing', () => {
     expect(errorsOf({ republish: { source, destination, headersOnly: true } })).toEqual(expected);
   });
 
-  it('of everything to everything follows the transform of the only subject, and of no other', () => {
+  it('everything to everything follows the transform only if it is for the sole subject', () => {
     const republish = { source: '', destination: '>', headersOnly: false };
     const subjectTransform = { source: 's.>', destination: 't.>' };
     expect(errorsOf({ republish, subjectTransform })).toEqual([]);
@@ -155,7 +158,7 @@ describe('republishing', () => {
 });
 
 test.prop([fc.array(anyText, { minLength: 1, maxLength: 5 })])(
-  'any subjects are judged, each invalid one where it stands',
+  'arbitrary subjects are validated, and each invalid one is reported at its index',
   (subjects) => {
     const found = errorsOf({ subjects, noAck: true });
     const invalid = subjects.flatMap((subject, index) =>

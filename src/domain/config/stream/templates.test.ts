@@ -20,19 +20,19 @@ const context = (since: string): StreamContext => ({
 describe.each(Object.entries(streamTemplates))('the template %s', (_, template) => {
   const config = template.make({ name: 'T', replicas: 3, origins: ['A', 'B'] });
 
-  it('is taken by the release that it is for, and not by the one before', () => {
+  it('is accepted by its declared release but not the previous one', () => {
     expect(isRefused(validateStream(config, context(template.since)))).toBe(false);
     const older = { '2.9': null, '2.10': '2.9', '2.12': '2.11' }[template.since];
     if (older !== null) expect(isRefused(validateStream(config, context(older)))).toBe(true);
   });
 
-  it('can be made on the command line by options alone', () => {
+  it('can be created with command line options alone', () => {
     expect(natsStreamAdd(config).byFile).toEqual([]);
   });
 });
 
 it.each(Object.entries(consumerTemplates))(
-  'the template %s of a consumer is taken by the release that it is for',
+  'the consumer template %s is accepted by its declared release',
   (_, template) => {
     const version = parseVersion(`${template.since}.0`);
     const stream = effectiveStream(streamConfig({ name: 'S' }), { version, find: () => null, serverLimits: null });

@@ -17,7 +17,7 @@ import { streamConfig, type StreamConfig } from './fields';
 import { streamRules, type StreamRule } from './rules';
 import { isRefused, validateStream } from './validate';
 
-/** Three servers in three zones, as the tests with real ones have them. */
+/** Three servers in three zones, as in the tests against real servers. */
 function room(totals: Partial<JszTotals> = {}, names = ['n1', 'n2', 'n3']): PlacementScope {
   const servers = names.map((name, index) =>
     aServer({ name, tags: [`az:${'abc'.charAt(index % 3)}`], leads: name === 'n1', totals }),
@@ -36,7 +36,7 @@ const problemsOf = (tried: StreamCase, version?: string, change: Partial<StreamC
   validateStream(tried.config, { ...contextFor(tried, version), ...change });
 const rulesOf = (...args: Parameters<typeof problemsOf>) => problemsOf(...args).map(({ rule }) => rule);
 
-describe('a rule that is broken alone is the only one reported, with the code of its refusal', () => {
+describe('a single violated rule is the only one reported, with its error code', () => {
   const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
   it.each(rules)('%s', (rule) => {
     for (let seed = 1; seed <= 20; seed += 1) {
@@ -49,16 +49,16 @@ describe('a rule that is broken alone is the only one reported, with the code of
   });
 });
 
-it('a stream without a name is blamed for that alone: its subject would be its name', () => {
+it('a stream without a name reports only that, although its subject would default to the name', () => {
   expect(rulesOf(tryOf({ name: '', subjects: [] }))).toEqual(['nameMissing']);
 });
 
-it('a plain stream has no problem', () => {
+it('a plain stream has no problems', () => {
   expect(problemsOf(tryOf({}))).toEqual([]);
 });
 
-describe('what depends on the version of the servers', () => {
-  it('a field newer than the lowest of them is refused from 2.12 on, and dropped in silence before', () => {
+describe('version-dependent rules', () => {
+  it('a field newer than the oldest server is rejected from 2.12 on and silently dropped before', () => {
     const told = (version: string) => problemsOf(tryOf({ allowBatchPublish: true }), version)[0];
     expect(told('2.12.3')).toMatchObject({ rule: 'notSupported', code: 10025, parameters: { since: '2.14' } });
     expect(told('2.11.0')).toMatchObject({ rule: 'notSupported', code: null, fields: ['allowBatchPublish'] });
@@ -66,7 +66,7 @@ describe('what depends on the version of the servers', () => {
     expect(rulesOf(tryOf({ allowBatchPublish: true }), '2.10.0', { version: null })).toEqual([]);
   });
 
-  it('a part of a field may be newer than the field', () => {
+  it('a nested field may be newer than its parent', () => {
     const consumer = { name: 'C', deliverSubject: 'to.me' };
     const tried = tryOf({ sources: [source({ name: 'GONE', consumer })] });
     const problems = problemsOf(tried, '2.12.0').filter(({ severity }) => severity === 'error');
@@ -91,7 +91,7 @@ describe('what depends on the version of the servers', () => {
       '2.14.2',
       '2.15.0',
     ],
-  ])('%s is a refusal of older servers', (rule, after, before, old, young) => {
+  ])('%s applies only to older servers', (rule, after, before, old, young) => {
     const was = streamConfig({ name: 'S', subjects: ['s.>'], ...before });
     const tried = tryOf({ subjects: ['s.>'], ...after }, was);
     expect(rulesOf(tried, old)).toContain(rule);
@@ -99,7 +99,7 @@ describe('what depends on the version of the servers', () => {
   });
 });
 
-describe('what is worth a thought and no refusal', () => {
+describe('warnings', () => {
   it.each<[StreamRule, Partial<StreamConfig>]>([
     ['metadataReserved', { metadata: { '_nats.level': '1' } }],
     ['replicasEven', { replicas: 2 }],
@@ -120,7 +120,7 @@ describe('what is worth a thought and no refusal', () => {
     expect(isRefused(problems)).toBe(false);
   });
 
-  it('the very stream that is there already', () => {
+  it('an identical existing stream', () => {
     expect(rulesOf(tryOf({ name: 'TAKEN', subjects: ['taken.>', 'also.*.taken'] }))).toEqual(['sameStreamExists']);
   });
 
@@ -130,12 +130,12 @@ describe('what is worth a thought and no refusal', () => {
     ]);
   });
 
-  it('a name that a server takes and that cannot be sent', () => {
+  it('a name that a server accepts but the console cannot send', () => {
     expect(problemsOf(tryOf({ name: 'a\u0001b' }))).toMatchObject([{ rule: 'nameNotSendable', code: null }]);
   });
 });
 
-describe('where the copies go', () => {
+describe('replica placement', () => {
   const withSilent = (...silent: readonly string[]): PlacementScope => {
     const { fit, ...rest } = room();
     const servers = [...fit.servers.values()].map((server) =>
@@ -144,20 +144,20 @@ describe('where the copies go', () => {
     return { ...rest, fit: placementContext(servers) };
   };
 
-  it('a server that does not answer is counted by the meta leader while the rest are a quorum', () => {
+  it('the meta leader counts an unresponsive server while the rest form a quorum', () => {
     expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: withSilent('n3') })).toEqual(['placementOnSilent']);
     expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: withSilent('n2', 'n3') })).toEqual([
       'placementImpossible',
     ]);
   });
 
-  it('servers in one zone do not count twice where zones must differ', () => {
+  it('servers in the same zone count once when zones must be unique', () => {
     const unique = room({ uniqueTag: 'az:' }, ['n1', 'n2', 'n3', 'n4']);
     expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: unique })).toEqual([]);
     expect(rulesOf(tryOf({ replicas: 4 }), '2.15.1', { room: unique })).toContain('placementImpossible');
   });
 
-  it('what stands in the way is told, and the fields that ask for it are blamed', () => {
+  it('obstacles are reported with the fields that cause them', () => {
     const [problem] = problemsOf(tryOf({ placement: { cluster: '', tags: ['gpu'], preferred: '' } }));
     expect(problem).toMatchObject({
       fields: ['replicas', 'placement.tags'],
@@ -165,7 +165,7 @@ describe('where the copies go', () => {
     });
   });
 
-  it('a duplicate window is no longer than the servers allow', () => {
+  it('the duplicate window cannot exceed the server limit', () => {
     const limited = room({ limits: limitsOf({ duplicateWindow: minute }) });
     expect(problemsOf(tryOf({ duplicateWindow: minute + 1 }), '2.15.3', { room: limited })).toMatchObject([
       { rule: 'duplicateWindowBeyondServer', code: 10052, parameters: { most: '1m' } },
@@ -174,29 +174,23 @@ describe('where the copies go', () => {
       expect(rulesOf(tryOf({ duplicateWindow }), '2.15.3', { room: limited })).toEqual([]);
   });
 
-  it('an account of tiers without one for this number of replicas takes none', () => {
+  it('a tiered account rejects a replica count that it has no tier for', () => {
     const limits = { kind: 'tiered', tiers: new Map() } as const;
     expect(problemsOf(tryOf({}), '2.15.1', { limits })).toMatchObject([{ rule: 'accountHasNoTier', code: 10120 }]);
   });
 });
 
-test.prop([fc.string({ unit: 'grapheme', maxLength: 20 })])(
-  'every name without a problem is a token of a subject',
-  (name) => {
-    const bad = problemsOf(tryOf({ name })).filter(({ fields: [first] }) => first === 'name');
-    if (bad.length === 0) expect(isToken(name)).toBe(true);
-  },
-);
+test.prop([fc.string({ unit: 'grapheme', maxLength: 20 })])('every valid name is a valid subject token', (name) => {
+  const bad = problemsOf(tryOf({ name })).filter(({ fields: [first] }) => first === 'name');
+  if (bad.length === 0) expect(isToken(name)).toBe(true);
+});
 
-test.prop([fc.integer({ min: 0, max: 2 ** 31 })])(
-  'no configuration makes the rules throw, whatever is set together',
-  (seed) => {
-    const random = new Random(seed);
-    const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
-    const merged = {
-      ...brokenStream(random.pick(rules), random).config,
-      ...brokenStream(random.pick(rules), random).config,
-    };
-    expect(Array.isArray(problemsOf({ account: 'APP', before: null, consumer: null, config: merged }))).toBe(true);
-  },
-);
+test.prop([fc.integer({ min: 0, max: 2 ** 31 })])('no combination of settings makes the rules throw', (seed) => {
+  const random = new Random(seed);
+  const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
+  const merged = {
+    ...brokenStream(random.pick(rules), random).config,
+    ...brokenStream(random.pick(rules), random).config,
+  };
+  expect(Array.isArray(problemsOf({ account: 'APP', before: null, consumer: null, config: merged }))).toBe(true);
+});

@@ -32,13 +32,13 @@ const reach = (probes: readonly AccessProbe[], more: Partial<AccountReachability
   ...more,
 });
 
-describe('the route of an account', () => {
-  it('is the prefix under which its API answered, or its own connection', () => {
+describe('the route to an account', () => {
+  it('is the prefix on which its API responded, or its own connection', () => {
     expect(routeOf(reach([probe('noResponders'), probe('answered')]))).toEqual({ kind: 'prefix' });
     expect(routeOf(reach([probe('answered', 'connection')], { own }))).toEqual({ kind: 'connection' });
   });
 
-  it('is the prefix where the own connection may not ask', () => {
+  it('is the prefix when its own connection is denied access', () => {
     expect(routeOf(reach([probe('denied', 'connection'), probe('answered')], { own }))).toEqual({ kind: 'prefix' });
   });
 
@@ -50,12 +50,12 @@ describe('the route of an account', () => {
     ['notPermitted', reach([probe('denied'), probe('noResponders')])],
     ['silent', reach([probe('denied'), probe('silent')])],
     ['connectionDown', reach([probe('answered', 'connection')], { own: { ...own, state: 'reconnecting' } })],
-  ])('is none, for a reason: %s', (reason, row) => {
+  ])('is missing, with the reason %s', (reason, row) => {
     expect(routeOf(row)).toEqual({ kind: 'none', reason });
   });
 });
 
-describe('a request to the API of an account', () => {
+describe('recognizing account API requests', () => {
   it.each([
     ['$JS.API.STREAM.LEADER.STEPDOWN.S', true],
     ['$JS.edge.API.CONSUMER.LEADER.STEPDOWN.S.C', true],
@@ -72,8 +72,8 @@ describe('a request to the API of an account', () => {
   });
 });
 
-describe('over its own connection an account is reached', () => {
-  it('as it is in the domain that answers, by name in others, and not at all in one without a name', () => {
+describe("the API prefix on an account's own connection", () => {
+  it('is plain for the local domain, qualified for other domains, and unavailable for an unnamed remote domain', () => {
     const [none, edge, hub] = [domainName(''), domainName('edge'), domainName('hub')];
     expect(accountConnectionPrefix(none, none)).toEqual(['$JS', 'API']);
     expect(accountConnectionPrefix(edge, edge)).toEqual(['$JS', 'API']);

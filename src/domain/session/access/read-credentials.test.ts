@@ -10,7 +10,7 @@ const context = (fields: object) =>
   JSON.stringify({ description: 'Production', url: 'nats://n1:4222', ...fields }, null, 2);
 const embedded = (text: string) => `data:;base64,${btoa(text)}`;
 
-describe('the JWT and the seed of a user', () => {
+describe('a user JWT and seed', () => {
   it.each<[string, (file: string) => string]>([
     ['as it was written', (file) => file],
     ['with the line ends of Windows', (file) => file.replaceAll('\n', '\r\n')],
@@ -27,19 +27,19 @@ describe('the JWT and the seed of a user', () => {
     expect(userKeys(copied(file))).toEqual({ jwt, seed });
   });
 
-  it('tell the user and the account, and when they end', () => {
+  it('yield the user, account and expiry', () => {
     expect(userClaims(ada.jwt)).toEqual({ user: 'ada', account: ada.account, expires: null });
     for (const none of ['', 'a.b', 'a.b.c', `a.${btoa('[]')}.c`]) expect(userClaims(none)).toBeNull();
   });
 });
 
-describe('a login', () => {
-  it('is a seed alone, also with its public key, as nk writes both', () => {
+describe('credentials', () => {
+  it('are read from a bare seed, with or without the public key that nk appends', () => {
     for (const text of [ada.seed, `${ada.seed}\nUABC\n`])
       expect(readCredentials(text)).toEqual({ ok: true, value: { kind: 'nkey', seed: ada.seed } });
   });
 
-  it('is what a context of the nats tool holds', () => {
+  it('are read from a nats CLI context', () => {
     const { jwt, seed, file } = ada;
     const creds = { kind: 'creds', text: `${jwt}\n${seed}` };
     for (const [fields, login] of [
@@ -56,7 +56,7 @@ describe('a login', () => {
       expect(readCredentials(context(fields))).toEqual({ ok: true, value: login });
   });
 
-  it('is not where a context only names its place, which is told', () => {
+  it('are rejected, with their location, when a context only references them', () => {
     for (const [fields, place] of [
       [{ creds: '/home/ada/sys.creds' }, '/home/ada/sys.creds'],
       [{ nkey: '~/ada.nk' }, '~/ada.nk'],
@@ -66,7 +66,7 @@ describe('a login', () => {
       expect(readCredentials(context(fields))).toEqual({ ok: false, error: { kind: 'elsewhere', place } });
   });
 
-  it('is not in a JWT without its seed, in other text, or in what is far too long', () => {
+  it('are not found in a JWT without a seed, unrelated text or oversized input', () => {
     for (const [text, kind] of [
       [ada.jwt, 'noSeed'],
       [ada.file.slice(0, ada.file.indexOf('BEGIN USER')), 'noSeed'],
@@ -79,7 +79,7 @@ describe('a login', () => {
   });
 });
 
-it('a context that was spoiled by hand is told as such, without a word of what it holds', () => {
+it('reports a malformed context without revealing its contents', () => {
   expect(readCredentials('{ "user": "ada", "password": "secret", }')).toEqual({
     ok: false,
     error: { kind: 'brokenContext' },

@@ -8,13 +8,13 @@ const publish = (allow: readonly string[] | null, deny: readonly string[] = []):
   subscribe: everything,
 });
 
-describe('a login that only reads', () => {
-  it('is one of another account than that of the system, whatever it may publish', () => {
+describe('read-only detection', () => {
+  it('treats a user outside the system account as read-only, whatever its publish permissions', () => {
     expect(isReadOnlyUser({ role: 'observer', permissions: null })).toBe(true);
     expect(isReadOnlyUser({ role: 'observer', permissions: publish(['$SYS.REQ.SERVER.*.*']) })).toBe(true);
   });
 
-  it('is one of the system account that may send nothing but questions', () => {
+  it('treats a system account user limited to read requests as read-only', () => {
     const questions = [
       '$SYS.REQ.SERVER.*.JSZ',
       '$SYS.REQ.SERVER.PING.VARZ',
@@ -42,19 +42,19 @@ describe('a login that only reads', () => {
     'ORDERS.$JS.API.STREAM.LEADER.STEPDOWN.*',
     '$SYS.REQ.SERVER.*.JSZ.>',
     'audit.>',
-  ])('is not one that may publish %s as well', (pattern) => {
+  ])('does not treat a user as read-only if it may also publish to %s', (pattern) => {
     expect(isReadOnlyUser({ role: 'system', permissions: publish(['$SYS.REQ.SERVER.*.JSZ', pattern]) })).toBe(false);
   });
 
-  it('is not one of which nobody tells what it may, or that is denied only some', () => {
+  it('does not treat a user with unknown permissions or only a partial deny list as read-only', () => {
     expect(isReadOnlyUser({ role: 'unknown', permissions: null })).toBe(false);
     expect(isReadOnlyUser({ role: 'system', permissions: null })).toBe(false);
     expect(isReadOnlyUser({ role: 'system', permissions: publish(null, ['$JS.API.>']) })).toBe(false);
   });
 });
 
-describe('what may be published', () => {
-  it('is what is allowed and not denied', () => {
+describe('publish permissions', () => {
+  it('permit subjects that are allowed and not denied', () => {
     const rights = publish(['$JS.API.>', 'A.*'], ['$JS.API.SERVER.>']);
     expect(mayPublish(rights, ['$JS', 'API', 'META', 'LEADER', 'STEPDOWN'])).toBe(true);
     expect(mayPublish(rights, ['$JS', 'API', 'SERVER', 'REMOVE'])).toBe(false);
@@ -62,7 +62,7 @@ describe('what may be published', () => {
     expect(mayPublish(rights, ['B', 'b'])).toBe(false);
   });
 
-  it('is everything where nothing is told, and all but what is denied where nothing is allowed by name', () => {
+  it('permit everything when unknown, and everything not denied when there is no allow list', () => {
     expect(mayPublish(null, ['x'])).toBe(true);
     expect(mayPublish(publish(null, ['x.>']), ['y'])).toBe(true);
     expect(mayPublish(publish(null, ['x.>']), ['x', 'y'])).toBe(false);

@@ -10,7 +10,7 @@ const folder = mkdtempSync(`${tmpdir()}/conclave-snippet-`);
 afterAll(() => rmSync(folder, { recursive: true }));
 
 it.each(['ORDERS', '-x', '$x', '#a', "it's", 'a"b', 'a\\b', 'a;b}', 'ünï'])(
-  'a server takes the configuration that gives access to %s',
+  'a server accepts the access snippet for %s',
   async (name) => {
     const { path } = await ensureNatsServer({ line: '2.15' });
     const snippet = accessSnippet({ account: accountId(name), name, pattern: '{account}.$JS.API', system: '$SYS' });

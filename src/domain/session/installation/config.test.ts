@@ -11,7 +11,7 @@ const json = JSON.stringify(whole, null, 2);
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const read = (file: unknown) => readConfig(utf8(typeof file === 'string' ? file : JSON.stringify(file)));
 
-/** As PowerShell writes it, with or without its mark; `swapped`: the other order of bytes. */
+/** UTF-16 as PowerShell writes it, with or without a byte order mark. `swapped` reverses the byte order. */
 function utf16(text: string, swapped = false): Uint8Array {
   const bytes = new Uint8Array(Uint16Array.from(text, (letter) => letter.charCodeAt(0)).buffer);
   return swapped ? bytes.map((_, at) => bytes[at ^ 1] ?? 0) : bytes;
@@ -33,7 +33,7 @@ describe('config.json', () => {
     [{}, defaults],
     [{ audit: { policy: 'off' } }, { ...defaults, audit: { subject: 'audit.console.{user}', policy: 'off' } }],
     [{ servers: [] }, defaults],
-  ])('leaves what %j does not say as it comes', (file, config) => {
+  ])('uses defaults for everything that %j omits', (file, config) => {
     expect(read(file)).toEqual({ config, faults: [] });
   });
 
@@ -47,7 +47,7 @@ describe('config.json', () => {
     ['a text that does not end', '{ "a": "ws://b }', { kind: 'noJson' }],
     ['a list', [whole], { kind: 'noObject' }],
     ['null', null, { kind: 'noObject' }],
-  ])('that is %s is not used, and hides an audit', (_what, file, fault) => {
+  ])('containing %s is ignored and may hide an audit setting', (_what, file, fault) => {
     const reading = read(file);
     expect(reading).toMatchObject({ config: defaults, faults: [fault] });
     expect(mayHideAudit(reading)).toBe(true);
@@ -63,13 +63,13 @@ describe('config.json', () => {
     ['audit', {}, 'missing', 'audit.policy'],
     ['audit', { policy: 'Required' }, 'wrong', 'audit.policy'],
     ['allowWriting', 'true', 'wrong', 'allowWriting'],
-  ] as const)('with %s: %j keeps everything else, and nothing may be changed', (part, value, kind, field) => {
+  ] as const)('with %s: %j keeps the other settings and blocks all changes', (part, value, kind, field) => {
     const reading = read({ ...whole, [part]: value });
     expect(reading).toEqual({ config: { ...whole, [part]: defaults[part] }, faults: [{ kind, field, part }] });
     expect(mayHideAudit(reading)).toBe(true);
   });
 
-  it('keeps the servers that are right beside one that is not', () => {
+  it('keeps valid servers alongside an invalid one', () => {
     expect(read({ servers: [{ name: 'a' }, ...whole.servers] }).config.servers).toEqual(whole.servers);
   });
 
@@ -82,7 +82,7 @@ describe('config.json', () => {
     { log: { mode: 'Required' } },
     { settings: { audit: { policy: 'required' } } },
     { servers: [{ ...whole.servers[0], audit: { policy: 'required' } }] },
-  ])('in which an audit may be meant lets nobody change anything: %j', (file) => {
+  ])('blocks all changes if it may contain a misspelled or misplaced audit setting: %j', (file) => {
     const reading = read(file);
     expect(reading.faults).toMatchObject([{ kind: 'maybeAudit' }]);
     expect(mayHideAudit(reading)).toBe(true);
@@ -93,7 +93,7 @@ describe('config.json', () => {
     [{ ...whole, Audit: {} }, 1],
     [{ audit: { policy: 'off', contact: 'ops' } }, 1],
     [{ servers: [{ ...whole.servers[0], region: 'east' }] }, 1],
-  ])('with fields that nobody knows names them, and locks nobody out: %j', (file, count) => {
+  ])('reports unknown fields without blocking changes: %j', (file, count) => {
     const reading = read(file);
     expect(reading.faults.map(({ kind }) => kind)).toEqual(Array.from({ length: count }, () => 'unknown'));
     expect(mayHideAudit(reading)).toBe(false);

@@ -28,8 +28,8 @@ afterEach(() => {
   sessionStorage.clear();
 });
 
-describe('an edit that is typed on while the one before is still being sent', () => {
-  it('is kept, whatever comes of that one', () => {
+describe('an edit made while the previous one is still being sent', () => {
+  it('is kept whatever the outcome of the previous one', () => {
     const edit = open();
     edit.type('replicas', '3');
     edit.review(true);
@@ -44,7 +44,7 @@ describe('an edit that is typed on while the one before is still being sent', ()
     expect(edit.form().isTouched).toBe(true);
   });
 
-  it('begins where the one before has ended', () => {
+  it('starts from the result of the previous one', () => {
     const edit = open();
     edit.type('replicas', '3');
     edit.review(true);
@@ -55,7 +55,7 @@ describe('an edit that is typed on while the one before is still being sent', ()
     expect(edit.form().base.replicas).toBe(3);
   });
 
-  it('is what it was before it began anew, once that is undone', () => {
+  it('is restored by undoing a restart of the form', () => {
     const edit = open();
     edit.type('replicas', '3');
     edit.review(true);

@@ -13,7 +13,7 @@ beforeAll(async () => {
   t = await englishTranslator();
 });
 
-it('a subject that seven streams take is one problem', () => {
+it('a subject that overlaps seven streams is reported as one problem', () => {
   const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
   const streams = names.map((name) => ({
     name: streamName(name),
@@ -28,8 +28,8 @@ it('a subject that seven streams take is one problem', () => {
   expect(problem?.text).toContain('6 more problems like this.');
 });
 
-// Lines of one id are drawn again with each keystroke, and the old ones stay.
-it('a size that two sources exceed is one problem, too', () => {
+// Rows with a duplicate ID are rendered again on each keystroke, and the old ones remain.
+it('a size that two sources exceed is also reported as one problem', () => {
   const sources = ['A', 'B'].map((name) => source({ name }));
   const streams = sources.map(({ name }) => ({
     name: streamName(name),

@@ -29,7 +29,7 @@ function Window({ filledIn }: { readonly filledIn: Readonly<Record<string, Limit
 it.each([
   [{}, '2m'],
   [{ duplicateWindow: 60_000_000_000 }, '1m'],
-])('an empty field shows what these servers fill in: %j', (filledIn, shown) => {
+])('an empty field shows the default of these servers: %j', (filledIn, shown) => {
   render(<Window filledIn={filledIn} />);
   expect(screen.getByLabelText<HTMLInputElement>('Window').placeholder).toBe(shown);
 });

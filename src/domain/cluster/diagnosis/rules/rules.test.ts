@@ -22,7 +22,7 @@ const three = aCluster().withServers('n1', 'n2', 'n3');
 const five = three.withServers('n4', 'n5');
 const off: Observation = { kind: 'link', at: at(50), link: 'stale' };
 
-/** A model after polls every 2 s of each of the clusters. */
+/** The model after polling each cluster in turn, 2 s apart. */
 function after(...clusters: readonly TestCluster[]): ClusterModel {
   return modelOf(
     clusters.flatMap((cluster, index) => cluster.poll(index * 2_000)),
@@ -32,8 +32,8 @@ function after(...clusters: readonly TestCluster[]): ClusterModel {
 const verdicts = (rule: DiagnosisRule, model: ClusterModel) =>
   rule(model).map((verdict) => (verdict.kind === 'bad' ? verdict.candidate : { unknown: verdict.id }));
 
-describe('a silent server', () => {
-  it('is bad after two missed rounds, and neither good nor bad after one', () => {
+describe('a server that is not responding', () => {
+  it('is bad after two missed polls and undecided after one', () => {
     const dead = three.kill('n3');
     expect(verdicts(serverNotResponding, after(three, dead))).toEqual([{ unknown: 'serverSilent:n3' }]);
     expect(verdicts(serverNotResponding, after(three, dead, dead))).toEqual([
@@ -49,7 +49,7 @@ describe('a silent server', () => {
     ]);
   });
 
-  it('is heard by the meta leader where only the way to us is broken', () => {
+  it('is seen by the meta leader when only its path to us is broken', () => {
     const unheard = three.kill('n3').withMetaRow('n3', { active: 300, current: true });
     const heard = after(three, unheard, unheard, unheard, unheard);
     expect(verdicts(serverNotResponding, heard)).toMatchObject([{ values: { heardBy: 'n1' } }]);
@@ -59,14 +59,14 @@ describe('a silent server', () => {
     ]);
   });
 
-  it('is bad at once when it said so', () => {
+  it('is bad immediately when it announced its shutdown', () => {
     const stopped = modelOf([...three.poll(0), three.departureOf('n3', 500)], 600);
     expect(verdicts(serverNotResponding, stopped)).toMatchObject([
       { since: at(500), values: { announced: 'shutdown' } },
     ]);
   });
 
-  it('is unknown while our connection is, and nothing when it was never heard', () => {
+  it('is unknown while our connection is down, and has no verdict if never seen', () => {
     expect(verdicts(serverNotResponding, modelOf([...three.poll(0), off], 100))).toEqual([
       { unknown: 'serverSilent:n1' },
       { unknown: 'serverSilent:n2' },
@@ -76,12 +76,12 @@ describe('a silent server', () => {
   });
 });
 
-describe('a server that finds itself unhealthy', () => {
+describe('a server that reports itself unhealthy', () => {
   const place = { account: accountId('APP'), stream: streamName('BIG') };
   const written = three.withStream('BIG', ['n1', 'n2', 'n3']);
   const text = "JetStream stream 'APP > BIG' is not current: stream write error: no space left on device";
 
-  /** Polls every 2 s, with HEALTHZ of `n3` every 10 s. */
+  /** Polls every 2 s, with a HEALTHZ response from `n3` every 10 s. */
   function told(cluster: TestCluster, seconds: number, ...errors: readonly Partial<HealthError>[]) {
     const replay = new Replay();
     for (let ms = 0; ms <= seconds * 1_000; ms += 2_000) {
@@ -91,7 +91,7 @@ describe('a server that finds itself unhealthy', () => {
     return replay.model;
   }
 
-  it('is bad, and not green, once it has said so for 30 s while everything else looks well', () => {
+  it('is bad and not green after reporting so for 30 s while everything else looks healthy', () => {
     expect(verdicts(serverUnhealthy, told(written, 20, { ...place, text }))).toEqual([
       { unknown: 'serverUnhealthy:n1' },
       { unknown: 'serverUnhealthy:n2' },
@@ -112,7 +112,7 @@ describe('a server that finds itself unhealthy', () => {
     );
   });
 
-  it('is no further problem where the picture shows by itself what it complains of', () => {
+  it('raises no extra finding when the model already shows the cause', () => {
     const removed = written.withMembers(['n1', 'n2']);
     const leaderless = written.withMetaLeader(null);
     for (const model of [
@@ -136,28 +136,28 @@ describe('a meta group without a leader', () => {
     return verdicts(metaLeaderless, replay.model);
   };
 
-  it('is bad only after more than 5 s, worse after more than 15 s, and never good', () => {
+  it('is bad only after 5 s, more severe after 15 s, and never good', () => {
     expect(gap(6)).toEqual([{ unknown: 'metaLeaderless:' }]);
     expect(gap(8)).toMatchObject([{ id: 'metaLeaderless:', severity: 'P2', since: at(2_020), raiseAfter: 1 }]);
     expect(gap(16)).toMatchObject([{ severity: 'P2' }]);
     expect(gap(18)).toMatchObject([{ severity: 'P1' }]);
   });
 
-  it('names who led last, and the votes', () => {
+  it('names the last leader and the peer counts', () => {
     expect(gap(8)).toMatchObject([{ values: { last: 'n1', have: 3, need: 2, of: 3 } }]);
   });
 
-  it('is another problem without a quorum', () => {
+  it('is a different finding when there is no quorum', () => {
     const dead = three.kill('n2', 'n3');
     expect(verdicts(metaLeaderless, after(three, dead, dead, dead, dead))).toEqual([]);
   });
 
-  it('is unknown while nobody can say', () => {
+  it('is unknown while there is no data', () => {
     expect(verdicts(metaLeaderless, modelOf([...three.poll(0), off], 100))).toEqual([{ unknown: 'metaLeaderless:' }]);
   });
 });
 
-describe('the votes of a meta group', () => {
+describe('the peers of a meta group', () => {
   it.each<[string, readonly string[], readonly string[], readonly string[]]>([
     ['all of five', [], [], []],
     ['four of five', ['n5'], [], []],
@@ -169,7 +169,7 @@ describe('the votes of a meta group', () => {
     expect(metaOneShort(model).map((it) => (it.kind === 'bad' ? it.candidate.id : it.id))).toEqual(oneShort);
   });
 
-  it('that are missing are named, with how many must come back', () => {
+  it('are named when missing, with how many must return', () => {
     const model = after(five, five.kill('n2', 'n3', 'n4'));
     expect(verdicts(metaNoQuorum, model)).toMatchObject([
       {
@@ -184,7 +184,7 @@ describe('the votes of a meta group', () => {
     ]);
   });
 
-  it('are not one short in a group of two of which both answer', () => {
+  it('are not one short in a group of two when both respond', () => {
     expect(verdicts(metaOneShort, after(aCluster().withServers('a', 'b')))).toEqual([]);
     expect(verdicts(metaOneShort, after(aCluster().withServers('a')))).toEqual([]);
   });
@@ -195,7 +195,7 @@ describe('the votes of a meta group', () => {
     expect(verdicts(metaOneShort, model)).toEqual([{ unknown: 'metaOneShort:' }]);
   });
 
-  it('of two domains are judged apart', () => {
+  it('are judged separately for each domain', () => {
     const both = three.withServer('l1', { domain: 'EDGE' }).withServer('l2', { domain: 'EDGE' });
     const model = after(both, both.kill('l2'));
     expect(verdicts(metaNoQuorum, model)).toMatchObject([{ id: 'metaNoQuorum:EDGE', values: { servers: 'l2' } }]);
@@ -203,7 +203,7 @@ describe('the votes of a meta group', () => {
   });
 });
 
-describe('streams that lack servers', () => {
+describe('streams with missing servers', () => {
   const cluster = five
     .withStream('A', ['n1', 'n2', 'n3'])
     .withStream('B', ['n2', 'n1', 'n3'])
@@ -211,7 +211,7 @@ describe('streams that lack servers', () => {
     .withStream('L', ['n3'])
     .withStream('M', ['n3']);
 
-  it('are one problem for each set of servers that are missing', () => {
+  it('share one finding per set of missing servers', () => {
     const model = after(cluster, cluster.kill('n3'));
     expect(verdicts(streamDegraded, model)).toMatchObject([
       { id: 'streamReduced::n3', severity: 'P2', subject: { kind: 'server', server: 'n3' }, values: { streams: 2 } },
@@ -222,7 +222,7 @@ describe('streams that lack servers', () => {
     expect(verdicts(streamNoQuorum, model)).toEqual([]);
   });
 
-  it('are several problems when they lack different servers', () => {
+  it('have separate findings when different servers are missing', () => {
     const model = after(cluster, cluster.kill('n3', 'n4'));
     expect(verdicts(streamDegraded, model)).toMatchObject([{ id: 'streamReduced::n3' }]);
     expect(verdicts(streamNoQuorum, model)).toMatchObject([
@@ -234,20 +234,20 @@ describe('streams that lack servers', () => {
     ]);
   });
 
-  it('are a problem of the group when several servers are missing', () => {
+  it('are attributed to the meta group when several servers are missing', () => {
     const model = after(cluster, cluster.kill('n1', 'n3'));
     expect(verdicts(streamNoQuorum, model)).toMatchObject([
       { id: 'streamNoQuorum::n1,n3', subject: { kind: 'meta', domain: '' }, values: { streams: 2, servers: 'n1, n3' } },
     ]);
   });
 
-  it('are unknown, not good, while their state is', () => {
+  it('are unknown rather than good while their state is unknown', () => {
     const model = modelOf([...cluster.poll(0), ...cluster.kill('n3').poll(2_000), { ...off, at: at(2_050) }], 2_100);
     expect(new Set(verdicts(streamDegraded, model).map((it) => 'unknown' in it))).toEqual(new Set([true]));
     expect(verdicts(streamDegraded, model)).toContainEqual({ unknown: 'streamReduced:\nAPP\nA' });
   });
 
-  it('of one cause in two domains are two problems', () => {
+  it('have two findings for the same cause in two domains', () => {
     const edge = three
       .withServer('l1', { domain: 'EDGE' })
       .withServer('l2', { domain: 'EDGE' })
@@ -260,8 +260,8 @@ describe('streams that lack servers', () => {
   });
 });
 
-describe('streams that lack no server', () => {
-  it('are a problem each, by their key', () => {
+describe('degraded streams with no missing server', () => {
+  it('each have their own finding, by stream key', () => {
     const cut = { rows: { n3: { active: 15_000 } } };
     const cluster = three.withStream('A', ['n1', 'n2', 'n3'], cut).withStream('B', ['n1', 'n2', 'n3'], cut);
     expect(verdicts(streamDegraded, after(cluster))).toMatchObject([
@@ -270,7 +270,7 @@ describe('streams that lack no server', () => {
     ]);
   });
 
-  it('are listed up to a limit: the summary counts them all', () => {
+  it('are listed up to a limit, while the summary counts them all', () => {
     const cut = { rows: { n3: { active: 15_000 } } };
     const all = Array.from({ length: maxFindingsPerRule + 5 }, (_, index) => `S${index}`);
     const cluster = all.reduce((built, name) => built.withStream(name, ['n1', 'n2', 'n3'], cut), three);
@@ -278,7 +278,7 @@ describe('streams that lack no server', () => {
   });
 });
 
-describe('a stream that refuses messages by its limits', () => {
+describe('a stream that rejects messages because of its limits', () => {
   const bounded = three.withStream('S', ['n1', 'n2', 'n3'], { config: true });
   const full = (observation: Observation): Observation => {
     if (observation.kind !== 'placement') return observation;
@@ -292,7 +292,7 @@ describe('a stream that refuses messages by its limits', () => {
     return { ...observation, reply: { ...observation.reply, accounts } };
   };
 
-  it('is bad, and not green', () => {
+  it('is bad and not green', () => {
     const model = modelOf(bounded.poll(0).map(full), 100);
     expect(verdicts(streamFull, model)).toMatchObject([
       { code: 'streamFull', severity: 'P2', values: { stream: 'S' } },
@@ -303,7 +303,7 @@ describe('a stream that refuses messages by its limits', () => {
 });
 
 describe('a stream without a leader', () => {
-  it('is bad once no election takes that long', () => {
+  it('is bad after longer than any election takes', () => {
     const led = three.withStream('S', ['n1', 'n2', 'n3']);
     const replay = new Replay();
     replay.then(100, led.poll(0));
@@ -314,12 +314,12 @@ describe('a stream without a leader', () => {
   });
 });
 
-describe('alarms of servers', () => {
+describe('server alarms', () => {
   const full = (ms: number, run = 1): Observation => {
     const advisory = { kind: 'outOfStorage', id: 'o', time: null, server: serverName('n3') } as const;
     return { kind: 'advisory', at: at(ms), advisory: { ...advisory, run: serverId(`n3-run${run}`) } };
   };
-  /** JetStream of `n3` is off. */
+  /** Disables JetStream on `n3`. */
   const disabled = (observation: Observation): Observation =>
     observation.kind === 'placement' && observation.reply.server.name === 'n3'
       ? { ...observation, reply: { ...observation.reply, totals: { ...observation.reply.totals, disabled: true } } }
@@ -328,7 +328,7 @@ describe('alarms of servers', () => {
   const codes = (...observations: readonly (readonly Observation[])[]) =>
     verdicts(storageFull, modelOf(observations.flat(), 4_200)).map((one) => ('code' in one ? one.code : one));
 
-  it('of a full disk hold until that server has JetStream again', () => {
+  it('for a full disk last until JetStream is back on that server', () => {
     expect(verdicts(storageFull, modelOf([...three.poll(0), full(500)], 600))).toEqual([
       {
         id: 'storageFull:n3',
@@ -345,7 +345,7 @@ describe('alarms of servers', () => {
     expect(codes(three.poll(0), [full(500)], off(2_000), three.restart('n3', 3_000).poll(4_000))).toEqual([]);
   });
 
-  it('of dropped requests hold for five minutes', () => {
+  it('for dropped requests last five minutes', () => {
     const advisory = { kind: 'apiLimitReached', time: null, server: serverName('n3') } as const;
     const limit = (ms: number, dropped: number): Observation => ({
       kind: 'advisory',
@@ -359,7 +359,7 @@ describe('alarms of servers', () => {
     expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...told], 300_600))).toEqual([]);
   });
 
-  it('of a rescue hold for as long as the servers say that it goes on, and are one problem', () => {
+  it('for a rescue last as long as the servers report it, as a single finding', () => {
     const dead = three.kill('n2', 'n3');
     const rescued = (observation: Observation): Observation => {
       if (observation.kind !== 'placement' || observation.reply.meta === null) return observation;
@@ -380,7 +380,7 @@ describe('alarms of servers', () => {
   });
 });
 
-describe('a server without storage left', () => {
+describe('a server that is out of storage', () => {
   const used = (storage: number, maxStorage: JszTotals['maxStorage']) => {
     const model = modelOf(three.poll(0), 100);
     const servers = [...model.servers].map(
@@ -390,7 +390,7 @@ describe('a server without storage left', () => {
     return verdicts(storageFull, { ...model, servers: new Map(servers.slice(0, 1)) });
   };
 
-  it('is bad, where it has a limit', () => {
+  it('is bad if it has a limit', () => {
     expect(used(96, 100)).toMatchObject([{ id: 'storageFull:n1', values: { server: 'n1', used: 96, limit: 100 } }]);
     expect([used(94, 100), used(96, 'unlimited'), used(0, 0)]).toEqual([[], [], []]);
   });
