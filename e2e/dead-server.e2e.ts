@@ -6,7 +6,7 @@ import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-/** The only server of its zone, to which streams can be pinned. */
+/** The only server in its zone, so streams can be pinned to it. */
 const dead = 'n3';
 const pinned = { num_replicas: 1, placement: { tags: ['az:c'] } };
 
@@ -14,7 +14,7 @@ let world: World;
 test.beforeAll(async () => {
   const accounts = demoAccounts(newestLine);
   const { user, password } = accounts.logins.orders;
-  // Nobody but its own users reaches the API of this account.
+  // Only this account's own users can reach its API.
   const closed = `CLOSED { jetstream: enabled, users: [ { user: "closed-${user}", password: "${password}" } ] }`;
   const text = accounts.text.replace('accounts {', `accounts {\n  ${closed}`);
   world = await startWorld({ fill: false, accounts: { ...accounts, text } });
@@ -22,7 +22,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('a dead server that the others know by its id alone takes no stream with it that was not given up', async ({
+test('removing a dead server known only by its ID requires accepting the loss of each stream at risk', async ({
   page,
 }) => {
   test.setTimeout(180_000);
@@ -43,23 +43,23 @@ test('a dead server that the others know by its id alone takes no stream with it
 
   await openDemo(page, world);
   await goTo(page, 'streams/APP/ONLY');
-  await expect(page.getByText('Its consumers are not known')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('Consumers unknown')).toBeVisible({ timeout: 30_000 });
   await goTo(page, 'meta');
-  await pressEnter(page.getByRole('button', { name: 'Remove a server…' }));
+  await pressEnter(page.getByRole('button', { name: 'Remove server…' }));
   const dialog = page.getByRole('dialog');
   const lost = dialog.getByRole('listitem');
   await expect(lost).toHaveCount(1, { timeout: 30_000 });
   await expect(lost).toContainText('ONLY');
-  await expect(dialog).toContainText('1 replicated stream gets a new copy');
-  await expect(dialog).toContainText('Which streams these accounts have is not known');
+  await expect(dialog).toContainText('1 replicated stream gets a new replica');
+  await expect(dialog).toContainText('The streams of these accounts are unknown');
   const confirm = dialog.getByRole('button', { name: /^Remove / });
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');
 
   const asked = (await dialog.getByText(/^Type \S+ 1 to confirm$/).textContent()) ?? '';
   await dialog.getByLabel('Confirmation').fill(asked.replace(/^Type (.*) to confirm$/, '$1'));
-  await expect(dialog).toContainText('the streams of an account cannot be read');
+  await expect(dialog).toContainText('the streams of at least one account cannot be read');
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');
-  await dialog.getByLabel('Accounts given up').fill('CLOSED');
+  await dialog.getByLabel('Accounts whose streams you accept losing').fill('CLOSED');
   await pressEnter(confirm);
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
 });

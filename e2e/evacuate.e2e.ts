@@ -5,7 +5,7 @@ import { goTo, openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-/** The only server of its zone, so that a stream can be pinned to it. */
+/** The only server in its zone, so a stream can be pinned to it. */
 const server = 'n3';
 
 interface Jsz {
@@ -38,11 +38,11 @@ const create = (name: string, replicas: number, tags: readonly string[] = []) =>
   });
 
 test(
-  'a server is evacuated from its page, with a pause, and the page says what is left and when it is safe',
+  'an evacuation can be paused and resumed, and shows what remains and when the server is safe to stop',
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(240_000);
-    // So many that it is not through before it is paused: two move at a time, within a second on an idle machine.
+    // Enough streams to pause before the end: two move at a time, in under a second on an idle machine.
     for (let index = 0; index < 24; index += 1) await create(`S${String(index)}`, 3);
     await create('WIDE', 5);
     await create('PINNED', 1, ['az:c']);
@@ -52,8 +52,8 @@ test(
     await expect(page).toHaveURL(/open=evacuation/);
     await expect(verdict(page)).toHaveAttribute('data-state', 'left');
     await expect(rows(page, 'stays').filter({ hasText: 'PINNED' })).toContainText('az:c');
-    await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('holds a copy already');
-    await expect(rows(page, 'waits').first()).toContainText('fits');
+    await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('already has a replica');
+    await expect(rows(page, 'waits').first()).toContainText('ready');
     await expectClean(page);
 
     await pressEnter(dialog.getByRole('button', { name: 'Start' }));
@@ -67,14 +67,14 @@ test(
     await expect(state(page)).not.toHaveAttribute('data-waiting', '0');
     await expectClean(page);
 
-    await pressEnter(dialog.getByRole('button', { name: 'Go on' }));
+    await pressEnter(dialog.getByRole('button', { name: 'Resume' }));
     await expect(state(page)).toHaveAttribute('data-state', 'ended', { timeout: 120_000 });
     await expect(state(page)).toHaveAttribute('data-waiting', '0');
     await expect(state(page)).toHaveAttribute('data-staying', '2');
     await expect(verdict(page)).toHaveAttribute('data-state', 'left');
     await expect(verdict(page)).toContainText('Not yet safe');
 
-    // What cannot leave is given up here, so that the server may be stopped.
+    // Delete the streams that cannot move, so that the server becomes safe to stop.
     for (const name of ['WIDE', 'PINNED']) await remove(name);
     await expect(verdict(page)).toHaveAttribute('data-state', 'safe', { timeout: 60_000 });
     await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
@@ -86,7 +86,7 @@ test(
     await expect(dialog).toHaveCount(0);
     await expect(page).not.toHaveURL(/open=/);
 
-    // Each state that it came to is a line of the time line.
+    // Each state change is listed on the activity page.
     await goTo(page, 'activity');
     const lines = page.locator('[data-testid="activity"][data-kind^="evacuation"]').filter({ hasText: server });
     await expect(lines).toHaveCount(4);

@@ -5,7 +5,7 @@ import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, hearAdvisories, startWorld, type World } from './support/world';
 
-/** Milliseconds. Elections after a crash took up to 8 s; a leader without followers claims to lead for up to 20 s. */
+/** Milliseconds. An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settleTimeout = 60_000;
 
 let world: World;
@@ -20,9 +20,7 @@ test.beforeEach(async ({ page }) => {
   await openHealthy(page, world);
 });
 
-test('kill -9 of a stream leader: nobody leads until another one is elected, whom the row then names', async ({
-  page,
-}) => {
+test('after kill -9 of a stream leader, the row shows no leader until a new one is elected', async ({ page }) => {
   const leader = await holderOf(world.cluster, 'ORDERS', 'ORDERS_1');
   await goTo(page, 'streams');
   const row = streamRow(page, 'ORDERS', 'ORDERS_1');
@@ -36,7 +34,7 @@ test('kill -9 of a stream leader: nobody leads until another one is elected, who
       .filter(({ subject }) => subject.endsWith('STREAM.LEADER_ELECTED.ORDERS_1'))
       .map((advisory) => advisory.leader);
 
-  // Without it there is no quorum, and no election before the page has seen that nobody leads.
+  // Freezing this peer breaks quorum, which delays the election until the page has shown that there is no leader.
   const { copies } = (await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS_1')!;
   const voter = [...copies.keys()].find((name) => name !== leader && name !== 'n1')!;
   await world.cluster.freeze(voter);
@@ -55,7 +53,7 @@ test('kill -9 of a stream leader: nobody leads until another one is elected, who
 });
 
 test(
-  'kill -9 of the meta leader: never green again until it is back, with its data',
+  'after kill -9, the meta leader is never shown as healthy until it restarts with its data',
   { tag: '@full' },
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
@@ -68,7 +66,7 @@ test(
 );
 
 test(
-  'kill -9 of a follower: never green again until it is back, without a reload',
+  'after kill -9, a follower is never shown as healthy until it restarts, and no reload is needed',
   { tag: '@full' },
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
@@ -77,7 +75,7 @@ test(
 );
 
 test(
-  'a second kill is seen like the first, and both are problems with a next step',
+  'a second crash is detected like the first, and both are listed as problems',
   { tag: '@full' },
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
@@ -91,15 +89,17 @@ test(
   },
 );
 
-test('an orderly stop is told from a crash', async ({ page }) => {
+test('a clean shutdown is distinguished from a crash', async ({ page }) => {
   await world.cluster.stop('n4');
   await expect(serverRow(page, 'n4')).toHaveAttribute('data-presence', 'silent');
   await expect(serverRow(page, 'n4')).toContainText(/shut/i);
 });
 
-test('freeze and thaw: a frozen server is silent, its copies are never called complete', async ({ page }) => {
+test('a frozen server is shown as not responding, and its replicas are not in sync until it thaws', async ({
+  page,
+}) => {
   const leader = await holderOf(world.cluster, 'ORDERS', 'INVOICES');
-  // Not the one that the page is connected to (the first address): that is a case of its own, below.
+  // Not the server that the page is connected to (the first URL): the next test covers that case.
   const frozen = ['n2', 'n3', 'n4', 'n5'].find((name) => name !== leader)!;
   await world.cluster.freeze(frozen);
   await expect(serverRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
@@ -111,7 +111,7 @@ test('freeze and thaw: a frozen server is silent, its copies are never called co
   await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /complete|leader/, { timeout: 30_000 });
 });
 
-test('the server that the page is connected to frozen: nobody is green meanwhile, and it never until thawed', async ({
+test('when the connected server freezes, all servers become unknown, and it is not healthy until it thaws', async ({
   page,
 }) => {
   const frozen = 'n1';
@@ -137,7 +137,7 @@ test('the server that the page is connected to frozen: nobody is green meanwhile
 });
 
 test(
-  'three of five killed: the page says that there is no quorum, and finds back',
+  'with three of five servers killed, the page reports the loss of quorum and then recovers',
   { tag: '@full' },
   async ({ page }) => {
     const killed = ['n1', 'n2', 'n3'];
@@ -151,7 +151,7 @@ test(
 );
 
 test(
-  'all killed and started again: unknown, not healthy, and recovery without a reload',
+  'with all servers killed, none is shown as healthy, and the page recovers without a reload',
   { tag: '@full' },
   async ({ page }) => {
     const names = world.cluster.servers.map(({ name }) => name);
@@ -163,7 +163,7 @@ test(
 );
 
 test(
-  'a page opened after the kill knows of the streams that no server reports',
+  'a page opened after a crash lists the streams that no server reports',
   { tag: '@full' },
   async ({ page, browser }) => {
     const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
@@ -183,7 +183,7 @@ test(
 const recordServers = (page: Page) =>
   recordMarks(page, '[data-testid="server-row"]', 'data-server', ['data-state', 'data-presence']);
 
-/** Takes a server away, brings it back, and reads from the page's own record what it said in between. */
+/** Kills a server, restarts it, and checks every state that the page showed in between. */
 async function expectSilentAndBack(page: Page, name: string) {
   const marks = await recordServers(page);
   const killedAt = Date.now();

@@ -4,10 +4,10 @@ import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld } from './support/world';
 
-test('the most hostile stream and consumer that a real server takes are text, on a desk and on a phone', async ({
+test('the most hostile stream and consumer that a real server accepts render as text on desktop and phone', async ({
   page,
 }) => {
-  // No blank, dot, wildcard, slash or NUL, and at most 255 bytes: all else goes.
+  // A name can be up to 255 bytes of anything but spaces, dots, wildcards, slashes and NUL.
   const name = `<svg\u202eonload="conclaveHurt=1"\u0007\u200b${'W'.repeat(200)}`;
   const shown = '<svg\\u202eonload="conclaveHurt=1"\\u0007';
   const markup = '<img src=x onerror="window.conclaveHurt=1">\u202e';

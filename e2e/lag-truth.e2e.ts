@@ -6,11 +6,11 @@ import { holderOf, keepSampling, sampleServers, type Sample } from './support/mo
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-/** Readings of followers that are held against the servers. */
+/** How many follower readings are compared with what the servers report. */
 const wanted = process.env['CONCLAVE_FULL'] === '1' ? 100 : 24;
 const messagesPerSecond = 300;
 const stream = 'APP/LAG';
-/** The replies that one reading is made of arrive within a round (ms). */
+/** The responses that make up one reading arrive within one poll (ms). */
 const round = 1000;
 
 let world: World;
@@ -28,9 +28,9 @@ test.afterEach(async () => {
   await world.dispose();
 });
 
-/** A stream on all five servers, written to at an even rate. */
+/** Creates an R5 stream and publishes to it at a steady rate. */
 async function writeTo({ cluster }: World): Promise<() => Promise<void>> {
-  // To n1, which is not the one that falls silent: over that one nothing more would arrive.
+  // Connect to n1, which is never the frozen follower: a frozen server would not forward messages.
   const connection = await connectAs(cluster, 'app', [cluster.server('n1')]);
   await cluster.waitForMetaLeader();
   const manager = await connection.jetstreamManager({ checkAPI: false });
@@ -52,7 +52,7 @@ async function writeTo({ cluster }: World): Promise<() => Promise<void>> {
 const lastOf = (sample: Sample, server: string) => sample.streams.get(stream)?.copies.get(server) ?? 0;
 const newest = (sample: Sample) => sample.streams.get(stream)?.lastSeq ?? 0;
 
-/** The bound on a frozen copy, once it is above so many messages; none is said while its leader misses a round. */
+/** Waits until a frozen replica's lag bound exceeds a minimum. No bound is shown while the leader misses a poll. */
 async function boundAbove(page: Page, server: string, least: number) {
   const reads: { bound: number; asOf: number; leaderAsOf: number }[] = [];
   const read = () =>
@@ -77,7 +77,7 @@ async function boundAbove(page: Page, server: string, least: number) {
 }
 
 test(
-  `messages behind of ${String(wanted)} readings under traffic lie between what the servers say around them`,
+  `under traffic, ${String(wanted)} lag readings fall between what the servers report before and after each`,
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(180_000);
@@ -110,7 +110,7 @@ test(
       if (!low || !high) throw new Error(`no samples around ${String(asOf)}`);
       const behind = values['data-messages-behind'] === '' ? 0 : Number(values['data-messages-behind']);
       const what = `${key} as of ${String(asOf)}: ${JSON.stringify(values)}`;
-      // While it or the leader misses a round, no number is said, or the most that it can be.
+      // While the replica or its leader misses a poll, the page shows an upper bound or no number.
       expect(['complete', 'behind', 'atMost', 'unknown'], what).toContain(values['data-store']);
       if (values['data-store'] === 'unknown') {
         expect(values['data-messages-behind'], what).toBe('');
@@ -123,7 +123,7 @@ test(
 );
 
 test(
-  'a frozen copy is said to be at most so many messages behind, never fewer than it is and never none',
+  'a frozen replica shows an upper bound on its lag that is never zero and never below the real lag',
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(120_000);
@@ -137,7 +137,7 @@ test(
     ]);
     const sampling = keepSampling(cluster);
     await expect.poll(() => sampling.samples.length, { timeout: 10_000 }).toBeGreaterThan(0);
-    // What it says last before it falls silent lies between two samples.
+    // Make sure that its last report before the freeze falls between two samples.
     await expect
       .poll(async () => Number(await copyRow(page, frozen).getAttribute('data-as-of')), { timeout: 20_000 })
       .toBeGreaterThan(sampling.samples[0]!.to + round);
@@ -145,7 +145,7 @@ test(
     const frozenAt = Date.now();
     await expect(copyRow(page, frozen)).toHaveAttribute('data-store', 'atMost', { timeout: 15_000 });
     const silentFrom = Date.now();
-    // The bound grows while the others go on.
+    // The bound grows while the other replicas keep storing messages.
     const first = await boundAbove(page, frozen, 0);
     const said = await boundAbove(page, frozen, first.bound + 5 * messagesPerSecond);
     for (const { values } of after(await marks.entries(), frozen, silentFrom)) {
@@ -155,12 +155,12 @@ test(
       }
       expect(values['data-store']).toBe('atMost');
       expect(Number(values['data-messages-behind'])).toBeGreaterThan(0);
-      // What it said last may still have been on its way.
+      // Its last response may still have been in flight.
       expect(Number(values['data-as-of'])).toBeLessThanOrEqual(frozenAt + 2_000);
     }
     await expect.poll(() => sampling.samples.at(-1)!.from, { timeout: 10_000 }).toBeGreaterThan(said.leaderAsOf);
     await sampling.stop();
-    // Its own position, before it can catch up: all others are frozen when it thaws.
+    // Read its real position before it can catch up, by freezing all other servers before it thaws.
     const others = cluster.servers.map(({ name }) => name).filter((name) => name !== frozen);
     for (const name of others) await cluster.freeze(name);
     await cluster.thaw(frozen);

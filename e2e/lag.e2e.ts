@@ -11,9 +11,9 @@ import { startWorld, type Cluster, type World } from './support/world';
 
 const stream = 'LAG';
 const place = `streams/APP/${stream}`;
-/** Milliseconds: the last words of a frozen server may arrive so much later. */
+/** Milliseconds: how late the last response of a frozen server can arrive. */
 const underWay = 2_000;
-/** Messages that are missing before the follower may go on: so many that catching up takes several polls. */
+/** How many messages the frozen follower misses: enough that catching up takes several polls. */
 const missing = 60_000;
 
 const lane = (page: Page, server: string): Locator =>
@@ -21,16 +21,16 @@ const lane = (page: Page, server: string): Locator =>
 
 const config = { name: stream, subjects: ['lag.>'], num_replicas: 3 };
 
-/** Publishes until stopped, some hundred messages a second. */
+/** Publishes a few hundred messages per second until stopped. */
 async function keepWriting(cluster: Cluster) {
-  // To n1, which is never frozen here: over another one nothing would arrive while that is.
+  // Connect to n1, which is never frozen here: a frozen server would not forward messages.
   const connection = await connectAs(cluster, 'app', [cluster.server('n1')]);
   const body = new TextEncoder().encode('x'.repeat(100));
   const timer = setInterval(() => {
     for (let count = 0; count < 10; count += 1) connection.publish('lag.steady', body);
   }, 25);
   return {
-    /** All at once, and heard by the leader. */
+    /** Publishes a burst and waits for the leader to acknowledge the last message. */
     burst: async (messages: number) => {
       for (let count = 1; count < messages; count += 1) {
         connection.publish('lag.burst', body);
@@ -45,14 +45,14 @@ async function keepWriting(cluster: Cluster) {
   };
 }
 
-/** The server whose copy leads, and one that follows and is not the one that the page is connected to. */
+/** The stream's leader, and a follower other than the server that the page is connected to. */
 async function rolesOf(cluster: Cluster) {
   const sample = (await sampleServers(cluster)).streams.get(`APP/${stream}`)!;
   const follower = [...sample.copies.keys()].find((name) => name !== sample.leader && name !== 'n1')!;
   return { leader: sample.leader, follower };
 }
 
-/** Times in which the chart says that a copy was not known. */
+/** The periods in which the chart shows a replica's lag as unknown. */
 function gapsOf(page: Page, server: string) {
   return page.locator(`[data-testid="lag-gaps"] [data-series$=" ${server}"]`).evaluateAll((strips) =>
     strips.map((strip) => ({
@@ -62,7 +62,7 @@ function gapsOf(page: Page, server: string) {
   );
 }
 
-/** The last sequence of the leader and the bound on its follower, of one moment: none is said while a round is missed. */
+/** The leader's last sequence and the follower's lag bound, read together. A missed poll hides the bound. */
 async function boundOf(page: Page, leader: string, follower: string) {
   const reads: { last: number; behind: number }[] = [];
   const read = ([first, second]: readonly [string, string]) => {
@@ -80,7 +80,7 @@ async function boundOf(page: Page, leader: string, follower: string) {
   return reads.at(-1)!;
 }
 
-/** What was published has been stored, and the page shows it. */
+/** Waits until everything published is stored and shown on the page. */
 async function expectRest(page: Page, cluster: Cluster, leader: string) {
   let known = '';
   await expect
@@ -117,7 +117,7 @@ async function storesOf(
   return words;
 }
 
-/** What a member says of its log, asked by a client of the test. */
+/** A peer's Raft log state, requested by the test's own client. */
 async function logOf(cluster: Cluster, server: string, group: string) {
   const { server_id: id } = (await cluster.monitor(server, '/varz', 10_000)) as { server_id: string };
   const reply = (await request(cluster.server('n1').clientPort, cluster.logins.admin, `$SYS.REQ.SERVER.${id}.RAFTZ`, {
@@ -165,7 +165,7 @@ test.beforeEach(async () => {
 
 test.afterEach(() => world.dispose());
 
-test('at rest every number of a lane is what the server says', { tag: '@full' }, async ({ page }) => {
+test('without traffic, every number in a lane matches what the server reports', { tag: '@full' }, async ({ page }) => {
   await openHealthy(page, world);
   const writer = await keepWriting(world.cluster);
   await writer.burst(2_000);
@@ -177,7 +177,7 @@ test('at rest every number of a lane is what the server says', { tag: '@full' },
   await expect(page.getByTestId('raft-summary')).toHaveAttribute('data-source', 'raftz');
   const name = page.getByText(/^S-R3F-/).first();
   const group = (await name.textContent()) ?? '';
-  // Nothing is written any more: numbers are equal once the last of them has arrived.
+  // Publishing has stopped, so the numbers match once the last report arrives.
   await expect(async () => {
     for (const [server, { first, last }] of await storesOf(world.cluster)) {
       await expect(lane(page, server)).toHaveAttribute('data-first-seq', first, { timeout: 100 });
@@ -201,16 +201,16 @@ test('at rest every number of a lane is what the server says', { tag: '@full' },
     await expect(lane(page, server)).toHaveAttribute('data-entries-behind', '0');
     await expect(lane(page, server)).toHaveAttribute('data-messages-behind', '0');
   }
-  await expect(page.getByTestId('raft-summary')).toContainText('Every copy has what the leader has.');
+  await expect(page.getByTestId('raft-summary')).toContainText('All replicas are in sync.');
   await expectNoAxeProblem(page);
-  await page.getByRole('group', { name: 'How to show it' }).first().getByRole('button', { name: 'Table' }).click();
+  await page.getByRole('group', { name: 'View', exact: true }).first().getByRole('button', { name: 'Table' }).click();
   await expect(page).toHaveURL(/log=table/);
   await expect(page.getByRole('table', { name: 'Raft log' })).toBeVisible();
   await expectNoAxeProblem(page);
 });
 
 test(
-  'a frozen follower stops and is at most so far behind, then catches up; its history has a gap',
+  'a frozen follower shows an upper bound on its lag, then catches up and has a gap in its history',
   { tag: '@full' },
   async ({ page }) => {
     const { cluster } = world;
@@ -229,9 +229,11 @@ test(
     const frozenAt = Date.now();
     await expect(lane(page, follower)).toHaveAttribute('data-messages', 'atMost', { timeout: 8_000 });
     const silentAt = Date.now();
-    await expect(lane(page, follower)).toContainText(/at most [\d,]+ messages? behind as of \d\d:\d\d:\d\d/);
-    await expect(lane(page, follower)).toContainText(/silent/);
-    await expect(page.getByTestId('raft-summary')).toContainText(new RegExp(`^${follower} is silent, at most `));
+    await expect(lane(page, follower)).toContainText(/up to [\d,]+ messages? behind \(last reported \d\d:\d\d:\d\d\)/);
+    await expect(lane(page, follower)).toContainText(/not responding/);
+    await expect(page.getByTestId('raft-summary')).toContainText(
+      new RegExp(`^${follower} is not responding\\. Its replica is up to `),
+    );
     await writer.burst(missing);
     await expect
       .poll(async () => Number(await lane(page, follower).getAttribute('data-messages-behind')), {
@@ -240,7 +242,7 @@ test(
       .toBeGreaterThan(missing / 2);
 
     const said = after(await marks.entries(), follower, silentAt);
-    // Nothing is said of it while its leader misses a round.
+    // No lag is shown for it while its leader misses a poll.
     const unknown = said.filter(({ values }) => values['data-messages'] === 'unknown');
     expect(valuesOf(unknown, 'data-messages-behind').filter((behind) => behind !== '')).toEqual([]);
     const frozen = said.filter((entry) => !unknown.includes(entry));
@@ -248,7 +250,7 @@ test(
     const bounds = valuesOf(frozen, 'data-messages-behind').map(Number);
     expect(Math.min(...bounds)).toBeGreaterThan(0);
     expect(bounds).toEqual(bounds.toSorted((a, b) => a - b));
-    // It stands where it was: at a place that it had reached when it was frozen, and not before it was last asked.
+    // Its position stays fixed, somewhere between its last poll and the freeze.
     for (const what of ['data-last-seq', 'data-as-of', 'data-last'])
       expect(new Set(valuesOf(frozen, what)).size).toBe(1);
     const stood = Number(frozen[0]!.values['data-last-seq']);
@@ -260,7 +262,7 @@ test(
     const { last, behind } = await boundOf(page, leader, follower);
     expect(Math.abs(last - behind - stood)).toBeLessThanOrEqual(2_000);
 
-    // On the board it is the worst, and the keyboard leads there.
+    // It is first on the replica lag page, which has a keyboard shortcut.
     await page.keyboard.press('g');
     await page.keyboard.press('r');
     const rows = page.getByTestId('lag-row');
@@ -284,13 +286,13 @@ test(
     );
     const falling = valuesOf(caught, 'data-messages-behind').map(Number);
     expect(falling.at(-1)).toBe(0);
-    // How much of it the page sees depends on the disk; what it sees only falls.
+    // How many readings the page gets depends on disk speed, but the lag never grows.
     expect(falling[0]).toBeLessThanOrEqual(bound);
     expect(falling).toEqual(falling.toSorted((a, b) => b - a));
     console.log(`after the thaw ${falling.join(', ')} messages behind`);
     await expect(page.getByTestId('raft-summary')).toHaveAttribute('data-state', 'ok', { timeout: 20_000 });
 
-    // Its history was not known from its last word until its next one.
+    // Its history has a gap from its last report before the freeze to its first one after.
     await goTo(page, `${place}?lag=shown&span=minutes`);
     await expect(page.locator('.recharts-wrapper')).toBeVisible({ timeout: 20_000 });
     await expect(page.locator('.recharts-line-curve')).toHaveCount(3);
@@ -302,11 +304,11 @@ test(
     expect(gap!.from).toBeGreaterThanOrEqual(heardAt);
     expect(gap!.from).toBeLessThan(frozenAt + underWay);
     expect(gap!.to).toBeGreaterThanOrEqual(thawedAt);
-    // While nobody leads nothing is known of the leader's copy either, but it was while its follower was frozen.
+    // An election can leave a short gap in the leader's history, but a frozen follower must not cause one.
     expect((await gapsAt(leader)).filter(({ from, to }) => to - from > (thawedAt - frozenAt) / 2)).toEqual([]);
     await expectNoAxeProblem(page);
-    await page.getByRole('group', { name: 'How to show it' }).last().getByRole('button', { name: 'Table' }).click();
-    await expect(page.getByRole('table', { name: 'Messages behind over time' })).toContainText('not known');
+    await page.getByRole('group', { name: 'View', exact: true }).last().getByRole('button', { name: 'Table' }).click();
+    await expect(page.getByRole('table', { name: 'Message lag over time' })).toContainText('unknown');
   },
 );
 

@@ -11,12 +11,12 @@ test.beforeEach(async () => {
 test.afterEach(() => world.dispose());
 
 test(
-  'a stream whose leader is gone is said to have none, what was typed stays, and all goes on with the next',
+  'a stream that loses its leader shows the failure, keeps the input, and works again with a new leader',
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(240_000);
     const { cluster } = world;
-    // Without direct reads, which any copy answers, only a leader tells.
+    // Disable direct gets, which any replica can serve, so that reads need a leader.
     await createStream(cluster, { name: 'LED', subjects: ['led'], num_replicas: 3, allow_direct: false });
     await publishAsApp(cluster, 'led', 'one', 'two', 'three');
     await openDemo(page, world);
@@ -40,9 +40,9 @@ test(
     await goTo(page, 'streams/APP/LED/messages');
     const title = page.getByTestId('stream-title');
     const again = page.getByRole('button', { name: 'Try again' });
-    // Who led goes on answering for some seconds, and what was read stays until it is read again.
+    // The old leader keeps responding for a few seconds, and loaded messages stay until the list is refreshed.
     await expect(async () => {
-      await page.getByRole('button', { name: 'Read again' }).click();
+      await page.getByRole('button', { name: 'Refresh' }).click();
       await expect(again).toBeVisible({ timeout: 8_000 });
     }).toPass({ timeout: 60_000 });
     await expect(page.getByTestId('message-row')).toHaveCount(0);
@@ -54,7 +54,7 @@ test(
     await goTo(page, 'streams/APP/LED/messages');
     await expect(async () => {
       if (await again.isVisible()) await again.click();
-      // What was sent without a leader may have been stored by the next one: nobody could say so.
+      // The new leader may have stored the unacknowledged message, so there can be more than three.
       await expect(page.getByTestId('message-row').nth(2)).toBeVisible({ timeout: 2_000 });
     }).toPass({ timeout: 30_000 });
     await goTo(page, 'streams/APP/LED/publish');

@@ -9,18 +9,18 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('leaders leave a server one after the other, and the servers say so', async ({ page }) => {
+test('leaders move off a server one at a time, and the servers confirm it', async ({ page }) => {
   await openHealthy(page, world);
-  // One that leads a stream with more than one copy.
+  // Pick the leader of a replicated stream.
   const before = (await sampleServers(world.cluster)).streams;
   const replicated = [...before].filter(([, { copies }]) => copies.size > 1);
   const server = replicated[0]![1].leader;
   const led = replicated.filter(([, { leader }]) => leader === server).map(([name]) => name);
   await goTo(page, `servers/${server}`);
-  await page.getByRole('button', { name: 'Move leaders away…' }).click();
+  await page.getByRole('button', { name: 'Move leaders…' }).click();
   const plan = page.getByTestId('leader-plan');
   await expect(plan).toHaveAttribute('data-state', 'plan');
-  // Consumers are asked for while the plan is shown; some of the demo are led there, or by others: both is well.
+  // Consumers load while the plan is shown. This server may or may not be the leader of any of them.
   await expect(plan).toHaveAttribute('data-unread', '0', { timeout: 20_000 });
   for (const name of led) await expect(plan).toContainText(name.split('/')[1]!);
   await page.getByRole('button', { name: /^Move \d+ leader/ }).click();
@@ -28,26 +28,26 @@ test('leaders leave a server one after the other, and the servers say so', async
   await expect(plan.getByRole('alert')).toContainText(/^Done: \d+ of \d+ leaders? moved/);
   const consumers = page.locator('[data-testid="leader-step"][data-kind="consumerStepDown"]');
   const states = await consumers.evaluateAll((rows) => rows.map((row) => row.getAttribute('data-state') ?? ''));
-  // One whose leader was another by then is skipped.
+  // A consumer whose leader has already moved is skipped.
   expect(states.filter((state) => !['verified', 'skipped'].includes(state))).toEqual([]);
   const after = (await sampleServers(world.cluster)).streams;
   for (const name of led) expect(after.get(name)?.leader).not.toBe(server);
 });
 
 test(
-  'a stream is scaled by what its page offers, and even numbers are explained',
+  'a stream can be scaled from its page, with a note about even replica counts',
   { tag: '@full' },
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
     await page.getByRole('button', { name: 'Scale…' }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('Copies').selectOption('4');
-    await expect(dialog).toContainText('An even number gains nothing');
-    await dialog.getByLabel('Copies').selectOption('1');
-    const confirm = dialog.getByRole('button', { name: 'Scale to 1' });
+    await dialog.getByLabel('Replicas', { exact: true }).selectOption('4');
+    await expect(dialog).toContainText('R4 tolerates no more failures than R3');
+    await dialog.getByLabel('Replicas', { exact: true }).selectOption('1');
+    const confirm = dialog.getByRole('button', { name: 'Scale to R1' });
     await expect(confirm).toHaveAttribute('aria-disabled', 'true');
-    await dialog.getByLabel('Copies').selectOption('5');
-    await dialog.getByRole('button', { name: 'Scale to 5' }).click();
+    await dialog.getByLabel('Replicas', { exact: true }).selectOption('5');
+    await dialog.getByRole('button', { name: 'Scale to R5' }).click();
     await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 40_000 });
     const copies = (await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies;
     expect(copies.size).toBe(5);

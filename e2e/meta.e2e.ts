@@ -5,13 +5,13 @@ import { after, recordMarks } from './support/marks';
 import { expect, test } from './support/test';
 import { hearAdvisories, startWorld, type Cluster, type World } from './support/world';
 
-/** Milliseconds. A leader without followers claims to lead for up to 20 s; an election after that takes up to 9 s. */
+/** Milliseconds. An isolated leader keeps its role for up to 20 s; the election after that takes up to 9 s. */
 const settleTimeout = 45_000;
 
 const drawing = (page: Page) => page.getByTestId('meta-drawing');
 const member = (page: Page, name: string): Locator =>
   drawing(page).locator(`[data-testid="meta-peer"][data-server="${name}"]`);
-/** The line of leaderships, the latest first. */
+/** The leader history, newest first. */
 const spans = (page: Page) => page.getByTestId('leadership');
 
 async function looking(page: Page, world: World) {
@@ -19,7 +19,7 @@ async function looking(page: Page, world: World) {
   await expect(drawing(page).getByTestId('meta-peer')).toHaveCount(world.cluster.servers.length);
 }
 
-/** Has another one elected and heard of, and tells which; the request is sent again when nothing came of it. */
+/** Requests a step-down until a different meta leader is elected and announced, and returns its name. */
 async function replaceLeader(cluster: Cluster, before: string, isAnnounced: () => boolean): Promise<string> {
   const connection = await connectAs(cluster, 'admin');
   const stepDown = () =>
@@ -48,7 +48,7 @@ test.describe('five real servers', () => {
     await looking(page, world);
   });
 
-  test('an election is in the drawing as it was announced, and in the line with both reigns', async ({ page }) => {
+  test('an election appears in the diagram as announced, and the history lists both leaders', async ({ page }) => {
     const advisories = await hearAdvisories(world.cluster);
     const marks = await recordMarks(page, '[data-testid="meta-peer"][data-role="leader"]', 'data-testid', [
       'data-server',
@@ -64,17 +64,17 @@ test.describe('five real servers', () => {
       ({ values }) => values['data-server'] === next,
     );
 
-    // Between the two there may be a moment without a leader that a poll fell into.
+    // A poll may have caught a moment without a leader between the two.
     const reigns = page.locator('[data-testid="leadership"][data-kind="reign"]');
     const [reign, ended] = [reigns.nth(0), reigns.nth(1)];
     await expect(reign).toHaveAttribute('data-leader', next);
     await expect(reign).toHaveAttribute('data-begin', 'elected');
     await expect(reign).toHaveAttribute('data-to', '');
     const from = Number(await reign.getAttribute('data-from'));
-    // The page may hear the advisory well before this test does.
+    // The page may receive the advisory well before this test does.
     expect(from).toBeGreaterThanOrEqual(asked);
     expect(from).toBeLessThanOrEqual(drawn!.at);
-    // After a second election it is one that led in between.
+    // If there was a second election, the previous leader is the interim one.
     await expect(ended).toHaveAttribute('data-leader', announced().length === 1 ? before : /./);
     const to = Number(await ended.getAttribute('data-to'));
     expect(to).toBeGreaterThan(Number(await ended.getAttribute('data-from')));
@@ -84,11 +84,11 @@ test.describe('five real servers', () => {
   });
 
   test(
-    'a lost quorum is a time without a leader, from the loss until the next election',
+    'the history shows no leader from the loss of quorum until the next election',
     { tag: '@full' },
     async ({ page }) => {
       const before = await world.cluster.waitForMetaLeader();
-      // Not the one that the page is connected to (the first address): a moment would not be watched.
+      // Not the server that the page is connected to (the first URL): reconnecting would leave a gap in monitoring.
       const names = world.cluster.servers.map(({ name }) => name);
       const lost = names.filter((name) => name !== before && name !== names[0]).slice(0, 3);
       const marks = await recordMarks(page, '[data-testid="meta-leader"]', 'data-testid', [
@@ -103,7 +103,7 @@ test.describe('five real servers', () => {
       await expect(page.getByTestId('meta-vacant')).toBeVisible();
       await expect(drawing(page).locator('[data-role="leader"]')).toHaveCount(0);
       const ended = page.locator(`[data-testid="leadership"][data-leader="${before}"]`).first();
-      // Between the last reply in which it led and the page's first word that nobody does.
+      // The gap starts between the leader's last report and the moment the page first shows no leader.
       const from = Number(await gap.getAttribute('data-from'));
       const said = await marks.entries();
       const led = said.findLastIndex(({ values }) => values['data-leader'] === before);
@@ -121,7 +121,7 @@ test.describe('five real servers', () => {
     },
   );
 
-  test('a server that joins is drawn; gone for good it is a ghost, and no member once it is removed', async ({
+  test('a server that joins is shown, remains a peer without a server after a crash, and disappears once removed', async ({
     page,
   }) => {
     await world.cluster.add('n6');
@@ -132,7 +132,7 @@ test.describe('five real servers', () => {
     await openDemo(page, world);
     await goTo(page, 'meta');
     await expect(member(page, 'n6')).toHaveAttribute('data-ghost', 'true', { timeout: settleTimeout });
-    await expect(member(page, 'n6')).toContainText('no server answers for this vote');
+    await expect(member(page, 'n6')).toContainText('no server responds as this peer');
     await world.cluster.remove('n6');
     await expect(member(page, 'n6')).toHaveCount(0, { timeout: settleTimeout });
     await expect(drawing(page).getByTestId('meta-peer')).toHaveCount(5);
@@ -140,7 +140,7 @@ test.describe('five real servers', () => {
 });
 
 test(
-  'members of two clusters stand in theirs, and a leaf node with JetStream of its own has no vote',
+  'peers are grouped by cluster, and a leaf node with its own JetStream is not a peer',
   { tag: '@full' },
   async ({ page }) => {
     const world = await startWorld({ topology: 'super', fill: false });

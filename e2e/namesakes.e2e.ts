@@ -10,7 +10,7 @@ import { logIn } from './support/login';
 import { expect, test } from './support/test';
 import { startWorld, type Cluster, type World } from './support/world';
 
-/** Two clusters that share every name, every login and one address, which leads to the first of them or to the second. */
+/** Two clusters with identical names and users, behind one address that can be switched between them. */
 const [line, names] = [newestLine, ['n1', 'n2', 'n3']];
 const accounts = demoAccounts(line);
 let world: World;
@@ -55,7 +55,7 @@ async function change(page: Page) {
 const nameField = (page: Page) => page.getByTestId('wizard-step').getByLabel('Name', { exact: true });
 const changes = (page: Page) => page.getByTestId('change-row');
 
-test('what was typed and done in one cluster is not shown in another one of its name, and is found again', async ({
+test('drafts and audit log entries are hidden from another cluster with the same name, and return with the first', async ({
   page,
 }) => {
   address.leadTo(portOf(first));
@@ -77,7 +77,7 @@ test('what was typed and done in one cluster is not shown in another one of its 
   await expect(nameField(page)).toHaveValue('');
   await nameField(page).fill('OTHER');
 
-  // The page stays open while its address leads back, to servers that all started anew.
+  // The page stays open while the address switches back to the first cluster, whose servers have all restarted.
   for (const name of names) await first.restart(name);
   await first.waitUntilHealthy();
   address.leadTo(portOf(first));
@@ -88,7 +88,7 @@ test('what was typed and done in one cluster is not shown in another one of its 
 });
 
 test(
-  'a new cluster takes the place of the one that was not seen for the longest time, whose journal stays',
+  'a new cluster evicts the least recently seen one from browser storage, but its audit log is kept',
   { tag: '@full' },
   async ({ page }) => {
     await page.goto(`${world.url}/config.json`);

@@ -12,23 +12,23 @@ test.beforeEach(async () => {
 
 test.afterEach(() => world.dispose());
 
-test('an observer who comes after a crash is told whose streams cannot be seen', async ({ page }) => {
+test('an observer who signs in after a crash sees which accounts may have hidden streams', async ({ page }) => {
   const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
   await world.cluster.kill(holder);
   await world.cluster.waitForMetaLeader();
   await openDemo(page, world, 'observer');
   await expect(serverRow(page, holder)).toHaveAttribute('data-presence', /silent|neverHeard/, { timeout: 15_000 });
   const sentence = page.getByTestId('overview-sentence');
-  // Nothing tells this login of a stream whose only copy is on the dead server: it must not look complete.
-  await expect(sentence).toContainText(/ORDERS.* cannot be seen/, { timeout: 15_000 });
+  // This user cannot discover a stream whose only replica is on the dead server, so the list must not look complete.
+  await expect(sentence).toContainText(/Streams of [^.]*ORDERS[^.]* are not visible/, { timeout: 15_000 });
   await expect(sentence).not.toHaveAttribute('data-state', 'ok');
   await goTo(page, 'streams');
-  await expect(page.getByText(/ORDERS.* cannot be seen by this login/)).toBeVisible();
+  await expect(page.getByText(/This user cannot see streams of .*ORDERS/)).toBeVisible();
   await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveCount(0);
 });
 
 test(
-  'an observer who was there before, and loads the page again, still knows the stream',
+  'an observer who saw a stream before the crash still sees it after a reload',
   { tag: '@full' },
   async ({ page }) => {
     await openDemo(page, world, 'observer');
@@ -39,14 +39,14 @@ test(
     await expect.poll(() => remembers(page, 'AUDIT'), { timeout: 15_000 }).toBe(true);
     await world.cluster.kill(holder);
     await world.cluster.waitForMetaLeader();
-    // The tab logs in again by itself, as the one last chosen, and stays where it was.
+    // The tab signs in again automatically as the same user and stays on the same page.
     await page.reload();
     await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveAttribute('data-health', 'unreachable', { timeout: 15_000 });
     await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveAttribute('data-source', 'remembered');
   },
 );
 
-/** Whether the browser's own store names the stream. */
+/** Whether the stream is saved in browser storage. */
 function remembers(page: Page, stream: string): Promise<boolean> {
   return page.evaluate(async (name) => {
     const done = <T>(request: IDBRequest<T>) =>

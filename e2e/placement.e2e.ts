@@ -10,7 +10,7 @@ import { heal, startWorld, type Cluster, type World } from './support/world';
 /** Milliseconds. */
 const moveTimeout = 60_000;
 
-// High enough for every row of the demo: the words beside the drawing are those of the rows in sight.
+// Tall enough for every row of the demo: the matrix has a text alternative only for visible rows.
 test.use({ viewport: { width: 1440, height: 1_400 } });
 
 let world: World;
@@ -26,7 +26,7 @@ test.beforeEach(async ({ page }) => {
 const cellOf = (page: Page, stream: string, server: string) =>
   page.locator(`[data-testid="placement-cell"][data-stream="${stream}"][data-server="${server}"]`);
 
-test('every copy is where the servers say it is, and after kill -9 each one of that server is silent, and no other', async ({
+test('replicas appear where the servers report them, and kill -9 marks only those on that server as not responding', async ({
   page,
 }) => {
   await goTo(page, 'placement');
@@ -52,7 +52,7 @@ test('every copy is where the servers say it is, and after kill -9 each one of t
 });
 
 test(
-  'a frozen copy is silent; thawed it catches up with falling numbers, and follows in the end',
+  'a frozen replica is not responding; once thawed, its lag shrinks until it is in sync',
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(240_000);
@@ -62,20 +62,20 @@ test(
       await manager.streams.add({ name: stream, subjects: ['heavy'], num_replicas: 3 });
     });
     const { leader, copies } = await ledOf(world.cluster, `ORDERS/${stream}`);
-    // Not the one that the page is connected to (the first address): it would have to find another one.
+    // Not the server that the page is connected to (the first URL): the page would have to reconnect.
     const frozen = [...copies.keys()].find((name) => name !== leader && name !== 'n1')!;
     await goTo(page, `placement?consumers=ORDERS/${stream}`);
     await expect(cellOf(page, stream, frozen)).toHaveAttribute('data-state', 'follower');
 
     await world.cluster.freeze(frozen);
     await expect(cellOf(page, stream, frozen)).toHaveAttribute('data-state', 'silent');
-    // More than the routes' own buffers hold.
+    // More than the route buffers can hold.
     const missing = 40_000;
     await publishAll(world.cluster, 'heavy', missing);
     const stored = (name: string) => storedOn(world.cluster, name, stream);
     await expect(async () => expect(await stored(leader)).toBe(missing)).toPass({ timeout: moveTimeout });
     const storedAt = Date.now();
-    // From here on the page knows all that is missing.
+    // Wait until the page knows the full lag.
     await expect
       .poll(async () => Number(await cellOf(page, stream, leader).getAttribute('data-as-of')), { timeout: 15_000 })
       .toBeGreaterThan(storedAt);
@@ -87,7 +87,7 @@ test(
       ['data-state', 'data-messages-behind'],
     );
     const thawedAt = Date.now();
-    // Several polls long, whatever the disk.
+    // Make the catch-up last several polls, however fast the disk is.
     await catchUpSlowly(world.cluster, frozen, () => stored(frozen), missing);
     await expect(cellOf(page, stream, frozen)).toHaveAttribute('data-state', 'follower', { timeout: 30_000 });
     const numbers = fallingNumbers(after(await marks.entries(), frozen, thawedAt));
@@ -101,36 +101,32 @@ test(
   },
 );
 
-test(
-  'a stream that is placed elsewhere leaves one column and arrives in the other',
-  { tag: '@full' },
-  async ({ page }) => {
-    await goTo(page, 'placement');
-    const { leader: from } = await ledOf(world.cluster, 'ORDERS/AUDIT', 1);
-    await expect(cellOf(page, 'AUDIT', from)).toHaveAttribute('data-state', 'leader');
-    const marks = await recordMarks(page, '[data-testid="placement-cell"][data-stream="AUDIT"]', 'data-server', [
-      'data-state',
-    ]);
+test('a stream whose placement changes moves from one column to another', { tag: '@full' }, async ({ page }) => {
+  await goTo(page, 'placement');
+  const { leader: from } = await ledOf(world.cluster, 'ORDERS/AUDIT', 1);
+  await expect(cellOf(page, 'AUDIT', from)).toHaveAttribute('data-state', 'leader');
+  const marks = await recordMarks(page, '[data-testid="placement-cell"][data-stream="AUDIT"]', 'data-server', [
+    'data-state',
+  ]);
 
-    await withOrders(world.cluster, async (connection) => {
-      const manager = await connection.jetstreamManager({ timeout: 10_000 });
-      const { config } = await manager.streams.info('AUDIT');
-      await manager.streams.update('AUDIT', { ...config, placement: { tags: ['az:c'] } } as typeof config);
-    });
+  await withOrders(world.cluster, async (connection) => {
+    const manager = await connection.jetstreamManager({ timeout: 10_000 });
+    const { config } = await manager.streams.info('AUDIT');
+    await manager.streams.update('AUDIT', { ...config, placement: { tags: ['az:c'] } } as typeof config);
+  });
 
-    let to = from;
-    await expect(async () => {
-      to = (await ledOf(world.cluster, 'ORDERS/AUDIT', 1)).leader;
-      expect(to).not.toBe(from);
-    }).toPass({ timeout: moveTimeout });
-    await expect(cellOf(page, 'AUDIT', from)).toHaveCount(0, { timeout: 30_000 });
-    await expect(cellOf(page, 'AUDIT', to)).toHaveAttribute('data-state', 'leader', { timeout: 30_000 });
-    expect((await marks.entries()).map(({ key }) => key)).toContain(to);
-  },
-);
+  let to = from;
+  await expect(async () => {
+    to = (await ledOf(world.cluster, 'ORDERS/AUDIT', 1)).leader;
+    expect(to).not.toBe(from);
+  }).toPass({ timeout: moveTimeout });
+  await expect(cellOf(page, 'AUDIT', from)).toHaveCount(0, { timeout: 30_000 });
+  await expect(cellOf(page, 'AUDIT', to)).toHaveAttribute('data-state', 'leader', { timeout: 30_000 });
+  expect((await marks.entries()).map(({ key }) => key)).toContain(to);
+});
 
 test(
-  'a copy that is removed from its group leaves its column, and another one takes its place',
+  'a replica whose peer is removed leaves its column, and a new one replaces it',
   { tag: '@full' },
   async ({ page }) => {
     await goTo(page, 'placement');
@@ -148,7 +144,7 @@ test(
     await expect(cellOf(page, 'ORDERS_0', removed)).toHaveCount(0, { timeout: moveTimeout });
     const arrived = await waitFor(
       async () => (await holders(world.cluster, 'ORDERS/ORDERS_0')).find((name) => !before.includes(name)),
-      { what: 'another copy of ORDERS_0', timeoutMs: moveTimeout },
+      { what: 'a new replica of ORDERS_0', timeoutMs: moveTimeout },
     );
     await expect(cellOf(page, 'ORDERS_0', arrived)).toHaveAttribute('data-state', 'follower', {
       timeout: 30_000,
@@ -156,7 +152,7 @@ test(
   },
 );
 
-/** `account/stream/server` of every copy in the words beside the drawing, sorted. */
+/** `account/stream/server` of every replica in the matrix's text alternative, sorted. */
 async function placedOnPage(page: Page): Promise<readonly string[]> {
   const cells = await page
     .locator('[data-testid="placement-cell"]')
@@ -164,53 +160,47 @@ async function placedOnPage(page: Page): Promise<readonly string[]> {
   return cells.sort();
 }
 
-/** Servers that report a copy. */
+/** The servers that report a replica. */
 async function holders(cluster: Cluster, id: string): Promise<readonly string[]> {
   const { streams } = await sampleServers(cluster);
   return [...(streams.get(id)?.copies.keys() ?? [])];
 }
 
-/** What the servers say of a stream, once it has a leader and so many copies. */
+/** What the servers report for a stream, once it has a leader and the given number of replicas. */
 function ledOf(cluster: Cluster, id: string, copies = 3): Promise<StreamSample> {
   const led = async () => {
     const found = (await sampleServers(cluster)).streams.get(id);
     return found?.copies.size === copies && found.leader !== '' ? found : null;
   };
-  return waitFor(led, { what: `${id} is led and has its copies`, timeoutMs: moveTimeout });
+  return waitFor(led, { what: `${id} has a leader and all its replicas`, timeoutMs: moveTimeout });
 }
 
-/** What a copy was said to be behind while it caught up, one after the other. */
+/** The lag values shown for a replica while it was catching up, in order. */
 function fallingNumbers(entries: ReturnType<typeof after>): number[] {
   return entries
     .filter(({ values }) => values['data-state'] === 'catchingUp')
     .map(({ values }) => Number(values['data-messages-behind']));
 }
 
-test(
-  'the chosen copy can be moved, and its group led by another, from where it is drawn',
-  { tag: '@full' },
-  async ({ page }) => {
-    const { leader, copies } = await ledOf(world.cluster, 'ORDERS/ORDERS');
-    const follower = [...copies.keys()].find((name) => name !== leader)!;
-    await goTo(page, `placement?at=${follower}/ORDERS/ORDERS`);
-    const panel = page.getByTestId('placement-explanation');
-    await expect(panel.getByRole('button', { name: 'Remove a dead copy…' })).toHaveCount(0);
-    await panel.getByRole('button', { name: 'Step down…' }).click();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: `Step down ${leader}` })
-      .click();
-    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
-    await page.keyboard.press('Escape');
-    expect((await ledOf(world.cluster, 'ORDERS/ORDERS')).leader).not.toBe(leader);
-    await panel.getByRole('button', { name: 'Move a copy…' }).click();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: `Move the copy off ${follower}` })
-      .click();
-    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: moveTimeout });
-    expect([...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()]).not.toContain(
-      follower,
-    );
-  },
-);
+test('the matrix offers a leader step-down and a move for the selected replica', { tag: '@full' }, async ({ page }) => {
+  const { leader, copies } = await ledOf(world.cluster, 'ORDERS/ORDERS');
+  const follower = [...copies.keys()].find((name) => name !== leader)!;
+  await goTo(page, `placement?at=${follower}/ORDERS/ORDERS`);
+  const panel = page.getByTestId('placement-explanation');
+  await expect(panel.getByRole('button', { name: 'Remove peer…' })).toHaveCount(0);
+  await panel.getByRole('button', { name: 'Step down…' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: `Step down ${leader}` })
+    .click();
+  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
+  await page.keyboard.press('Escape');
+  expect((await ledOf(world.cluster, 'ORDERS/ORDERS')).leader).not.toBe(leader);
+  await panel.getByRole('button', { name: 'Move replica…' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: `Move replica off ${follower}` })
+    .click();
+  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: moveTimeout });
+  expect([...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()]).not.toContain(follower);
+});

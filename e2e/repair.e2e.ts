@@ -7,7 +7,7 @@ import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 /*
- * A set that is short of a copy which nobody makes anew: what a server leaves that is evacuated while no other one fits.
+ * Evacuating a server when no other is eligible leaves a stream under-replicated, and the servers never repair it.
  */
 let world: World;
 test.beforeAll(async () => {
@@ -27,7 +27,7 @@ async function copiesOf(): Promise<ReadonlyMap<string, number>> {
 }
 
 test(
-  'a stream that lost a copy for good is made whole again, with its messages',
+  'a stream that permanently lost a replica is repaired and keeps its messages',
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(180_000);
@@ -40,17 +40,17 @@ test(
 
     const peer = [...(await copiesOf()).keys()].at(-1);
     await ask('admin', '$JS.API.SERVER.EVACUATE', { peer });
-    await waitFor(async () => (await copiesOf()).size === 2, { what: 'two copies' });
+    await waitFor(async () => (await copiesOf()).size === 2, { what: 'two replicas' });
 
     await page.getByRole('button', { name: 'Repair…' }).click({ timeout: 30_000 });
     const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('Make a backup first');
-    await expect(dialog).toContainText('Once the first step is verified.');
+    await expect(dialog).toContainText('Back up the stream first');
+    await expect(dialog).toContainText('Available once step 1 is verified.');
     await dialog.getByLabel('Confirmation').fill('SHORT');
-    await dialog.getByRole('button', { name: 'Scale to 1' }).click();
+    await dialog.getByRole('button', { name: 'Scale to R1' }).click();
     await expect(page.getByTestId('outcome').first()).toHaveAttribute('data-state', 'verified', { timeout: 40_000 });
     expect((await copiesOf()).size).toBe(1);
-    await dialog.getByRole('button', { name: 'Scale to 3' }).click({ timeout: 30_000 });
+    await dialog.getByRole('button', { name: 'Scale to R3' }).click({ timeout: 30_000 });
     await expect(page.getByTestId('outcome')).toHaveCount(2, { timeout: 60_000 });
     await expect(page.getByTestId('outcome').last()).toHaveAttribute('data-state', 'verified');
     await page.keyboard.press('Escape');

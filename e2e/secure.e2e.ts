@@ -19,7 +19,7 @@ test.use({
   },
 });
 
-/** The console over https, and servers whose WebSocket listeners have a certificate of nobody that a browser knows. */
+/** Serves the console over HTTPS and starts servers whose WebSocket listeners use a self-signed certificate. */
 async function startSecure(): Promise<{ world: World; front: Front; wssUrls: string[]; dispose: () => Promise<void> }> {
   const directory = mkdtempSync(join(tmpdir(), 'conclave-certificate-'));
   const certificate = await generate([{ name: 'commonName', value: host }], {
@@ -62,7 +62,7 @@ async function logIn(page: Page, world: World, urls: readonly string[]) {
 }
 
 test(
-  'over https and wss the picture is live and the meta leader steps down; ws is refused with the reason',
+  'over HTTPS and wss://, the page is live and the meta leader can step down; ws:// is rejected with a reason',
   { tag: '@full' },
   async ({ browser }) => {
     const { world, front, wssUrls, dispose } = await startSecure();
@@ -73,7 +73,7 @@ test(
       await page.goto(front.url);
       expect(await page.evaluate(() => window.isSecureContext)).toBe(true);
       await logIn(page, world, ['ws://nats.example.com:8080']);
-      await expect(page.getByText('the browser refuses ws://nats.example.com:8080', { exact: false })).toBeVisible();
+      await expect(page.getByText('The browser blocks ws://nats.example.com:8080', { exact: false })).toBeVisible();
 
       await logIn(page, world, wssUrls);
       await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
@@ -96,7 +96,7 @@ test(
 );
 
 test(
-  'a certificate that the browser does not trust is among the reasons, with how to look at it',
+  'a failed connection lists an untrusted certificate as a possible cause and explains how to check it',
   { tag: '@full' },
   async ({ page }) => {
     const { world, wssUrls, dispose } = await startSecure();
@@ -105,8 +105,8 @@ test(
       await logIn(page, world, wssUrls.slice(0, 1));
       const problem = page.locator('[data-problem="unreachable"]');
       await expect(problem).toContainText(wssUrls[0] ?? '', { timeout: 15_000 });
-      await expect(problem).toContainText('a certificate the browser does not trust');
-      await expect(problem).toContainText('open the https:// form');
+      await expect(problem).toContainText('an untrusted certificate');
+      await expect(problem).toContainText('open the same address with https://');
     } finally {
       await dispose();
     }

@@ -12,7 +12,7 @@ interface Connz {
   readonly connections?: readonly { readonly cid: number; readonly name?: string }[];
 }
 
-test.describe('what one server is asked', { tag: '@full' }, () => {
+test.describe('actions on a single server', { tag: '@full' }, () => {
   let world: World;
   test.beforeAll(async () => {
     world = await startWorld({ fill: false });
@@ -21,7 +21,7 @@ test.describe('what one server is asked', { tag: '@full' }, () => {
 
   const outcome = (page: Page) => page.getByTestId('outcome');
 
-  /** A client that stays where it is whatever it is told. */
+  /** A client that ignores requests to reconnect. */
   async function idleClient(server: string, name: string) {
     const socket = connect(world.cluster.server(server).clientPort, '127.0.0.1');
     const { user, password } = world.cluster.logins.app;
@@ -34,34 +34,34 @@ test.describe('what one server is asked', { tag: '@full' }, () => {
     return { cid, end: () => socket.destroy() };
   }
 
-  test('a client is nudged, which it may not care for, and then closed; never one of this console', async ({
+  test('a client that ignores a reconnect request can be kicked, but the console’s own connection cannot', async ({
     page,
   }) => {
     const server = 'n2';
     const idle = await idleClient(server, 'idle <b>one</b>');
     await openHealthy(page, world, `servers/${server}`);
     const row = page.getByTestId('client-row').filter({ hasText: 'idle <b>one</b>' });
-    await row.getByRole('button', { name: 'Nudge…' }).click({ timeout: 20_000 });
+    await row.getByRole('button', { name: 'Reconnect…' }).click({ timeout: 20_000 });
     const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('nobody is cut off');
+    await expect(dialog).toContainText('The server does not close the connection');
     await expectClean(page);
     const cid = await idle.cid();
-    await dialog.getByRole('button', { name: `Nudge #${String(cid)}` }).click();
+    await dialog.getByRole('button', { name: `Ask #${String(cid)} to reconnect` }).click();
     await expect(outcome(page)).toHaveAttribute('data-state', 'notVerified', { timeout: 15_000 });
     await expect(outcome(page)).toContainText('still connected');
     await page.keyboard.press('Escape');
     expect(await idle.cid()).toBe(cid);
 
-    await row.getByRole('button', { name: 'Close…' }).click();
-    await dialog.getByRole('button', { name: `Close #${String(cid)}` }).click();
+    await row.getByRole('button', { name: 'Kick…' }).click();
+    await dialog.getByRole('button', { name: `Kick #${String(cid)}` }).click();
     await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
     expect(await idle.cid()).toBeNull();
-    // What came of it stays to be read when the row that it was asked from is gone.
+    // The outcome stays visible after the client's row disappears.
     await expect(row).toHaveCount(0, { timeout: 15_000 });
     await expect(outcome(page)).toHaveAttribute('data-state', 'verified');
     await page.keyboard.press('Escape');
 
-    // Its own connection, on the server that it is connected with, has no control.
+    // The console's own connection has no actions.
     const via =
       /via (\S+)/.exec(
         (await page
@@ -76,7 +76,7 @@ test.describe('what one server is asked', { tag: '@full' }, () => {
     idle.end();
   });
 
-  test('a configuration is loaded anew; one with a mistake is refused in the words of the server, without paths', async ({
+  test('a configuration is reloaded; an invalid one shows the server’s error without directory paths', async ({
     page,
   }) => {
     const server = 'n3';
@@ -91,12 +91,12 @@ test.describe('what one server is asked', { tag: '@full' }, () => {
     try {
       await reload();
       await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-      await expect(outcome(page)).toContainText('the same as before');
+      await expect(outcome(page)).toContainText('The configuration is unchanged.');
       await page.keyboard.press('Escape');
       writeFileSync(file, `${text}\nlogtime: true\n`);
       await reload();
       await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-      await expect(outcome(page)).toContainText('another one than before');
+      await expect(outcome(page)).toContainText('The configuration changed.');
       await page.keyboard.press('Escape');
       writeFileSync(file, `${text}\ninclude "./nowhere.conf"\n`);
       await reload();
@@ -113,8 +113,8 @@ test.describe('what one server is asked', { tag: '@full' }, () => {
   });
 });
 
-test.describe('a meta group that lost its quorum', { tag: '@full' }, () => {
-  test('is not rescued before ten minutes have passed, and the page says so', async ({ page }) => {
+test.describe('a meta group that has lost quorum', { tag: '@full' }, () => {
+  test('cannot be rescued in the first ten minutes, and the dialog explains why', async ({ page }) => {
     test.setTimeout(120_000);
     const world = await startWorld({ fill: false });
     try {
@@ -130,7 +130,7 @@ test.describe('a meta group that lost its quorum', { tag: '@full' }, () => {
       await expect(dialog).toContainText('less than ten minutes');
       await expect(dialog.getByRole('button', { name: 'Rescue' })).toHaveAttribute('aria-disabled', 'true');
       await expectClean(page);
-      // Two come back: nothing is to be rescued any more, and the dialog says why.
+      // Once two servers are back, the dialog explains that no rescue is needed.
       for (const name of ['n3', 'n4']) await world.cluster.start(name);
       await expect(dialog).toContainText('has a leader', { timeout: 60_000 });
     } finally {

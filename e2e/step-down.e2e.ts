@@ -2,7 +2,7 @@ import { goTo, openHealthy } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-test('the meta leader steps down, and the servers themselves name the one on the page', async ({ page }) => {
+test('the meta leader steps down, and the page shows the new leader that the servers report', async ({ page }) => {
   const world: World = await startWorld({ fill: false });
   try {
     await openHealthy(page, world);
@@ -23,7 +23,7 @@ test('the meta leader steps down, and the servers themselves name the one on the
   }
 });
 
-test('a read-only document shows the same picture and no control', { tag: '@full' }, async ({ page }) => {
+test('the read-only pages show the same state without any actions', { tag: '@full' }, async ({ page }) => {
   const world = await startWorld();
   try {
     for (const document of ['wall.html', 'embed.html']) {

@@ -7,7 +7,7 @@ import { startWorld, type World } from './support/world';
 const settleTimeout = 30_000;
 
 const six = ['n1-c1', 'n2-c1', 'n3-c1', 'n1-c2', 'n2-c2', 'n3-c2'];
-// High enough for every stream: rows out of sight are not in the document.
+// Tall enough for every stream: only visible rows are rendered.
 test.use({ viewport: { width: 1440, height: 2_000 } });
 
 const links = (page: Page, where: string): Locator => page.locator(`[data-testid="topology-link"]${where}`);
@@ -16,7 +16,7 @@ const node = (page: Page, name: string): Locator =>
   page.locator(`[data-testid="topology-server"][data-server="${name}"]`);
 const gateways = (page: Page): Locator => page.getByTestId('topology-gateways');
 
-/** The name of the whole is made of those of its clusters. */
+/** A super-cluster is named after its clusters. */
 const key = 'c1_c2';
 const open = (page: Page, path: string) => goTo(page, path, key);
 
@@ -34,7 +34,7 @@ test.beforeEach(async ({ page }) => {
   });
 });
 
-/** All routes and gateways, and the leaf node, as both ends list them. */
+/** Waits until both ends report every route and gateway. */
 async function untilWhole(page: Page) {
   for (const kind of ['route', 'gateway']) {
     const both = rows(page, `[data-kind="${kind}"][data-link-state="both"]`);
@@ -44,7 +44,7 @@ async function untilWhole(page: Page) {
 }
 
 test(
-  'both clusters, their gateways and the leaf node are drawn as the servers tell them',
+  'both clusters, their gateways and the leaf node are drawn as the servers report them',
   { tag: '@full' },
   async ({ page }) => {
     await open(page, 'topology');
@@ -82,7 +82,7 @@ test(
 );
 
 test(
-  'kill -9 marks the links of that server, and its gateways are dialled anew',
+  'kill -9 marks the links of that server, and the gateways to it reconnect elsewhere',
   { tag: '@full' },
   async ({ page }) => {
     await open(page, 'topology');
@@ -91,7 +91,7 @@ test(
     await expect(link).toHaveAttribute('data-link-state', 'both');
     await world.cluster.kill('n2-c2');
     await expect(link).toHaveAttribute('data-state', 'unknown');
-    // The other five each have a gateway again; where the sixth led nobody can tell.
+    // The other five servers each have a gateway again; the state of the sixth is unknown.
     await expect(gateways(page)).toHaveAttribute('data-up', '5', { timeout: settleTimeout });
     await expect(gateways(page)).toHaveAttribute('data-state', 'unknown');
     await world.cluster.start('n2-c2');
@@ -99,25 +99,21 @@ test(
   },
 );
 
-test(
-  'a cluster that is chosen in the drawing leads to what would stop without it',
-  { tag: '@full' },
-  async ({ page }) => {
-    await open(page, 'topology');
-    await untilWhole(page);
-    await page.locator('[data-testid="topology-cluster"][data-cluster="c2"]').getByText('c2').click();
-    for (const name of six) await expect(node(page, name)).toHaveAttribute('aria-checked', String(name.endsWith('c2')));
-    await page.getByTestId('consequence-bar').getByRole('link').click();
-    const said = page.getByTestId('what-if');
-    await expect(said).toHaveAttribute('data-servers', 'n1-c2,n2-c2,n3-c2');
-    const stops = page.locator('[data-testid="what-if-streams"][data-list="stops"]');
-    await expect(stops.locator('[data-stream="JOBS"]')).toBeVisible();
-    await expect(stops.locator('[data-stream="EVENTS"]')).toHaveCount(0);
-  },
-);
+test('selecting a cluster in the graph links to its failure impact', { tag: '@full' }, async ({ page }) => {
+  await open(page, 'topology');
+  await untilWhole(page);
+  await page.locator('[data-testid="topology-cluster"][data-cluster="c2"]').getByText('c2').click();
+  for (const name of six) await expect(node(page, name)).toHaveAttribute('aria-checked', String(name.endsWith('c2')));
+  await page.getByTestId('consequence-bar').getByRole('link').click();
+  const said = page.getByTestId('what-if');
+  await expect(said).toHaveAttribute('data-servers', 'n1-c2,n2-c2,n3-c2');
+  const stops = page.locator('[data-testid="what-if-streams"][data-list="stops"]');
+  await expect(stops.locator('[data-stream="JOBS"]')).toBeVisible();
+  await expect(stops.locator('[data-stream="EVENTS"]')).toHaveCount(0);
+});
 
 test(
-  'every stream has its copies in one cluster, the leaf node a domain of its own, outside of the meta group',
+  'each stream has its replicas in one cluster, and the leaf node has its own domain outside the meta group',
   { tag: '@full' },
   async ({ page }) => {
     await open(page, 'streams');
@@ -141,6 +137,6 @@ test(
     await expect(page.getByRole('columnheader', { name: 'Cluster' })).toBeVisible();
     await expect(serverRow(page, 'leaf1')).toHaveAttribute('data-presence', 'answering');
     await open(page, 'servers/leaf1');
-    await expect(page.getByText('in none: on its own, domain edge1')).toBeVisible();
+    await expect(page.getByText('none: standalone, domain edge1')).toBeVisible();
   },
 );

@@ -9,7 +9,7 @@ import { startWorld, type World } from './support/world';
 const settleTimeout = 30_000;
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
-// High enough for every link of six servers: rows out of sight are not in the document.
+// Tall enough for every link between six servers: only visible rows are rendered.
 test.use({ viewport: { width: 1440, height: 2_000 } });
 
 const node = (page: Page, name: string): Locator =>
@@ -21,7 +21,7 @@ const linksOf = (page: Page, name: string, where = ''): Locator =>
 const allUp = (page: Page, count: number) =>
   expect(links(page, '[data-link-state="both"]')).toHaveCount(count, { timeout: settleTimeout });
 
-/** Nothing is wrong. On a loaded machine a round trip may be far longer than usual, which is a warning. */
+/** Expects no broken links. A warning is allowed, because a busy machine can make an RTT unusually long. */
 async function expectWhole(page: Page) {
   const headline = page.getByTestId('topology-headline');
   await expect(headline).toHaveAttribute('data-state', /ok|warn/);
@@ -29,7 +29,7 @@ async function expectWhole(page: Page) {
   await expect(headline).toHaveAttribute('data-one-way', '0');
 }
 
-/** How many connections to each of the others a server lists. */
+/** How many route connections a server reports to each other server. */
 async function routesOf({ cluster }: World, from: string): Promise<(to: string) => number> {
   const { routes } = (await cluster.monitor(from, '/routez', 10_000)) as { routes: readonly { remote_name: string }[] };
   return (to) => routes.filter(({ remote_name: name }) => name === to).length;
@@ -48,7 +48,9 @@ test.describe('five real servers', () => {
     await allUp(page, 10);
   });
 
-  test('every pair is one link, with as many connections as the servers themselves list', async ({ page }) => {
+  test('each pair of servers has one link, with the number of connections that the servers report', async ({
+    page,
+  }) => {
     await expectWhole(page);
     await expect(rows(page, '[data-link-state="both"]')).toHaveCount(10);
     for (const [index, from] of five.entries()) {
@@ -60,14 +62,14 @@ test.describe('five real servers', () => {
           for (const drawn of [links, rows])
             await expect(drawn(page, ends)).toHaveAttribute('data-connections', String(listed), { timeout: 5_000 });
         }).toPass({ timeout: 2 * settleTimeout });
-        // A server measures a new route with its first ping, some seconds after it stands.
+        // A server measures a new route with its first ping, a few seconds after connecting.
         await expect(rows(page, ends)).toHaveAttribute('data-rtt', /[1-9]/, { timeout: settleTimeout });
       }
     }
   });
 
   test(
-    'kill -9 marks the server and its links, and no others; started again, all is whole',
+    'kill -9 marks only that server and its links, and all recover after a restart',
     { tag: '@full' },
     async ({ page }) => {
       await expect(node(page, 'n3')).toHaveAttribute('data-presence', 'answering');
@@ -76,7 +78,7 @@ test.describe('five real servers', () => {
       await expect(node(page, 'n3')).toHaveAttribute('data-presence', 'silent');
       await expect(linksOf(page, 'n3', '[data-state="unknown"]')).toHaveCount(4, { timeout: settleTimeout });
       await expect(links(page, '[data-link-state="both"]')).toHaveCount(6);
-      // Nobody says that a route is missing: the server that would have it does not answer.
+      // No route counts as missing, because the server at its other end is not responding.
       await expect(page.getByTestId('topology-headline')).toHaveAttribute('data-missing', '0');
       await world.cluster.start('n3');
       await allUp(page, 10);
@@ -85,7 +87,7 @@ test.describe('five real servers', () => {
   );
 
   test(
-    'a frozen server keeps its connections: the other ends still list them, and its own word is missing',
+    'a frozen server keeps its connections, which only the other ends report',
     { tag: '@full' },
     async ({ page }) => {
       await world.cluster.freeze('n2');
@@ -96,9 +98,7 @@ test.describe('five real servers', () => {
     },
   );
 
-  test('a server that joins is drawn and is on every screen, one that is removed is gone from them', async ({
-    page,
-  }) => {
+  test('a server appears on every page when it joins and disappears when it is removed', async ({ page }) => {
     await joins(page, world);
     await goTo(page, 'topology');
     await allUp(page, 15);
@@ -109,10 +109,14 @@ test.describe('five real servers', () => {
     await expectWhole(page);
   });
 
-  test('a route that is cut is the only link missing, and all else stays well', { tag: '@full' }, async ({ page }) => {
-    const members = await membersOfNew(world, 'CUT');
-    await cutOne(page, world, await twoFollowers(world, members));
-  });
+  test(
+    'a cut route is the only missing link, and everything else stays healthy',
+    { tag: '@full' },
+    async ({ page }) => {
+      const members = await membersOfNew(world, 'CUT');
+      await cutOne(page, world, await twoFollowers(world, members));
+    },
+  );
 });
 
 const peer = (page: Page, name: string): Locator => page.locator(`[data-testid="peer-row"][data-server="${name}"]`);
@@ -140,7 +144,7 @@ async function isRemoved(page: Page, { cluster }: World) {
 
 async function cutOne(page: Page, { cluster }: World, [from, to]: readonly [string, string]) {
   const pair = `[data-from="${from}"][data-to="${to}"]`;
-  // A server that misses a round leaves links with one end, and claims nothing of them.
+  // When a server misses a poll, its links are reported by one end only, but never count as missing or one-way.
   const marks = await recordMarks(
     page,
     ':is([data-testid="topology-link"], [data-testid="topology-row"]):is([data-link-state="missing"], [data-link-state="oneWay"])',
@@ -173,7 +177,7 @@ async function cutOne(page: Page, { cluster }: World, [from, to]: readonly [stri
   await expectWhole(page);
 }
 
-/** Creates a stream of three copies and tells which servers have them, its leader first. */
+/** Creates an R3 stream and returns its peers, leader first. */
 async function membersOfNew({ cluster }: World, name: string): Promise<readonly string[]> {
   const reply = await askApp(cluster, `STREAM.CREATE.${name}`, { name, subjects: [name], num_replicas: 3 });
   const { leader, replicas } = reply['cluster'] as { leader: string; replicas: readonly { name: string }[] };
@@ -181,8 +185,8 @@ async function membersOfNew({ cluster }: World, name: string): Promise<readonly 
 }
 
 /**
- * Two servers that need not hear each other: none of them leads the other one, nor is the page connected to it (the first
- * address). A follower that does not hear its leader has another one elected.
+ * Two servers that do not need a route between them: neither is the other's leader, and the page is connected to
+ * neither (it uses the first URL). A follower that loses contact with its leader would start an election.
  */
 async function twoFollowers({ cluster }: World, [leader, ...followers]: readonly string[]) {
   const meta = await cluster.waitForMetaLeader();

@@ -22,12 +22,12 @@ interface Row {
   readonly leader: string;
   readonly messages: string;
   readonly lastSeq: string;
-  /** Messages that the copy furthest behind is behind; empty while a copy's position is not known. */
+  /** The largest lag of any replica, in messages; empty while a replica's position is unknown. */
   readonly behind: string;
   readonly asOf: number;
 }
 
-/** Every stream on the page; the demo's thirty fit into the rows that are mounted on a tall page. */
+/** Every stream on the page. A tall viewport renders all thirty streams of the demo. */
 function readRows(page: Page): Promise<readonly Row[]> {
   return page.locator('[data-testid="stream-row"]').evaluateAll((elements) =>
     elements.map((element) => ({
@@ -44,8 +44,8 @@ function readRows(page: Page): Promise<readonly Row[]> {
 type Bounds = Record<'messages' | 'lastSeq' | 'behind', readonly [number, number]>;
 
 /**
- * Between what a stream was before and what it is after. Sequences only grow; messages come and go, but never more of
- * them than were written and removed in all; a copy is furthest behind when it stood still while the leader wrote on.
+ * The range of possible values between two samples. Sequences only grow. The message count varies by no more than
+ * the totals written and removed. Lag is largest if a replica stored nothing while the leader kept writing.
  */
 function boundsOf(low: StreamSample, high: StreamSample): Bounds {
   const written = high.lastSeq - low.lastSeq;
@@ -60,27 +60,27 @@ function boundsOf(low: StreamSample, high: StreamSample): Bounds {
   };
 }
 
-/** A page that missed a round of a server does not know who leads, or how far a copy is, until the next one. */
+/** After a server misses a poll, the leader or the lag can be unknown until the next one. */
 const isKnown = ({ leader, behind }: Row) => leader !== '' && behind !== '';
 
-/** Said by a leader each; without one a sample holds no numbers. */
+/** Whether every stream has a leader. A sample has no numbers for a stream without one. */
 const isLed = ({ streams }: Sample) =>
   streams.size === demoStreams && [...streams.values()].every(({ leader }) => leader !== '');
 
-/** Which servers hold a copy of which stream, and who leads it. */
+/** The leader and the replicas of each stream. */
 function placesOf({ streams }: Sample) {
   return [...streams]
     .map(([name, { copies, leader }]) => [name, leader, ...[...copies.keys()].sort()].join(' '))
     .sort();
 }
 
-test('under traffic each number lies between what the servers say before and after its poll', async ({ page }) => {
+test('under traffic, each number falls between what the servers report before and after its poll', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 1600 });
   await goTo(page, 'streams');
   await expect(page.locator('[data-testid="stream-row"]')).toHaveCount(demoStreams);
   const sampling = keepSampling(world.cluster);
   const samples = () => sampling.samples.filter(isLed);
-  // A round may take 1 s, so a sample counts as "before" only when it was over a second before the replies came.
+  // A poll can take 1 s, so a sample counts as "before" only if it ended a second before the responses arrived.
   await expect
     .poll(() => (samples().at(-1)?.to ?? 0) - (samples()[0]?.from ?? 0), { timeout: 20_000 })
     .toBeGreaterThan(1_500);
@@ -114,7 +114,7 @@ test('under traffic each number lies between what the servers say before and aft
 });
 
 test(
-  'what each server holds and leads is what it says itself, and the whole is their sum',
+  'replica and leader counts match what each server reports, and so does the stream total',
   { tag: '@full' },
   async ({ page }) => {
     const sample = await sampleServers(world.cluster);
@@ -126,22 +126,22 @@ test(
       await expect(row).toHaveAttribute('data-copies', String(streams.filter(({ copies }) => copies.has(name)).length));
       await expect(row).toHaveAttribute('data-leads', String(streams.filter(({ leader }) => leader === name).length));
     }
-    // Nothing moved meanwhile, so that the rows were held against what is true now.
+    // Confirm that nothing moved in the meantime, so the comparison was valid.
     expect(placesOf(await sampleServers(world.cluster))).toEqual(placesOf(sample));
   },
 );
 
-test('with traffic paused every number is equal', { tag: '@full' }, async ({ page }) => {
+test('with traffic paused, every number matches what the servers report', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 1600 });
   await goTo(page, 'streams');
   await world.traffic!.pause();
-  // Work queues drain and mirrors catch up after the last publish: only rows count that were read between two equal samples.
+  // Work queues drain and mirrors catch up after the last publish, so use only rows read between two equal samples.
   let still: Sample = { from: 0, to: 0, streams: new Map() };
   let rows: readonly Row[] = [];
   await expect(async () => {
     still = await sampleServers(world.cluster);
     expect(isLed(still)).toBe(true);
-    // A row is as of the arrival of its reply, which a server may have made up to one round (1 s) earlier.
+    // A row's timestamp is when its response arrived; the server may have produced it up to one poll (1 s) earlier.
     const fresh = async () => {
       rows = await readRows(page);
       return rows.filter((row) => row.asOf > still.to + 1_000 && isKnown(row)).length;

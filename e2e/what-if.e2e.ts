@@ -6,13 +6,13 @@ import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, startWorld, type Cluster, type World } from './support/world';
 
-/** Milliseconds. Elections after a crash took up to 8 s; a leader without followers claims to lead for up to 20 s. */
+/** Milliseconds. An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settleTimeout = 45_000;
 const ackTimeout = 3_000;
-/** Milliseconds, of what is tried again as a whole. */
+/** Milliseconds, for each step of a block that is retried as a whole. */
 const quick = 5_000;
 
-// High enough for every row of the demo: rows out of sight are not in the document.
+// Tall enough for every row of the demo: only visible rows are rendered.
 test.use({ viewport: { width: 1440, height: 2_400 } });
 
 let world: World;
@@ -27,7 +27,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 test(
-  'the smallest set that stops streams: they stop taking writes once it is killed, and no others',
+  'killing the weakest set of servers stops writes to exactly the predicted streams',
   { tag: '@full' },
   async ({ page }) => {
     await killAndCompare(page, '[data-testid="stopping-set"]:not([data-streams="0"])');
@@ -35,14 +35,14 @@ test(
 );
 
 test(
-  'the smallest pair that stops streams: they stop taking writes once it is killed, and no others',
+  'killing the weakest pair of servers stops writes to exactly the predicted streams',
   { tag: '@full' },
   async ({ page }) => {
     await killAndCompare(page, '[data-testid="stopping-set"][data-servers*=","]:not([data-streams="0"])');
   },
 );
 
-test('by keyboard alone: a consumer with one copy stops with its server, and its stream goes on', async ({ page }) => {
+test('keyboard only: an R1 consumer stops with its server while its stream keeps working', async ({ page }) => {
   const leader = async () => (await leadersOf(world.cluster, 'ORDERS', 'audit'))[0];
   const holder = await waitFor(leader, { what: 'a leader of audit' });
   await page.keyboard.press('g');
@@ -68,7 +68,7 @@ test('by keyboard alone: a consumer with one copy stops with its server, and its
   expect(await leadersOf(world.cluster, 'ORDERS', 'audit')).toEqual([]);
 });
 
-/** Running servers that say that they lead the consumer. */
+/** The running servers that report being the consumer's leader. */
 async function leadersOf(cluster: Cluster, stream: string, consumer: string): Promise<readonly string[]> {
   const names = cluster.servers.filter(({ state }) => state === 'running').map(({ name }) => name);
   const replies = await Promise.all(
@@ -114,14 +114,14 @@ async function killAndCompare(page: Page, selector: string) {
     .toEqual(told);
 }
 
-/** The first of the sets, and the streams that would stop without it while all servers answer. */
+/** Selects the first set while all servers are responding, and returns it with the streams that would stop. */
 async function chooseFirst(page: Page, selector: string) {
   const said = page.getByTestId('what-if');
   const stops = '[data-testid="what-if-streams"][data-list="stops"] [data-testid="stream-row"]';
   const answering = page.locator('[data-testid="what-if-server"] [data-mark="ok"]');
   let chosen: { readonly servers: readonly string[]; readonly told: readonly string[] } = { servers: [], told: [] };
   await expect(async () => {
-    // The sets are counted anew while a server misses a round.
+    // The sets are recalculated whenever a server misses a poll.
     await expect(answering).toHaveCount(5, { timeout: quick });
     const set = page.locator(selector).first();
     const servers = (await set.getAttribute('data-servers', { timeout: quick }))!;
@@ -150,16 +150,16 @@ interface Stream {
   /** `account/stream`, as the page names it. */
   readonly id: string;
   readonly login: (typeof logins)[number];
-  /** One that it takes; `null`: a mirror, or fed by others. */
+  /** A subject that the stream stores; `null` for a mirror or a stream that only has sources. */
   readonly subject: string | null;
 }
 
-/** A mirror and a stream of sources come without subjects, whatever the client's types say. */
+/** Mirrors and streams that only have sources have no subjects, despite the client library's types. */
 function subjectOf({ subjects }: { readonly subjects?: readonly string[] }): string | null {
   return subjects?.[0]?.replace('>', 'what.if') ?? null;
 }
 
-/** What the accounts themselves say that they have. */
+/** The streams as listed by each account's own API. */
 async function streamsOf(cluster: Cluster): Promise<readonly Stream[]> {
   const found: Stream[] = [];
   for (const login of logins) {
@@ -173,7 +173,7 @@ async function streamsOf(cluster: Cluster): Promise<readonly Stream[]> {
   return found.sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** Those of the streams that do not take a write now: no acknowledgement in time; without a subject: no leader. */
+/** The streams that accept no writes now: a publish is not acknowledged in time or, without subjects, there is no leader. */
 async function refusing(cluster: Cluster, streams: readonly Stream[]): Promise<readonly string[]> {
   const { streams: sampled } = await sampleServers(cluster);
   const refused: string[] = [];
