@@ -17,7 +17,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('an account is given access by keyboard from the control that lacks it, and the control then works', async ({
+test('signing in to an account by keyboard, from an action that lacks access, makes the action work', async ({
   page,
 }) => {
   if (of.ORDERS.kind !== 'password') throw new Error('this world has passwords');
@@ -26,15 +26,15 @@ test('an account is given access by keyboard from the control that lacks it, and
   const stepDown = page.getByRole('button', { name: 'Step down…' }).first();
   await pressEnter(stepDown);
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('is not reached from here', { timeout: 15_000 });
-  await dialog.getByRole('link', { name: 'Access to ORDERS…' }).press('Enter');
+  await expect(dialog).toContainText('cannot reach the JetStream API of this account', { timeout: 15_000 });
+  await dialog.getByRole('link', { name: 'Set up access to ORDERS…' }).press('Enter');
   const panel = page.getByTestId('account-access');
   await expect(panel).toHaveAttribute('data-route', 'none');
   await expect(panel).toContainText('ORDERS.$JS.API.INFO');
   await expect(panel).toContainText('to: "ORDERS.$JS.API.>"');
   await expectClean(page);
 
-  await pressEnter(page.getByRole('button', { name: 'Add a connection for ORDERS…' }));
+  await pressEnter(page.getByRole('button', { name: 'Sign in to ORDERS…' }));
   await expect(dialog).toBeVisible();
   await expectClean(page);
   await dialog.getByLabel('User', { exact: true }).focus();
@@ -42,7 +42,7 @@ test('an account is given access by keyboard from the control that lacks it, and
   await page.keyboard.press('Tab');
   await page.keyboard.type(`not ${of.ORDERS.password}`);
   await page.keyboard.press('Enter');
-  await expect(dialog.getByRole('alert')).toContainText('refused this login', { timeout: 15_000 });
+  await expect(dialog.getByRole('alert')).toContainText('Authentication failed', { timeout: 15_000 });
   await dialog.getByLabel('Password').fill('');
   await page.keyboard.type(of.ORDERS.password);
   await page.keyboard.press('Enter');
@@ -57,7 +57,7 @@ test('an account is given access by keyboard from the control that lacks it, and
   const before = await holderOf(world.cluster, 'ORDERS', 'THREE');
   await goTo(page, 'streams/ORDERS/THREE');
   await pressEnter(stepDown);
-  await expect(dialog).toContainText('over the connection of ORDERS');
+  await expect(dialog).toContainText('over the connection of account ORDERS');
   await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await holderOf(world.cluster, 'ORDERS', 'THREE')).not.toBe(before);
@@ -68,18 +68,18 @@ test('an account is given access by keyboard from the control that lacks it, and
 });
 
 test(
-  'a login of another account is not kept, and what was typed stays to be mended',
+  'a user of another account is rejected, and the input is kept for correction',
   { tag: '@full' },
   async ({ page }) => {
     if (of.IMPORTED.kind !== 'password') throw new Error('this world has passwords');
     await logIn(page, world, system);
     await goTo(page, 'access?account=ORDERS');
-    await page.getByRole('button', { name: 'Add a connection for ORDERS…' }).click();
+    await page.getByRole('button', { name: 'Sign in to ORDERS…' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('User', { exact: true }).fill(of.IMPORTED.user);
     await dialog.getByLabel('Password').fill(of.IMPORTED.password);
     await dialog.getByRole('button', { name: 'Connect' }).click();
-    await expect(dialog.getByRole('alert')).toContainText('of the account IMPORTED', { timeout: 15_000 });
+    await expect(dialog.getByRole('alert')).toContainText('belongs to account IMPORTED', { timeout: 15_000 });
     await expect(dialog.getByLabel('User', { exact: true })).toHaveValue(of.IMPORTED.user);
     await page.keyboard.press('Escape');
     await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'none');

@@ -7,8 +7,8 @@ import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 /**
- * What the page and its worker load from now on. The client library is left out: its one file carries JetStream calls
- * that nothing of ours uses.
+ * Collects the scripts that the page and its worker load from now on. The client library is excluded: its single file
+ * contains JetStream calls that Conclave never uses.
  */
 function loadedScripts(page: Page) {
   const responses: Response[] = [];
@@ -31,7 +31,9 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('a stream leader steps down, by keyboard, and the servers name the one on the page', async ({ page }) => {
+test('a stream leader steps down by keyboard, and the page shows the leader that the servers report', async ({
+  page,
+}) => {
   await openHealthy(page, world);
   const before = await holderOf(world.cluster, 'ORDERS', 'ORDERS');
   await goTo(page, 'streams/ORDERS/ORDERS');
@@ -45,7 +47,7 @@ test('a stream leader steps down, by keyboard, and the servers name the one on t
   await expect(page.getByTestId('outcome')).toContainText(after);
   await page.keyboard.press('Escape');
   await expect(copyRow(page, after)).toHaveAttribute('data-role', 'leader');
-  // Written down with its outcome, and still there for a page that is opened anew.
+  // The audit log records the action and its outcome, and survives a reload.
   await goTo(page, 'activity');
   const change = page.locator('[data-testid="change-row"][data-command="streamStepDown"]');
   await expect(change).toHaveAttribute('data-state', 'verified');
@@ -58,16 +60,16 @@ test('a stream leader steps down, by keyboard, and the servers name the one on t
 });
 
 test(
-  'a copy moves off the chosen server, and the page ends with what the servers hold',
+  'a replica moves off the selected server, and the page shows the replicas that the servers report',
   { tag: '@full' },
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
     const before = [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
-    await page.getByRole('button', { name: 'Move a copy…' }).click();
+    await page.getByRole('button', { name: 'Move replica…' }).click();
     const dialog = page.getByRole('dialog');
     const from = before.at(-1)!;
-    await dialog.getByLabel('Copy on').selectOption(from);
-    await dialog.getByRole('button', { name: `Move the copy off ${from}` }).click();
+    await dialog.getByLabel('Replica on').selectOption(from);
+    await dialog.getByRole('button', { name: `Move replica off ${from}` }).click();
     await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 35_000 });
     await page.keyboard.press('Escape');
     const after = [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
@@ -78,7 +80,7 @@ test(
   },
 );
 
-test('an observer sees no control, and nothing that it loads could change a cluster', async ({ page }) => {
+test('an observer sees no actions and loads no code that could change a cluster', async ({ page }) => {
   const loaded = loadedScripts(page);
   await openDemo(page, world, 'observer');
   await waitForHealthy(page);
@@ -92,7 +94,7 @@ test('an observer sees no control, and nothing that it loads could change a clus
   expect(changing(scripts)).toEqual([]);
 });
 
-test('an administrator has the controls, and what changes a cluster is loaded with the first', async ({ page }) => {
+test('an administrator sees the actions, and code that changes a cluster loads on first use', async ({ page }) => {
   const loaded = loadedScripts(page);
   await openHealthy(page, world, 'meta');
   expect(changing(await loaded())).toEqual([]);
@@ -101,25 +103,25 @@ test('an administrator has the controls, and what changes a cluster is loaded wi
   expect(changing(await loaded())).toContainEqual(expect.stringMatching(/^create-commands-/));
 });
 
-test('a dead server is removed once its name and the number of lost streams are typed', async ({ page }) => {
+test('a failed server is removed after typing its name and the number of lost streams', async ({ page }) => {
   await openHealthy(page, world);
-  // The only server of its zone, to which the demo pins a stream of one copy.
+  // The only server in its zone, where the demo places an R1 stream.
   const name = 'n3';
   await goTo(page, 'meta');
   await expect(page.getByRole('button', { name: 'Step down…' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Remove a server…' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Remove server…' })).toHaveCount(0);
   await world.cluster.kill(name);
   const peer = page.locator(`[data-testid="peer-row"][data-server="${name}"]`);
   await expect(peer).toHaveAttribute('data-presence', 'silent');
-  await page.getByRole('button', { name: 'Remove a server…' }).click();
+  await page.getByRole('button', { name: 'Remove server…' }).click();
   const dialog = page.getByRole('dialog');
-  // Another one that misses a round may stand first.
+  // Another server that misses a poll may be listed first.
   await dialog.getByLabel('Server', { exact: true }).selectOption(name);
   const confirm = dialog.getByRole('button', { name: `Remove ${name}` });
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');
   await expect(dialog.getByRole('listitem').first()).toBeVisible();
   const label = dialog.getByText(new RegExp(`^Type ${name} \\d+ to confirm$`));
-  // How many are lost changes while others fall silent or elect.
+  // The number of lost streams changes while other servers miss a poll or elect leaders.
   await expect(async () => {
     const wanted = /^Type (.*) to confirm$/.exec((await label.textContent({ timeout: 2_000 })) ?? '')?.[1] ?? '';
     await dialog.getByLabel('Confirmation').fill(wanted);

@@ -14,12 +14,12 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-// No stream takes the subject: the account that would keep it has none.
+// No stream stores the audit subject: the audit account has no streams.
 for (const [policy, state] of [
   ['required', 'aborted'],
   ['best-effort', 'verified'],
 ] as const) {
-  test(`an entry that nobody takes is told of, ${policy}`, { tag: '@full' }, async ({ page }) => {
+  test(`an entry that no audit stream accepts is reported, ${policy}`, { tag: '@full' }, async ({ page }) => {
     await page.route('**/config.json', (route) => route.fulfill({ json: { audit: { policy } } }));
     await logIn(page, world, system);
     const before = await world.cluster.waitForMetaLeader();
@@ -28,55 +28,52 @@ for (const [policy, state] of [
     await page.getByRole('button', { name: `Step down ${before}` }).click();
     const outcome = page.getByTestId('outcome');
     await expect(outcome).toHaveAttribute('data-state', state, { timeout: 15_000 });
-    if (policy === 'required') await expect(outcome).toContainText('the audit stream did not take the entry');
+    if (policy === 'required') await expect(outcome).toContainText('The audit stream did not accept the entry');
     expect((await world.cluster.waitForMetaLeader()) === before).toBe(policy === 'required');
     await page.keyboard.press('Escape');
     await goTo(page, 'activity');
     const change = page.locator(`[data-testid="change-row"][data-state="${state}"]`);
     await expect(change).toHaveAttribute('data-published', 'failed');
-    await expect(change).toContainText('not taken');
+    await expect(change).toContainText('not recorded');
   });
 }
 
-/** What changes something is drawn once it is known that the login may. */
+/** Actions appear only once the user is known to be allowed to run them. */
 const stepDown = (page: Page) => page.getByRole('button', { name: 'Step down…' });
 
-test('an audit that a slip in the settings may hide lets nobody change anything, and says why', async ({ page }) => {
+test('an invalid config.json that may require auditing disables all changes and explains why', async ({ page }) => {
   const json = { audit: { policy: 'required' }, servers: [{ name: 'Production', urls: [] }] };
   await page.route('**/config.json', (route) => route.fulfill({ json }));
   await page.goto(world.url);
   const reason = page.getByRole('alert').locator('..');
-  await expect(reason).toContainText('Nothing can be changed from here');
-  await expect(reason).toContainText('"servers.0.urls" is wrong');
+  await expect(reason).toContainText('Read-only: config.json is invalid or could not be loaded');
+  await expect(reason).toContainText('"servers.0.urls" is invalid');
   await logIn(page, world, system);
   await goTo(page, 'meta');
-  await expect(reason).toContainText('"servers.0.urls" is wrong');
+  await expect(reason).toContainText('"servers.0.urls" is invalid');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   await expect(stepDown(page)).toHaveCount(0);
 });
 
-test('settings that could not be loaded are loaded again, without another login', async ({ page }) => {
+test('a config.json that failed to load is retried without signing in again', async ({ page }) => {
   const server = { isBusy: true };
   await page.route('**/config.json', (route) =>
     server.isBusy ? route.fulfill({ status: 503 }) : route.fulfill({ json: { audit: { policy: 'required' } } }),
   );
   await logIn(page, world, system);
   await goTo(page, 'meta');
-  await expect(page.getByRole('alert').locator('..')).toContainText('The web server answered 503');
+  await expect(page.getByRole('alert').locator('..')).toContainText('The web server returned status 503');
   await expect(stepDown(page)).toHaveCount(0);
   server.isBusy = false;
   await stepDown(page).click({ timeout: 20_000 });
   await expect(page.getByRole('alert')).toHaveCount(0);
   const leader = await world.cluster.waitForMetaLeader();
   await page.getByRole('button', { name: `Step down ${leader}` }).click();
-  await expect(page.getByTestId('outcome')).toContainText('the audit stream did not take the entry');
+  await expect(page.getByTestId('outcome')).toContainText('The audit stream did not accept the entry');
 });
 
-test('another tab that holds the database of the browser holds up no change and no wizard', async ({
-  page,
-  context,
-}) => {
-  // As a page of the first release does, while another one asks for a database of a later version.
+test('another tab that locks the browser database blocks neither actions nor wizards', async ({ page, context }) => {
+  // Acts like a page of the first release while another page requests a newer database version.
   const other = await context.newPage();
   await other.goto(`${world.url}/config.json`);
   await other.evaluate(async () => {
@@ -88,7 +85,7 @@ test('another tab that holds the database of the browser holds up no change and 
   });
   await logIn(page, world, system);
   await goTo(page, 'activity');
-  const unread = page.getByText('The journal of this browser is not read yet');
+  const unread = page.getByText('The audit log has not been loaded yet');
   await expect(unread).toBeVisible();
   await goTo(page, 'create/stream?account=AUDIT&step=essentials');
   await expect(page.getByTestId('wizard-step')).toBeVisible();
@@ -98,7 +95,7 @@ test('another tab that holds the database of the browser holds up no change and 
   await page.getByRole('button', { name: `Step down ${before}` }).click();
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await world.cluster.waitForMetaLeader()).not.toBe(before);
-  const missing = 'The journal of this browser has no entry of 1 change yet';
+  const missing = '1 change is not yet saved to this browser’s audit log';
   await expect(page.getByTestId('outcome')).toContainText(missing);
   await other.close();
   await expect(page.getByText(missing)).toHaveCount(0);

@@ -10,7 +10,7 @@ import { startWorld, type World } from './support/world';
 
 let world: World;
 const full = { tag: '@full' };
-/** Together more than 20 MB, which no compression makes small. */
+/** More than 20 MB of incompressible data in total. */
 const [count, size] = [50, 500_000];
 
 test.beforeAll(async () => {
@@ -39,7 +39,7 @@ test.afterAll(() => world.dispose());
 async function connectApp(page: Page) {
   const { user, password } = world.cluster.logins.app;
   await page.getByTestId('needs-connection').click();
-  await page.getByRole('button', { name: 'Add a connection for APP…' }).click();
+  await page.getByRole('button', { name: 'Sign in to APP…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('User', { exact: true }).fill(user);
   await dialog.getByLabel('Password').fill(password);
@@ -48,7 +48,7 @@ async function connectApp(page: Page) {
 }
 
 test(
-  'a stream is kept as a file and comes back from it; stopped, nothing is kept and nothing is left',
+  'a stream is backed up to a file and restored; stopping either leaves nothing behind',
   full,
   async ({ page }, info) => {
     test.setTimeout(240_000);
@@ -56,7 +56,7 @@ test(
     await goTo(page, 'streams/APP/SHELF');
     await page.getByRole('button', { name: 'Backup…' }).click();
     const dialog = page.getByRole('dialog');
-    // Without a connection of the account there are the commands of the nats tool.
+    // Without an account connection, the dialog shows the nats CLI commands.
     await expect(dialog).toContainText('nats backup stream SHELF');
     await expectCleanAtRest(page);
     await connectApp(page);
@@ -66,7 +66,7 @@ test(
     await expect(dialog).toContainText('49 messages', { timeout: 15_000 });
     await expectCleanAtRest(page);
 
-    // Slow enough to be seen and stopped: the browser gets no more than that.
+    // Throttle the browser so that the transfer can be observed and stopped.
     const throttled = await page.context().newCDPSession(page);
     const slow = { offline: false, latency: 0, downloadThroughput: 3_000_000, uploadThroughput: 3_000_000 };
     await throttled.send('Network.enable');
@@ -75,14 +75,14 @@ test(
     await dialog.getByRole('button', { name: 'Back up', exact: true }).click();
     await dialog.getByRole('button', { name: 'Stop' }).click();
     await expect(state).toHaveAttribute('data-state', 'stopped', { timeout: 30_000 });
-    await expect(dialog.getByRole('alert')).toContainText('nothing was kept');
+    await expect(dialog.getByRole('alert')).toContainText('Nothing was saved');
 
     const download = page.waitForEvent('download');
     await dialog.getByRole('button', { name: 'Back up again' }).click();
     await expect(state).toContainText('of about 23', { timeout: 30_000 });
     const file = await download;
     await expect(state).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-    await expect(state).toContainText('In it are 49 messages; consumers: 1.');
+    await expect(state).toContainText('49 messages · 1 consumer');
     expect(file.suggestedFilename()).toMatch(/^SHELF-\d{8}T\d{6}Z\.tar$/);
     const path = info.outputPath('shelf.tar');
     await file.saveAs(path);
@@ -95,15 +95,15 @@ test(
 
     await dialog.getByRole('link', { name: 'Restore a backup…' }).click();
     const restore = page.getByTestId('restore');
-    await restore.getByLabel(/The \.tar that this console makes/).setInputFiles(path);
+    await restore.getByLabel(/Select a \.tar file created by Conclave/).setInputFiles(path);
     await expect(restore.getByTestId('restore-holds')).toContainText('49');
-    // What is there is never replaced.
+    // An existing stream is never overwritten.
     const send = restore.getByRole('button', { name: 'Restore SHELF' });
     await expect(send).toHaveAttribute('aria-disabled', 'true', { timeout: 15_000 });
     await expectCleanAtRest(page);
 
     await manager.streams.delete('SHELF');
-    // Not before the servers have run for a while: they would delete the consumers of a restore.
+    // Enabled only once the servers have been up for a while: until then they would delete the restored consumers.
     await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
     await send.click();
     const progress = page.getByTestId('restore-state');
@@ -124,7 +124,7 @@ test(
     const after = (await manager.streams.info('SHELF')).state;
     expect(after).toMatchObject({ messages: before.messages, first_seq: before.first_seq, last_seq: before.last_seq });
     await outside.close();
-    await progress.getByRole('link', { name: 'Open the stream' }).click();
+    await progress.getByRole('link', { name: 'Open stream' }).click();
     await expect(page.getByTestId('stream-title')).toContainText('SHELF');
   },
 );

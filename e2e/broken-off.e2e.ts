@@ -12,9 +12,9 @@ import { startWorld, type World } from './support/world';
 
 let world: World;
 let relay: Relay;
-/** Together 10 MB, which no compression makes small. */
+/** 10 MB of incompressible data in total. */
 const count = 100;
-/** Bytes, as clients cut a file into pieces. */
+/** The chunk size that clients use, in bytes. */
 const pieceSize = 128 * 1024;
 const full = { tag: '@full' };
 
@@ -42,11 +42,11 @@ test.afterAll(async () => {
   await relay.close();
 });
 
-/** A connection of the account APP, which a test can hold at a known point. */
+/** Signs in to account APP through the relay, so that a test can pause a transfer at a known point. */
 async function connectApp(page: Page) {
   const { user, password } = world.cluster.logins.app;
   await goTo(page, 'access?account=APP');
-  await page.getByRole('button', { name: 'Add a connection for APP…' }).click();
+  await page.getByRole('button', { name: 'Sign in to APP…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('User', { exact: true }).fill(user);
   await dialog.getByLabel('Password').fill(password);
@@ -56,26 +56,26 @@ async function connectApp(page: Page) {
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
 }
 
-/** By the servers' own word, whatever the page says; `null`: there is no such stream. */
+/** The message count that the servers report, independent of the page; `null` if the stream does not exist. */
 async function messagesOf(name: string): Promise<number | null> {
   const outside = await connectAs(world.cluster, 'app');
   const ask = async () => {
     try {
       return { messages: (await (await outside.jetstreamManager()).streams.info(name)).state.messages };
     } catch (error) {
-      // Whatever else it is may pass, as after the death of a server.
+      // Other errors may be temporary, for example after a server is killed.
       if (String(error).includes('stream not found')) return { messages: null };
       throw error;
     }
   };
-  const { messages } = await waitFor(ask, { what: `word of ${name}` });
+  const { messages } = await waitFor(ask, { what: `a response about ${name}` });
   await outside.close();
   return messages;
 }
 
 async function upload(page: Page, path: string, upTo: number) {
   await goTo(page, 'objects/APP/files');
-  await page.getByRole('button', { name: 'Upload a file…' }).click();
+  await page.getByRole('button', { name: 'Upload file…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('File').setInputFiles(path);
   const held = relay.holdAfter(upTo);
@@ -92,37 +92,37 @@ async function backUp(page: Page, path: string): Promise<string> {
   return path;
 }
 
-/** Sends a backup, and resolves when so many bytes of it have passed. */
+/** Starts a restore and resolves once the given number of bytes has been sent. */
 async function startRestore(page: Page, path: string, upTo: number) {
   const restore = page.getByTestId('restore');
-  await restore.getByLabel(/The \.tar that this console makes/).setInputFiles(path);
+  await restore.getByLabel(/Select a \.tar file created by Conclave/).setInputFiles(path);
   const send = restore.getByRole('button', { name: 'Restore BIG' });
-  // Not before the servers have run for a while: they would delete the consumers of a restore.
+  // Enabled only once the servers have been up for a while: until then they would delete the restored consumers.
   await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
   const held = relay.holdAfter(upTo);
   await send.click();
   return upTo < Infinity ? held : 0;
 }
 
-/** The server that a transfer went to. */
+/** The server that received a transfer. */
 function nameAt(port: number): string {
   const server = world.cluster.servers.find(({ wsUrl }) => wsUrl.endsWith(`:${String(port)}`));
   if (server === undefined) throw new Error('no server listens there');
   return server.name;
 }
 
-test('a page is not closed or logged out of in the middle of an upload without a question', async ({ page }, info) => {
+test('closing the page or disconnecting during an upload asks for confirmation', async ({ page }, info) => {
   const file = info.outputPath('large.bin');
   await writeFile(file, randomBytes(12_000_000));
   await openDemo(page, world);
   await connectApp(page);
   await upload(page, file, 5_000_000);
-  // A newer build is installed meanwhile: the files of this one are gone.
+  // A newer build is deployed in the meantime, so this build's files no longer exist.
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
   await page.getByRole('button', { name: 'Disconnect' }).click();
   const question = page.getByRole('dialog');
-  await expect(question).toContainText('The upload of large.bin. The pieces that have arrived stay in the store.');
-  await question.getByRole('button', { name: 'Keep it running' }).click();
+  await expect(question).toContainText('Upload of large.bin: chunks already uploaded will remain in the store.');
+  await question.getByRole('button', { name: 'Keep running' }).click();
   await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'running');
   const asked = page.waitForEvent('dialog');
   const closed = page.waitForEvent('close');
@@ -132,7 +132,7 @@ test('a page is not closed or logged out of in the middle of an upload without a
   await dialog.accept();
   await closed;
 
-  // What arrived is told of, also in another tab. It may still be an upload: nobody can remove it yet.
+  // Another tab reports the uploaded chunks. They cannot be removed yet, because the upload may still be running.
   const next = await page.context().newPage();
   await openDemo(next, world);
   await connectApp(next);
@@ -145,7 +145,7 @@ test('a page is not closed or logged out of in the middle of an upload without a
   await askApp(world.cluster, 'STREAM.PURGE.OBJ_files');
 });
 
-test('a restore whose page is closed is told of after the next login, removed, and made again', async ({
+test('a restore interrupted by closing the page is reported at the next sign-in, deleted and repeated', async ({
   page,
 }, info) => {
   test.setTimeout(200_000);
@@ -162,16 +162,16 @@ test('a restore whose page is closed is told of after the next login, removed, a
   await openDemo(next, world);
   const notice = next.getByTestId('unfinished-restore');
   await expect(notice).toHaveAttribute('data-state', 'part', { timeout: 60_000 });
-  // By the servers' word; which of its copies leads may change while they give it up.
+  // Compare with what the servers report. The leader may change while they abandon the restore.
   await expect(async () => {
     const held = await messagesOf('BIG');
     expect(held).toBeLessThan(count);
-    await expect(notice).toContainText(`BIG holds ${held} of the ${count} messages of its backup`, { timeout: 1000 });
+    await expect(notice).toContainText(`BIG has ${held} of ${count} messages from its backup`, { timeout: 1000 });
   }).toPass({ timeout: 60_000 });
-  await notice.getByRole('link', { name: 'Look at the stream' }).click();
+  await notice.getByRole('link', { name: 'Open stream' }).click();
   await expect(next.getByTestId('stream-title')).toContainText('BIG');
   await notice.getByRole('link', { name: 'Restore again…' }).click();
-  await notice.getByRole('button', { name: 'Remove the stream…' }).click();
+  await notice.getByRole('button', { name: 'Delete stream…' }).click();
   const dialog = next.getByRole('dialog');
   await dialog.getByRole('textbox').fill('BIG');
   await dialog.getByRole('button', { name: 'Delete' }).click();
@@ -191,7 +191,7 @@ test('a restore whose page is closed is told of after the next login, removed, a
   await expect(notice).toHaveCount(0);
 });
 
-test('an upload whose server is killed says what arrived, and its pieces are removed', async ({ page }, info) => {
+test('an upload whose server is killed is reported as failed, and its chunks are removed', async ({ page }, info) => {
   const file = info.outputPath('large.bin');
   await writeFile(file, randomBytes(12_000_000));
   await openDemo(page, world);
@@ -208,28 +208,24 @@ test('an upload whose server is killed says what arrived, and its pieces are rem
   await world.cluster.start(killed);
 });
 
-test(
-  'a restore whose server is killed: what the page says of it is what the servers hold',
-  full,
-  async ({ page }, info) => {
-    test.setTimeout(200_000);
-    await openDemo(page, world);
-    await connectApp(page);
-    const path = await backUp(page, info.outputPath('big.tar'));
-    await askApp(world.cluster, 'STREAM.DELETE.BIG');
-    await goTo(page, 'restore?account=APP');
-    const port = await startRestore(page, path, 4_000_000);
-    const killed = nameAt(port);
-    await world.cluster.kill(killed);
-    const state = page.getByTestId('restore-state');
-    await expect(state.locator('[data-left]')).toBeVisible({ timeout: 60_000 });
-    await world.cluster.start(killed);
-    await goTo(page, 'overview');
-    const notice = page.getByTestId('unfinished-restore');
-    await expect(async () => {
-      const held = await messagesOf('BIG');
-      if (held === null) await expect(notice).toHaveCount(0, { timeout: 1000 });
-      else await expect(notice).toContainText(`BIG holds ${held} of the ${count} messages`, { timeout: 1000 });
-    }).toPass({ timeout: 60_000 });
-  },
-);
+test('a restore whose server is killed is shown as the servers report it', full, async ({ page }, info) => {
+  test.setTimeout(200_000);
+  await openDemo(page, world);
+  await connectApp(page);
+  const path = await backUp(page, info.outputPath('big.tar'));
+  await askApp(world.cluster, 'STREAM.DELETE.BIG');
+  await goTo(page, 'restore?account=APP');
+  const port = await startRestore(page, path, 4_000_000);
+  const killed = nameAt(port);
+  await world.cluster.kill(killed);
+  const state = page.getByTestId('restore-state');
+  await expect(state.locator('[data-left]')).toBeVisible({ timeout: 60_000 });
+  await world.cluster.start(killed);
+  await goTo(page, 'overview');
+  const notice = page.getByTestId('unfinished-restore');
+  await expect(async () => {
+    const held = await messagesOf('BIG');
+    if (held === null) await expect(notice).toHaveCount(0, { timeout: 1000 });
+    else await expect(notice).toContainText(`BIG has ${held} of ${count} messages`, { timeout: 1000 });
+  }).toPass({ timeout: 60_000 });
+});

@@ -17,7 +17,7 @@ test.beforeAll(async () => {
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
   await world.cluster.waitUntilHealthy();
   const outside = await connectAs(world.cluster, 'app');
-  const keys = await askUntilAnswered('the bucket is made', () =>
+  const keys = await askUntilAnswered('the bucket is created', () =>
     outside.jetstream().views.kv('settings', { history: 5, replicas: 3 }),
   );
   for (let number = 0; number < 300; number += 1) {
@@ -36,7 +36,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('keys are found, written and deleted, and what others write is seen', full, async ({ page }) => {
+test('keys are found, written and purged, and writes by other clients appear', full, async ({ page }) => {
   await openDemo(page, world);
   await goTo(page, 'streams/APP/KV_settings');
   await page.getByRole('link', { name: 'Keys', exact: true }).click();
@@ -54,19 +54,21 @@ test('keys are found, written and deleted, and what others write is seen', full,
   await expect(page.getByTestId('key-body')).toContainText('value 123');
   await expectCleanAtRest(page);
 
-  // Somebody else is faster: what was typed stays.
-  await page.getByRole('button', { name: 'Write a value…' }).click();
+  // Another client writes first. The input is kept.
+  await page.getByRole('button', { name: 'Write value…' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Value, as text').fill('from here');
+  await dialog.getByLabel('Value (text)').fill('from here');
   const outside = await connectAs(world.cluster, 'app');
   const keys = await outside.jetstream().views.kv('settings');
   await keys.put('key.123', 'from elsewhere');
   await expect(page.getByTestId('key-body')).toContainText('from elsewhere');
   await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-  await expect(dialog.getByRole('alert')).toContainText('somebody was faster', { timeout: 15_000 });
-  await expect(dialog.getByLabel('Value, as text')).toHaveValue('from here');
+  await expect(dialog.getByRole('alert')).toContainText('The last sequence is not the expected one', {
+    timeout: 15_000,
+  });
+  await expect(dialog.getByLabel('Value (text)')).toHaveValue('from here');
   await expectCleanAtRest(page);
-  await dialog.getByLabel('Only if the revision is').fill('');
+  await dialog.getByLabel('Expected revision').fill('');
   await dialog.getByRole('button', { name: 'Write', exact: true }).click();
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
   await expect(page.getByTestId('key-body')).toContainText('from here');
@@ -74,14 +76,14 @@ test('keys are found, written and deleted, and what others write is seen', full,
   expect((await keys.get('key.123'))?.string()).toBe('from here');
 
   await page.getByRole('button', { name: 'Purge…' }).click();
-  await dialog.getByRole('button', { name: 'Purge the key' }).click();
+  await dialog.getByRole('button', { name: 'Purge key' }).click();
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
   await expect(state).toHaveAttribute('data-count', '299');
   expect((await keys.get('key.123'))?.operation).toBe('PURGE');
   await outside.close();
 });
 
-test('a file of 50 MB is uploaded, and comes back as it was', full, async ({ page }, info) => {
+test('a 50 MB file is uploaded and downloaded unchanged', full, async ({ page }, info) => {
   const file = info.outputPath('fifty.bin');
   const content = randomBytes(50_000_000);
   await writeFile(file, content);
@@ -90,9 +92,9 @@ test('a file of 50 MB is uploaded, and comes back as it was', full, async ({ pag
   await page.getByTestId('needs-connection').click();
   await addConnection(page, 'APP', world.cluster.logins.app);
   await goTo(page, 'objects/APP/files');
-  await page.getByRole('button', { name: 'Upload a file…' }).click();
+  await page.getByRole('button', { name: 'Upload file…' }).click();
   const dialog = page.getByRole('dialog');
-  // Sparse, and never read.
+  // A sparse file that is never read.
   const huge = info.outputPath('huge.bin');
   await writeFile(huge, '');
   await truncate(huge, 512 * 1024 * 1024 + 1);
@@ -114,11 +116,11 @@ test('a file of 50 MB is uploaded, and comes back as it was', full, async ({ pag
   expect(digest(await readFile(saved))).toBe(digest(content));
   await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'done');
   await page.getByRole('button', { name: 'Delete…' }).click();
-  await dialog.getByRole('button', { name: 'Delete the object' }).click();
+  await dialog.getByRole('button', { name: 'Delete object' }).click();
   await expect(row).toHaveCount(0, { timeout: 15_000 });
 });
 
-test('what other clients wrote into a store or a bucket is text, and harms nothing', full, async ({ page }) => {
+test('hostile data in an object store or bucket is shown as harmless text', full, async ({ page }) => {
   const outside = await connectAs(world.cluster, 'app');
   const send = (subject: string, body: unknown) =>
     outside
@@ -140,7 +142,7 @@ test('what other clients wrote into a store or a bucket is text, and harms nothi
   await send('$KV.settings.hostile.<script>alert(1)</script>', 'x');
   await send(`$KV.settings.hostile.${'k'.repeat(3500)}`, 'x');
 
-  page.on('dialog', () => expect(false, 'nothing of it runs').toBe(true));
+  page.on('dialog', () => expect(false, 'no injected script runs').toBe(true));
   await openDemo(page, world);
   await goTo(page, 'objects/APP/files');
   await page.getByTestId('needs-connection').click();
@@ -154,7 +156,7 @@ test('what other clients wrote into a store or a bucket is text, and harms nothi
   const panel = page.getByTestId('object-panel');
   await expect(panel).toContainText('<b>owner</b>');
   await expect(panel).toContainText('\\u202egnp.exe');
-  await expect(panel).toContainText('201 more entries');
+  await expect(panel).toContainText('201 more metadata and header entries');
   await expectCleanAtRest(page);
   await page.getByRole('button', { name: 'Download', exact: true }).click();
   await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'failed', { timeout: 30_000 });

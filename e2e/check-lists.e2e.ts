@@ -10,7 +10,7 @@ interface Jsz {
   readonly meta_cluster?: { readonly cluster_size?: number };
 }
 
-test.describe('check-lists', { tag: '@full' }, () => {
+test.describe('checklists', { tag: '@full' }, () => {
   let world: World;
   test.beforeEach(async () => {
     world = await startWorld({ fill: false });
@@ -20,27 +20,25 @@ test.describe('check-lists', { tag: '@full' }, () => {
   test.afterEach(() => world.dispose());
 
   const step = (page: Page, id: string) => page.locator(`[data-testid="check-step"][data-step="${id}"]`);
-  /** Whether a step is open or done, once the page can say so. */
+  /** Waits until a step is open or done, and returns which. */
   async function settled(page: Page, id: string) {
     await expect(step(page, id)).toHaveAttribute('data-state', /done|open/, { timeout: 30_000 });
     return step(page, id).getAttribute('data-state');
   }
   const list = (page: Page) => page.getByTestId('check-list');
 
-  test('a server is taken out for good by its list, which a page that is loaded anew finds where it was', async ({
-    page,
-  }) => {
+  test('a server is decommissioned with the checklist, which keeps its progress after a reload', async ({ page }) => {
     test.setTimeout(240_000);
     const server = 'n3';
     await openHealthy(page, world, `servers/${server}`);
-    await page.getByRole('link', { name: 'Take out…' }).press('Enter');
-    await expect(page.getByRole('heading', { level: 1, name: `Take ${server} out for good` })).toBeVisible();
+    await page.getByRole('link', { name: 'Decommission…' }).press('Enter');
+    await expect(page.getByRole('heading', { level: 1, name: `Decommission ${server}` })).toBeVisible();
     await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
     await expectClean(page);
 
-    // Whether it leads anything is chance; where it does, its leaders go first.
+    // The server may or may not have leaders. If it does, they move first.
     if ((await settled(page, 'leaders')) === 'open') {
-      await pressEnter(step(page, 'leaders').getByRole('button', { name: 'Move leaders away…' }));
+      await pressEnter(step(page, 'leaders').getByRole('button', { name: 'Move leaders…' }));
       await pressEnter(page.getByRole('button', { name: /^Move (\d+ )?leaders?$/ }));
       await expect(page.getByTestId('leader-plan')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
       await page.keyboard.press('Escape');
@@ -49,7 +47,7 @@ test.describe('check-lists', { tag: '@full' }, () => {
     if ((await settled(page, 'copies')) === 'open') {
       await pressEnter(step(page, 'copies').getByRole('button', { name: 'Evacuate…' }));
       await expect(page).toHaveURL(/open=evacuation/);
-      // The plan has an address of its own, and so has what runs.
+      // The plan and the running evacuation both have their own URL.
       await page.reload();
       const dialog = page.getByRole('dialog');
       await pressEnter(dialog.getByRole('button', { name: 'Start' }));
@@ -70,19 +68,19 @@ test.describe('check-lists', { tag: '@full' }, () => {
 
     await world.cluster.kill(server);
     await expect(step(page, 'stop')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
-    await expect(step(page, 'stop')).toContainText('it counts as stopped');
+    await expect(step(page, 'stop')).toContainText('and is considered stopped');
     await page.reload();
     await expect(step(page, 'remove')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
     await expectClean(page);
 
-    await pressEnter(step(page, 'remove').getByRole('button', { name: 'Remove a server…' }));
+    await pressEnter(step(page, 'remove').getByRole('button', { name: 'Remove server…' }));
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Confirmation').fill(server);
     await pressEnter(dialog.getByRole('button', { name: `Remove ${server}` }));
     await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
     await page.keyboard.press('Escape');
     await expect(list(page)).toHaveAttribute('data-state', 'ended', { timeout: 60_000 });
-    await expect(list(page)).toContainText(`${server} is out for good`);
+    await expect(list(page)).toContainText(`${server} is decommissioned`);
     const leader = await world.cluster.waitForMetaLeader();
     expect(((await world.cluster.monitor(leader, '/jsz')) as Jsz).meta_cluster?.cluster_size).toBe(4);
     await goTo(page, 'activity');
@@ -90,7 +88,7 @@ test.describe('check-lists', { tag: '@full' }, () => {
     await expect(change).toHaveAttribute('data-state', 'verified');
   });
 
-  test('a server is restarted in its turn, and the address alone remembers where the list is', async ({ page }) => {
+  test('a rolling restart tracks one server at a time and keeps its progress in the URL alone', async ({ page }) => {
     test.setTimeout(180_000);
     await openHealthy(page, world, 'servers');
     await page.getByRole('link', { name: 'Rolling restart…' }).press('Enter');
@@ -102,7 +100,7 @@ test.describe('check-lists', { tag: '@full' }, () => {
     await expect(current).toHaveCount(1);
     const server = (await current.getAttribute('data-server')) ?? '';
     if ((await settled(page, 'leaders')) === 'open') {
-      await pressEnter(page.getByRole('button', { name: 'Move leaders away…' }));
+      await pressEnter(page.getByRole('button', { name: 'Move leaders…' }));
       await pressEnter(page.getByRole('button', { name: /^Move (\d+ )?leaders?$/ }));
       await expect(page.getByTestId('leader-plan')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
       await page.keyboard.press('Escape');
@@ -110,8 +108,8 @@ test.describe('check-lists', { tag: '@full' }, () => {
     await expect(step(page, 'stop')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
     await world.cluster.stop(server);
     await expect(step(page, 'start')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
-    // The one that the page is connected to may end the connection before its last word.
-    const told = server === 'n1' ? /announced its shutdown|has not answered/ : 'announced its shutdown';
+    // The server that the page is connected to may close the connection before its shutdown advisory arrives.
+    const told = server === 'n1' ? /announced its shutdown|has not responded/ : 'announced its shutdown';
     await expect(step(page, 'stop')).toContainText(told);
     await page.reload();
     const row = page.locator(`[data-testid="restart-row"][data-server="${server}"]`);

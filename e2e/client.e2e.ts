@@ -24,13 +24,13 @@ const messages = async () => (await sampleServers(world.cluster)).streams.get('O
 
 const full = { tag: '@full' };
 
-test('messages are published, one and many, and fetched and acknowledged by hand', full, async ({ page }) => {
+test('messages are published singly and in bulk, then fetched and acknowledged manually', full, async ({ page }) => {
   await logIn(page, world, system);
   await goTo(page, 'streams/ORDERS/THREE');
   await page.getByRole('link', { name: 'Publish…' }).click();
   await expect(page.getByLabel('Subject', { exact: true })).toHaveValue('three');
   await page.getByLabel('Body', { exact: true }).fill('typed before the connection');
-  // Without a connection of the account it says so, and leads to where it is added.
+  // Without an account connection, the page says so and links to the sign-in.
   await expect(page.getByTestId('publish-send')).toHaveAttribute('aria-disabled', 'true');
   await page.getByTestId('needs-connection').click();
   await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
@@ -38,7 +38,7 @@ test('messages are published, one and many, and fetched and acknowledged by hand
   await expect(page.getByLabel('Body', { exact: true })).toHaveValue('typed before the connection');
   await expect(page.getByTestId('needs-connection')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Add a header' }).click();
+  await page.getByRole('button', { name: 'Add header' }).click();
   await page.getByLabel('Name of header 1').fill('X-Trace');
   await page.getByLabel('Value of header 1').fill('abc');
   await page.getByTestId('publish-send').click();
@@ -46,7 +46,7 @@ test('messages are published, one and many, and fetched and acknowledged by hand
   await expect(answer.first()).toHaveAttribute('data-state', 'stored', { timeout: 15_000 });
   await expect(answer.first()).toContainText('Stored in THREE as sequence 1');
   await expectCleanAtRest(page);
-  await page.getByText('Checks of the server').click();
+  await page.getByText('Server-side checks').click();
   await page.getByLabel('Expected last sequence', { exact: true }).fill('7');
   await page.getByTestId('publish-send').click();
   await expect(answer).toHaveCount(2);
@@ -55,8 +55,8 @@ test('messages are published, one and many, and fetched and acknowledged by hand
 
   await page.getByRole('button', { name: 'Many messages' }).click();
   await page.getByLabel('Body', { exact: true }).fill('publication #{{n}} @ {{time}}');
-  await page.getByLabel('How many', { exact: true }).fill('20');
-  await page.getByLabel('Interval, ms').fill('10');
+  await page.getByLabel('Count', { exact: true }).fill('20');
+  await page.getByLabel('Interval (ms)').fill('10');
   await page.getByTestId('publish-send').click();
   const progress = page.getByTestId('publish-progress');
   await expect(progress).toHaveAttribute('data-state', 'done', { timeout: 15_000 });
@@ -64,8 +64,8 @@ test('messages are published, one and many, and fetched and acknowledged by hand
   expect(await messages()).toBe(21);
   await expectCleanAtRest(page);
 
-  // Left and come back to, a job is still there.
-  await page.getByLabel('How many', { exact: true }).fill('5000');
+  // A bulk publish keeps running after leaving the page and returning.
+  await page.getByLabel('Count', { exact: true }).fill('5000');
   await page.getByTestId('publish-send').click();
   await expect(progress).toHaveAttribute('data-state', 'running');
   await goTo(page, 'streams/ORDERS/THREE');
@@ -81,7 +81,7 @@ test('messages are published, one and many, and fetched and acknowledged by hand
 
   await goTo(page, 'streams/ORDERS/THREE');
   await page.getByRole('link', { name: 'Fetch…' }).click();
-  await page.getByLabel('Messages, at most').fill('3');
+  await page.getByLabel('Batch size').fill('3');
   await page.getByTestId('fetch').click();
   const delivery = page.getByTestId('delivery');
   await expect(delivery).toHaveCount(3);
@@ -90,9 +90,9 @@ test('messages are published, one and many, and fetched and acknowledged by hand
   await expectCleanAtRest(page);
   await delivery.last().getByRole('button', { name: 'Acknowledge' }).click();
   await expect(delivery.last()).toHaveAttribute('data-state', 'acknowledge');
-  await delivery.nth(1).getByRole('button', { name: 'Negative', exact: true }).click();
+  await delivery.nth(1).getByRole('button', { name: 'Nak', exact: true }).click();
   await expect(delivery.nth(1)).toHaveAttribute('data-state', 'negative');
-  await page.getByLabel('Messages, at most').fill('1');
+  await page.getByLabel('Batch size').fill('1');
   await page.getByTestId('fetch').click();
   await expect(delivery).toHaveCount(4);
   await expect(delivery.first()).toHaveAttribute('data-sequence', '2');

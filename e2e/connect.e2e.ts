@@ -4,7 +4,7 @@ import { createOperatorMode, type Operator } from './support/operator';
 import { expect, test } from './support/test';
 import { startWorld, type World, type WorldOptions } from './support/world';
 
-/** What only a server decides: one is enough. */
+/** One server is enough to test authentication. */
 const startOne = (options: WorldOptions = {}) =>
   startWorld({ build: 'production', fill: false, names: ['n1'], ...options });
 const wsUrlOf = ({ cluster }: World) => cluster.servers[0]!.wsUrl;
@@ -17,18 +17,18 @@ const open = async (page: Page, url: string) => {
 test.describe('passwords', () => {
   let world: World;
   test.beforeAll(async () => {
-    // It is waited for their meta group, which one server alone does not have.
+    // Setup waits for a meta group, which a single server does not have.
     world = await startOne({ names: ['n1', 'n2', 'n3'] });
   });
   test.afterAll(() => world.dispose());
 
-  test('a login of the system account opens the overview', async ({ page }) => {
+  test('signing in as a system account user opens the overview', async ({ page }) => {
     await open(page, world.url);
     await logIn(page, wsUrlOf(world), world.cluster.logins.admin.user, world.cluster.logins.admin.password);
     await expect(page.getByTestId('overview-sentence')).toBeVisible();
   });
 
-  test('a wrong password is told as such, and nothing that was typed is lost', async ({ page }) => {
+  test('a wrong password is reported, and the input is kept', async ({ page }) => {
     await open(page, world.url);
     await logIn(page, wsUrlOf(world), 'admin', 'not-the-password');
     await expect(problem(page, 'wrongPassword')).toBeVisible();
@@ -39,8 +39,8 @@ test.describe('passwords', () => {
     await expect(problem(page, 'wrongPassword')).not.toContainText('not-the-password');
   });
 
-  test('a refused origin names the origin to allow', async ({ page }) => {
-    // The same page under a name that the server does not admit.
+  test('a rejected origin is reported with the origin to allow', async ({ page }) => {
+    // The same page under a host name that the server does not allow.
     const url = world.url.replace('127.0.0.1', 'localhost');
     await open(page, url);
     await logIn(page, wsUrlOf(world), 'admin', 'x');
@@ -49,7 +49,7 @@ test.describe('passwords', () => {
   });
 });
 
-test('a server that admits no more connections is told as such', { tag: '@full' }, async ({ page }) => {
+test('a server at its connection limit is reported', { tag: '@full' }, async ({ page }) => {
   const world = await startOne({ extraConfig: 'max_connections: 1' });
   try {
     await open(page, world.url);
@@ -78,18 +78,18 @@ test.describe('credentials files', () => {
   const secondsFromNow = (seconds: number) => Math.floor(Date.now() / 1000) + seconds;
 
   test(
-    'of the system account open the overview; one that ends meanwhile is told as expired',
+    'a system account user opens the overview, and expiry during the session is reported',
     { tag: '@full' },
     async ({ page }) => {
       await open(page, world.url);
       await logInWithCreds(page, wsUrlOf(world), await operator.creds('system', secondsFromNow(8)));
       await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 15_000 });
-      await expect(page.getByRole('alert')).toContainText('refused', { timeout: 20_000 });
+      await expect(page.getByRole('alert')).toContainText('Authentication failed', { timeout: 20_000 });
       await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'unknown');
     },
   );
 
-  test('that have expired are told as such, and whole ones then open the overview', async ({ page }) => {
+  test('expired credentials are reported, and valid ones then open the overview', async ({ page }) => {
     await open(page, world.url);
     const creds = await operator.creds('system', secondsFromNow(-60));
     await logInWithCreds(page, wsUrlOf(world), creds);
@@ -97,11 +97,11 @@ test.describe('credentials files', () => {
     await expectKept(page, wsUrlOf(world), creds);
     await logInWithCreds(page, wsUrlOf(world), await operator.creds('system'));
     await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 15_000 });
-    // Known to the servers by keys, both have names.
+    // The servers identify the user and account by key, but the page shows their names.
     await expect(page.getByText('ada · SYS')).toHaveAttribute('title', /^U[A-Z2-7]{55} · A[A-Z2-7]{55}$/);
   });
 
-  test('of an account that takes no more connections are told as such', async ({ page }) => {
+  test('an account at its connection limit is reported', async ({ page }) => {
     await open(page, world.url);
     const creds = await operator.creds('full');
     await logInWithCreds(page, wsUrlOf(world), creds);

@@ -20,13 +20,13 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-/** Over a client's own connection: outside of all that is tested. */
+/** Sends a request over a separate client connection, independent of the code under test. */
 async function ask(subject: string, body?: unknown): Promise<Record<string, unknown>> {
   const leader = await world.cluster.waitForMetaLeader();
   return (await request(world.cluster.server(leader).clientPort, world.cluster.logins.app, subject, body)) as never;
 }
 const api = (what: string, body?: unknown) => ask(`$JS.API.${what}`, body);
-const info = (name: string) => waitFor(() => api(`CONSUMER.INFO.S.${name}`), { what: `an answer about ${name}` });
+const info = (name: string) => waitFor(() => api(`CONSUMER.INFO.S.${name}`), { what: `a response about ${name}` });
 const next = (name: string, more: object = {}) => api(`CONSUMER.MSG.NEXT.S.${name}`, { batch: 1, ...more });
 
 async function made(name: string, more: object = {}) {
@@ -36,7 +36,7 @@ async function made(name: string, more: object = {}) {
   });
 }
 
-/** Messages are delivered and stay unacknowledged, so many; one that is just made or reset may not answer yet. */
+/** Pulls until the given number of acks is outstanding. A consumer that was just created or reset may not respond yet. */
 async function delivered(name: string, count: number) {
   const check = async () => {
     if ((await info(name))['num_ack_pending'] === count) return true;
@@ -66,23 +66,23 @@ async function opened(page: Page, name: string) {
   await expect(title(page)).toHaveAttribute('data-state', 'ok', { timeout: 20_000 });
 }
 
-/** Confirms what the open dialog plans, and closes it when the servers have shown it. */
+/** Confirms the action in the open dialog and waits until it is verified. */
 async function confirm(page: Page, button: string) {
   await page.getByRole('dialog').getByRole('button', { name: button, exact: true }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
 }
 
-test('a consumer is read, paused, resumed, reset and deleted on its page', async ({ page }) => {
+test('a consumer is inspected, paused, resumed, reset and deleted on its page', async ({ page }) => {
   await made('reader', { filter_subject: 'S.a', max_deliver: 7, metadata: { team: 'orders' } });
   await delivered('reader', 3);
   await opened(page, 'reader');
   const readings = page.locator('dl').first();
   await expect(readings).toContainText(/Unprocessed\s*7/);
-  await expect(readings).toContainText(/Not acknowledged\s*3/);
+  await expect(readings).toContainText(/Outstanding acks\s*3/);
   const config = page.getByTestId('consumer-config');
   await expect(config).toHaveAttribute('data-state', 'whole');
   await expect(config).toContainText('S.a');
-  await expect(config).toContainText('at most 7');
+  await expect(config).toContainText(/Max deliver\s*7/);
   await expect(config).toContainText('{"team": "orders"}');
   await expect(page.getByTestId('copy-row')).toHaveCount(3);
 
@@ -102,25 +102,23 @@ test('a consumer is read, paused, resumed, reset and deleted on its page', async
   await page.getByRole('button', { name: 'Reset…' }).click();
   await confirm(page, 'Reset reader');
   await page.keyboard.press('Escape');
-  await expect(readings).toContainText(/Not acknowledged\s*0/);
+  await expect(readings).toContainText(/Outstanding acks\s*0/);
 
   await delivered('reader', 2);
   await page.getByRole('button', { name: 'Delete…' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('2 messages are delivered and not acknowledged');
+  await expect(dialog).toContainText('Outstanding acks: 2.');
   await dialog.getByLabel('Confirmation').fill('reader');
   await confirm(page, 'Delete reader');
   expect(await info('reader')).toMatchObject({ error: { err_code: 10014 } });
-  // The outcome stays readable although the page behind it has lost its consumer.
+  // The outcome stays visible although the consumer behind the dialog no longer exists.
   await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
   await expect(outcome(page)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Delete…' })).toHaveCount(0);
 });
 
-test('a consumer that is deleted, or made anew under its name, while its page is open is told as such', async ({
-  page,
-}) => {
+test('the consumer page reports that its consumer was deleted or re-created with the same name', async ({ page }) => {
   await made('flicker');
   await opened(page, 'flicker');
   await askApp(world.cluster, 'CONSUMER.DELETE.S.flicker');
@@ -128,13 +126,13 @@ test('a consumer that is deleted, or made anew under its name, while its page is
   await made('flicker', { description: 'the second' });
   await expect(page.getByTestId('consumer-another')).toBeVisible({ timeout: 20_000 });
   await expect(page.getByTestId('consumer-config')).toContainText('the second');
-  await page.getByRole('button', { name: 'Go on with this one' }).click();
+  await page.getByRole('button', { name: 'Continue with the new consumer' }).click();
   await expect(page.getByTestId('consumer-another')).toHaveCount(0);
   await goTo(page, path('nobody'));
-  await expect(page.getByText('No such consumer')).toBeVisible();
+  await expect(page.getByText('Consumer not found')).toBeVisible();
 });
 
-test('a pinned client is shown, and gives way to this page @full', async ({ page }) => {
+test('a pinned client is shown and unpinned, after which this page can fetch @full', async ({ page }) => {
   await made('pinned', { priority_policy: 'pinned_client', priority_groups: ['fast'], max_batch: 2 });
   await pinned('pinned', 'fast');
   await opened(page, 'pinned');
@@ -143,8 +141,8 @@ test('a pinned client is shown, and gives way to this page @full', async ({ page
   await group.getByRole('button', { name: 'Unpin…' }).click();
   await confirm(page, 'Unpin pinned');
   await page.keyboard.press('Escape');
-  await expect(group).toContainText('nobody');
-  // For its group, and within the consumer's own limit.
+  await expect(group).toContainText('none');
+  // Fetches use the priority group and respect the consumer's batch limit.
   for (const fetched of [2, 4]) {
     await page.getByTestId('fetch').click();
     await expect(page.getByTestId('delivery')).toHaveCount(fetched);

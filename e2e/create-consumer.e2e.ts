@@ -24,25 +24,25 @@ async function told(name: string): Promise<unknown> {
 const check = (page: Page) => page.getByTestId('wizard-check');
 const outcome = (page: Page) => page.getByTestId('outcome');
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
-const picture = (page: Page) => page.getByRole('list', { name: /example/ });
+const picture = (page: Page) => page.getByRole('list', { name: /^Example/ });
 
-test('a pull consumer is made by keyboard, drawn, read back, and changed', full, async ({ page }) => {
+test('a pull consumer is previewed, created by keyboard, verified and edited', full, async ({ page }) => {
   await openHealthy(page, world, 'streams/APP/HOME');
   await page.getByRole('link', { name: 'New consumer…' }).press('Enter');
   await field(page, 'Durable name').focus();
   await page.keyboard.type('worker');
   await page.locator('[data-template="patientWorkers"]').press('Enter');
-  await expect(picture(page)).toContainText('Message 1 of the subject a is delivered as number 1.');
+  await expect(picture(page)).toContainText('Message 1 on subject a is delivery number 1.');
 
-  // What a server would refuse is said before it is asked: a start without its place.
-  await page.getByRole('radio', { name: /^A sequence/ }).press('Space');
+  // Validation catches what a server would reject: a deliver policy without its start sequence.
+  await page.getByRole('radio', { name: /^By start sequence/ }).press('Space');
   await expect(check(page)).toHaveAttribute('data-errors', '1');
-  await page.getByRole('button', { name: /^First sequence/ }).press('Enter');
+  await page.getByRole('button', { name: /^Start sequence/ }).press('Enter');
   await page.keyboard.type('7');
   await expect(check(page)).toHaveAttribute('data-errors', '0');
-  await expect(picture(page)).toContainText('Message 5 of the subject b is delivered as number 1.');
-  await field(page, 'Only the subject').fill('home.a');
-  await field(page, 'Back-off').fill('1s, 10s, 1m');
+  await expect(picture(page)).toContainText('Message 5 on subject b is delivery number 1.');
+  await field(page, 'Filter subject').fill('home.a');
+  await field(page, 'Backoff').fill('1s, 10s, 1m');
 
   await page.getByRole('link', { name: '4 Review' }).press('Enter');
   await expect(page.getByTestId('wizard-export')).toContainText(/nats consumer add .*HOME/);
@@ -57,12 +57,12 @@ test('a pull consumer is made by keyboard, drawn, read back, and changed', full,
     max_deliver: 5,
     filter_subject: 'home.a',
   });
-  await page.getByRole('link', { name: 'To the stream HOME' }).press('Enter');
+  await page.getByRole('link', { name: 'Open stream HOME' }).press('Enter');
   await goTo(page, 'streams/APP/HOME/consumers/worker');
   await page.getByRole('link', { name: 'Edit…' }).press('Enter');
   await expect(field(page, 'Durable name')).toBeDisabled();
-  await expect(page.getByRole('radio', { name: /^A sequence/ })).toBeDisabled();
-  await field(page, 'Deliveries of a message').fill('9');
+  await expect(page.getByRole('radio', { name: /^By start sequence/ })).toBeDisabled();
+  await field(page, 'Maximum deliveries').fill('9');
   await page.getByRole('link', { name: '3 Review' }).press('Enter');
   await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveCount(1);
   await pressEnter(page.getByRole('button', { name: 'Apply to worker' }));
@@ -70,7 +70,7 @@ test('a pull consumer is made by keyboard, drawn, read back, and changed', full,
   expect(await told('worker')).toMatchObject({ max_deliver: 9, opt_start_seq: 7, filter_subject: 'home.a' });
 });
 
-test('a push consumer, from a pasted configuration', full, async ({ page }) => {
+test('a push consumer is created from a pasted configuration', full, async ({ page }) => {
   await openHealthy(page, world, 'streams/APP/HOME/create/consumer');
   const config = {
     durable_name: 'pushed',
@@ -81,10 +81,10 @@ test('a push consumer, from a pasted configuration', full, async ({ page }) => {
     idle_heartbeat: 5_000_000_000,
   };
   await page.getByLabel('JSON', { exact: true }).fill(JSON.stringify(config));
-  await page.getByRole('button', { name: 'Start from it' }).click();
+  await page.getByRole('button', { name: 'Use this configuration' }).click();
   await expect(field(page, 'Delivery subject')).toHaveValue('to.me');
   await field(page, 'Delivery subject').fill('home.a');
-  await expect(page.getByText('what is delivered would come back', { exact: false }).first()).toBeVisible();
+  await expect(page.getByText('deliveries would loop back into the stream', { exact: false }).first()).toBeVisible();
   await field(page, 'Delivery subject').fill('to.me');
   await page.getByRole('link', { name: '4 Review' }).click();
   await page.getByRole('button', { name: 'Create pushed' }).click();

@@ -29,7 +29,7 @@ const check = (page: Page) => page.getByTestId('wizard-check');
 const outcome = (page: Page) => page.getByTestId('outcome');
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
 
-test('a stream is made by keyboard alone, and a server tells it as it was typed', async ({ page }) => {
+test('a stream is created by keyboard alone, and the server reports the entered configuration', async ({ page }) => {
   await openHealthy(page, world, 'streams?account=APP');
   await page.getByRole('link', { name: 'New stream…' }).press('Enter');
   await field(page, 'Name').focus();
@@ -37,29 +37,29 @@ test('a stream is made by keyboard alone, and a server tells it as it was typed'
   await page.locator('[data-template="eventLog"]').press('Enter');
   await expect(page).toHaveURL(/step=essentials/);
 
-  // A name that no server takes, and a subject that is taken: each says so beside its field, and leads there.
+  // An invalid name and a missing unit: each error appears beside its field, and the summary links to it.
   await field(page, 'Name').focus();
   await page.keyboard.type('.A');
   await field(page, 'Subjects').focus();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('orders.>');
-  await field(page, 'Age of messages').fill('30');
+  await field(page, 'Maximum age').fill('30');
   await expect(check(page)).toHaveAttribute('data-errors', '2');
-  await expect(page.getByText('A name holds no blank', { exact: false }).first()).toBeVisible();
-  await expect(page.getByText('Which unit?', { exact: false }).first()).toBeVisible();
-  await page.getByRole('button', { name: /^Name A name holds/ }).press('Enter');
+  await expect(page.getByText('Names cannot contain spaces', { exact: false }).first()).toBeVisible();
+  await expect(page.getByText('Add a unit', { exact: false }).first()).toBeVisible();
+  await page.getByRole('button', { name: /^Name Names cannot contain/ }).press('Enter');
   await expect(field(page, 'Name')).toBeFocused();
   await page.keyboard.press('End');
   await page.keyboard.press('Backspace');
   await page.keyboard.press('Backspace');
   await field(page, 'Subjects').fill('keys.a\nkeys.b.*');
-  await field(page, 'Age of messages').fill('36h');
-  await field(page, 'Bytes').fill('10MiB');
-  await expect(page.getByText('= 10.0 MiB, 10,485,760 B')).toBeVisible();
+  await field(page, 'Maximum age').fill('36h');
+  await field(page, 'Maximum bytes').fill('10MiB');
+  await expect(page.getByText('= 10.0 MiB · 10,485,760 B')).toBeVisible();
   await expect(check(page)).toHaveAttribute('data-errors', '0');
   await expect(page.getByTestId('wizard-placement')).toHaveAttribute('data-sure', '5');
 
-  await page.getByRole('link', { name: 'Next: Everything else' }).press('Enter');
+  await page.getByRole('link', { name: 'Next: Advanced' }).press('Enter');
   await page.keyboard.press('/');
   await page.keyboard.type('duplicate');
   await field(page, 'Duplicate window').fill('5m');
@@ -82,37 +82,37 @@ test('a stream is made by keyboard alone, and a server tells it as it was typed'
     retention: 'limits',
     storage: 'file',
   });
-  await page.getByRole('link', { name: 'To the stream KEYS' }).press('Enter');
+  await page.getByRole('link', { name: 'Open KEYS' }).press('Enter');
   await expect(page.getByTestId('stream-title')).toBeVisible();
 
-  // One field is changed; everything else goes back as it was.
+  // One field changes; all others are sent back unchanged.
   await page.getByRole('link', { name: 'Edit…' }).press('Enter');
   await expect(field(page, 'Name')).toBeDisabled();
-  await field(page, 'Age of messages').fill('1h');
+  await field(page, 'Maximum age').fill('1h');
   await page.getByRole('link', { name: '3 Review' }).press('Enter');
   const changes = page.getByTestId('wizard-differences').locator('tbody tr');
   await expect(changes).toHaveCount(1);
-  // It is empty: a tighter limit deletes nothing, and nothing has to be typed.
+  // The stream is empty, so a lower limit deletes nothing and needs no typed confirmation.
   await expect(changes).toHaveAttribute('data-mark', 'free');
   await pressEnter(page.getByTestId('wizard-send').getByRole('button', { name: 'Apply to KEYS' }));
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await told('KEYS')).toMatchObject({ max_age: 3_600_000_000_000, max_bytes: 10_485_760 });
 });
 
-test('a field that servers refuse is left out again, and the stream is made', full, async ({ page }) => {
+test('a field that the servers reject is omitted, and the stream is then created', full, async ({ page }) => {
   await openHealthy(page, world, 'create/stream?account=APP');
   await page
     .getByLabel('JSON', { exact: true })
     .fill('{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "subjects": ["meters.>"], "num_replicas": "3"}');
-  await page.getByLabel('Send them all the same').check();
-  await page.getByRole('button', { name: 'Start from it' }).click();
+  await page.getByLabel('Send these fields anyway').check();
+  await page.getByRole('button', { name: 'Use this configuration' }).click();
   await page.getByRole('link', { name: '4 Review' }).click();
   await page.getByRole('button', { name: 'Create METERS' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'failed', { timeout: 15_000 });
-  // There is no such stream to go to.
-  await expect(page.getByRole('link', { name: 'To the stream METERS' })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Leave them out' }).click();
-  await page.getByRole('button', { name: 'Plan again' }).click();
+  // There is no stream to open.
+  await expect(page.getByRole('link', { name: 'Open METERS' })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Omit these fields' }).click();
+  await page.getByRole('button', { name: 'Review again' }).click();
   await page.getByRole('button', { name: 'Create METERS' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await told('METERS')).toMatchObject({ subjects: ['meters.>'], num_replicas: 3 });
@@ -128,16 +128,16 @@ test('a stream is duplicated into another account', full, async ({ page }) => {
   expect(await told('COPY')).toMatchObject({ name: 'COPY' });
 });
 
-test('buckets are made in their own words, and the client library takes them for its own', full, async ({ page }) => {
+test('buckets are created with their own forms, and the client library can use them', full, async ({ page }) => {
   await openHealthy(page, world, 'create/stream?account=APP');
   await page.getByRole('link', { name: 'Key-value bucket…' }).click();
-  await field(page, 'Bucket').fill('my keys');
-  await expect(page.getByText('Clients take letters', { exact: false }).first()).toBeVisible();
-  await field(page, 'Bucket').fill('made-here');
+  await field(page, 'Bucket name').fill('my keys');
+  await expect(page.getByText('Enter a name that contains only letters', { exact: false }).first()).toBeVisible();
+  await field(page, 'Bucket name').fill('made-here');
   await field(page, 'History').fill('65');
   await expect(check(page)).toHaveAttribute('data-errors', '1');
   await field(page, 'History').fill('5');
-  await field(page, 'Lifetime').fill('1h');
+  await field(page, 'TTL').fill('1h');
   await expect(check(page)).toHaveAttribute('data-errors', '0');
   await expectCleanInBothThemes(page);
   await page.getByRole('link', { name: '2 Review' }).click();
@@ -145,7 +145,7 @@ test('buckets are made in their own words, and the client library takes them for
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
 
   await goTo(page, 'create/objects?account=APP');
-  await field(page, 'Bucket').fill('files');
+  await field(page, 'Bucket name').fill('files');
   await page.getByRole('link', { name: '2 Review' }).click();
   await page.getByRole('button', { name: 'Create OBJ_files' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
@@ -154,7 +154,7 @@ test('buckets are made in their own words, and the client library takes them for
   const jetstream = connection.jetstream();
   const keys = await jetstream.views.kv('made-here');
   for (const value of ['one', 'two', 'three']) await keys.put('a.key', value);
-  // Any replica answers a read, and may be a moment behind.
+  // Any replica can serve a read and may lag slightly.
   await expect.poll(async () => (await keys.get('a.key'))?.string()).toBe('three');
   const status = await keys.status();
   expect([status.history, status.ttl, status.values]).toEqual([5, 3_600_000, 3]);

@@ -5,7 +5,7 @@ import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-test.describe('deletion of a stream', { tag: '@full' }, () => {
+test.describe('deleting a stream', { tag: '@full' }, () => {
   let world: World;
   test.beforeAll(async () => {
     world = await startWorld({ fill: false });
@@ -14,7 +14,7 @@ test.describe('deletion of a stream', { tag: '@full' }, () => {
   });
   test.afterAll(() => world.dispose());
 
-  test('takes its name typed, and is verified also where the only copy is on a dead server', async ({ page }) => {
+  test('requires typing its name, and is verified even if the only replica is on a failed server', async ({ page }) => {
     test.setTimeout(180_000);
     await openHealthy(page, world);
     const remove = async (name: string) => {
@@ -33,12 +33,12 @@ test.describe('deletion of a stream', { tag: '@full' }, () => {
     await world.cluster.kill(holder);
     await goTo(page, 'streams');
     await expect(streamRow(page, 'APP', 'GONE')).toHaveAttribute('data-health', 'unreachable', { timeout: 30_000 });
-    // The dead one may have led the meta group.
+    // The killed server may have been the meta leader.
     await world.cluster.waitForMetaLeader();
     await remove('GONE');
     await goTo(page, 'streams');
     await expect(streamRow(page, 'APP', 'GONE')).toHaveCount(0, { timeout: 30_000 });
-    // It does not come back with its server.
+    // The stream does not reappear when its server returns.
     await world.cluster.start(holder);
     await world.cluster.waitUntilHealthy();
     const streams = async () => [...(await sampleServers(world.cluster)).streams.keys()];

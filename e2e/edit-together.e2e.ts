@@ -21,29 +21,29 @@ async function told(name: string): Promise<Readonly<Record<string, unknown>>> {
   return config as Readonly<Record<string, unknown>>;
 }
 
-/** As a colleague does with the `nats` tool: the whole configuration with some of it changed. */
+/** Updates the stream as a colleague would with the `nats` CLI: the full configuration with some fields changed. */
 async function changeElsewhere(name: string, change: Readonly<Record<string, unknown>>) {
   await askApp(world.cluster, `STREAM.UPDATE.${name}`, { ...(await told(name)), ...change });
 }
 
-test('an edit keeps what a colleague changes meanwhile; what both changed is chosen', async ({ page }) => {
+test('an edit keeps concurrent changes and asks which value to use in a conflict', async ({ page }) => {
   await createStream(world.cluster, { name: 'SHARED', subjects: ['shared.a'], num_replicas: 3, max_age: 60 * minute });
   await openDemo(page, world);
   await goTo(page, 'streams/APP/SHARED/edit');
-  await field(page, 'Age of messages').fill('3h');
+  await field(page, 'Maximum age').fill('3h');
   await changeElsewhere('SHARED', { subjects: ['shared.a', 'shared.b'] });
   await review(page);
   await expect(page.getByTestId('wizard-meanwhile').locator('tbody tr')).toHaveText(/Subjects.*shared\.a, shared\.b/);
-  await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveText(/Age of messages.*3 h/);
+  await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveText(/Maximum age.*3 h/);
 
-  // While it is reviewed, too: nothing can be sent before somebody has chosen.
+  // Changes during the review count too: nothing can be sent until the conflict is resolved.
   await changeElsewhere('SHARED', { max_age: 120 * minute, max_msgs: 1000 });
   const conflicts = page.getByTestId('wizard-conflicts').locator('tbody tr');
-  await expect(conflicts).toHaveText(/Age of messages.*1 h.*2 h.*3 h/);
+  await expect(conflicts).toHaveText(/Maximum age.*1 h.*2 h.*3 h/);
   await expect(page.getByTestId('wizard-send')).toHaveCount(0);
   await expectCleanInBothThemes(page);
-  await conflicts.getByRole('button', { name: 'Take what I typed' }).click();
-  await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveText(/Age of messages.*2 h.*3 h/);
+  await conflicts.getByRole('button', { name: 'Use my change' }).click();
+  await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveText(/Maximum age.*2 h.*3 h/);
   await pressEnter(page.getByRole('button', { name: 'Apply to SHARED' }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await told('SHARED')).toMatchObject({
@@ -52,7 +52,7 @@ test('an edit keeps what a colleague changes meanwhile; what both changed is cho
     max_msgs: 1000,
   });
 
-  // What was done is where the next edit begins.
+  // The next edit starts from the applied configuration.
   await page.getByRole('link', { name: '1 Essentials' }).click();
   await field(page, 'Description').fill('shared');
   await review(page);
@@ -60,7 +60,7 @@ test('an edit keeps what a colleague changes meanwhile; what both changed is cho
   await expect(page.getByTestId('wizard-meanwhile')).toHaveCount(0);
 });
 
-test('two browsers change one stream, and both changes are there', async ({ page, browser }) => {
+test('two browsers edit the same stream, and both changes are kept', async ({ page, browser }) => {
   await createStream(world.cluster, { name: 'BOTH', subjects: ['both.a'], num_replicas: 3 });
   const other = await (await browser.newContext()).newPage();
   const typed = [
@@ -83,28 +83,28 @@ test('two browsers change one stream, and both changes are there', async ({ page
 });
 
 test(
-  'who leaves the form and returns finds what was typed, and else what is there now',
+  'returning to the form restores the edited fields and shows current values for the rest',
   { tag: '@full' },
   async ({ page }) => {
     await createStream(world.cluster, { name: 'LEFT', subjects: ['left.a'], num_replicas: 3 });
     await openDemo(page, world);
     await goTo(page, 'streams/APP/LEFT/edit');
     await field(page, 'Subjects').fill('left.a\nleft.mine');
-    await field(page, 'Age of messages').fill('90m');
+    await field(page, 'Maximum age').fill('90m');
     await goTo(page, 'streams');
     await expect(page.getByTestId('wizard-step')).toHaveCount(0);
     await changeElsewhere('LEFT', { subjects: ['left.a', 'left.theirs'], max_msgs: 1000 });
     await goTo(page, 'streams/APP/LEFT/edit');
     await expect(page.getByTestId('wizard-restored')).toBeVisible();
     await expect(field(page, 'Subjects')).toHaveValue('left.a\nleft.theirs\nleft.mine');
-    await expect(field(page, 'Age of messages')).toHaveValue('90m');
-    await expect(field(page, 'Messages')).toHaveValue('1000');
-    await page.getByRole('button', { name: 'Start anew' }).click();
+    await expect(field(page, 'Maximum age')).toHaveValue('90m');
+    await expect(field(page, 'Maximum messages')).toHaveValue('1000');
+    await page.getByRole('button', { name: 'Start over' }).click();
     await expect(field(page, 'Subjects')).toHaveValue('left.a\nleft.theirs');
   },
 );
 
-test('an edit that the first release kept is offered field by field, and not filled in', async ({ page }) => {
+test('a draft saved by the first release is offered field by field instead of being applied', async ({ page }) => {
   await createStream(world.cluster, { name: 'OLD', subjects: ['old.a'], num_replicas: 3, description: 'new words' });
   await openDemo(page, world);
   await page.evaluate(() => {
@@ -114,17 +114,17 @@ test('an edit that the first release kept is offered field by field, and not fil
   });
   await goTo(page, 'streams/APP/OLD/edit');
   const old = page.getByTestId('wizard-old-draft').locator('tbody tr');
-  await expect(old).toHaveText([/Description.*new words.*old words/, /Age of messages.*none.*1 h/]);
-  await expect(field(page, 'Age of messages')).toHaveValue('');
+  await expect(old).toHaveText([/Description.*new words.*old words/, /Maximum age.*none.*1 h/]);
+  await expect(field(page, 'Maximum age')).toHaveValue('');
   await expectCleanInBothThemes(page);
-  await old.getByLabel('Age of messages').check();
-  await page.getByRole('button', { name: 'Take the chosen fields' }).click();
+  await old.getByLabel('Maximum age').check();
+  await page.getByRole('button', { name: 'Use selected fields' }).click();
   await expect(old).toHaveCount(0);
-  await expect(field(page, 'Age of messages')).toHaveValue('1h');
+  await expect(field(page, 'Maximum age')).toHaveValue('1h');
   await expect(field(page, 'Description')).toHaveValue('new words');
 });
 
-test('sealing keeps what is changed while its plan is looked at', { tag: '@full' }, async ({ page }) => {
+test('sealing keeps changes made elsewhere during the review', { tag: '@full' }, async ({ page }) => {
   await createStream(world.cluster, { name: 'SEALED', subjects: ['sealed.a'], num_replicas: 3 });
   await openDemo(page, world);
   await goTo(page, 'streams/APP/SEALED');
@@ -139,7 +139,7 @@ test('sealing keeps what is changed while its plan is looked at', { tag: '@full'
   expect(await told('SEALED')).toMatchObject({ subjects: ['sealed.a', 'sealed.b'], sealed: true });
 });
 
-test('a consumer is changed from two sides, too', { tag: '@full' }, async ({ page }) => {
+test('concurrent edits of a consumer are merged too', { tag: '@full' }, async ({ page }) => {
   await createStream(world.cluster, { name: 'JOBS', subjects: ['jobs.>'], num_replicas: 3 });
   const config = { durable_name: 'W', name: 'W', ack_policy: 'explicit', max_deliver: 3 };
   const change = (part: object) =>
@@ -147,15 +147,15 @@ test('a consumer is changed from two sides, too', { tag: '@full' }, async ({ pag
   await change({});
   await openDemo(page, world);
   await goTo(page, 'streams/APP/JOBS/consumers/W/edit');
-  await field(page, 'Deliveries of a message').fill('9');
+  await field(page, 'Maximum deliveries').fill('9');
   await change({ max_deliver: 5, description: 'theirs' });
   await review(page);
   const conflict = page.getByTestId('wizard-conflicts').locator('tbody tr');
-  await expect(conflict).toHaveText(/Deliveries of a message.*3.*5.*9/);
-  await conflict.getByRole('button', { name: 'Keep what is there' }).click();
-  await expect(page.getByText('Nothing is changed yet.')).toBeVisible();
-  await page.getByRole('button', { name: 'Take back what I typed' }).click();
-  await conflict.getByRole('button', { name: 'Take what I typed' }).click();
+  await expect(conflict).toHaveText(/Maximum deliveries.*3.*5.*9/);
+  await conflict.getByRole('button', { name: 'Keep current value' }).click();
+  await expect(page.getByText('No changes yet.')).toBeVisible();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await conflict.getByRole('button', { name: 'Use my change' }).click();
   await pressEnter(page.getByRole('button', { name: 'Apply to W' }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   const told = await askApp(world.cluster, 'CONSUMER.INFO.JOBS.W');

@@ -13,7 +13,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-/** What the first release left in a browser, made as that one makes it. Its own page may still be open: it never lets go of the database. */
+/** Re-creates the browser storage of the first release. Like a page of that release, it never closes the database. */
 async function leaveStorage(page: Page): Promise<void> {
   await page.route('**/nothing', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
   await page.goto(`${world.url}/nothing`);
@@ -55,7 +55,7 @@ async function leaveStorage(page: Page): Promise<void> {
   );
 }
 
-test('what the first release left in the browser is there: addresses, changes, and what was typed', async ({
+test('the URLs, audit log and drafts that the first release saved in the browser are still available', async ({
   page,
   context,
 }) => {
@@ -73,9 +73,9 @@ test('what the first release left in the browser is there: addresses, changes, a
 
   await goTo(page, 'activity');
   const change = page.locator('[data-testid="change-row"][data-command="serverEvacuate"]');
-  await expect(change).toContainText('n4 holds no copy');
+  await expect(change).toContainText('n4 holds no replicas');
   await expect(change).toHaveAttribute('data-published', 'whole');
-  // That release knew clusters by their names alone.
+  // That release identified clusters by name only.
   await expect(change).toHaveAttribute('data-cluster', 'uncertain');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Export' }).click();
@@ -89,7 +89,7 @@ test('what the first release left in the browser is there: addresses, changes, a
   await expect(page.getByTestId('wizard-restored')).toBeVisible();
   const field = (name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
   await expect(field('Name')).toHaveValue('NEXT');
-  await expect(field('Bytes')).toHaveValue('9007199254740993');
+  await expect(field('Maximum bytes')).toHaveValue('9007199254740993');
   await page.getByRole('link', { name: '4 Review' }).click();
   await page.getByRole('button', { name: 'JSON', exact: true }).click();
   await expect(page.getByTestId('wizard-export')).toContainText('"of_tomorrow"');

@@ -28,11 +28,11 @@ const publish = (subject: string, ...bodies: readonly string[]) => publishAsApp(
 
 const gone = (page: Page) => page.getByTestId('stream-gone');
 
-/** Deletes the stream while a screen of it is open, does something, and makes another one. */
+/** Deletes the stream while one of its pages is open, runs a check, then re-creates the stream. */
 async function deletedWhileOpen(page: Page, name: Name, meanwhile: () => Promise<void>, then: () => Promise<void>) {
   await expect(gone(page)).toHaveCount(0, { timeout: 20_000 });
   await remove(name);
-  // A server that missed a round is waited for: it may have the stream still.
+  // Conclave waits for any server that missed a poll, because it may still have the stream.
   await expect(gone(page)).toBeVisible({ timeout: 60_000 });
   await meanwhile();
   await make(name);
@@ -41,7 +41,7 @@ async function deletedWhileOpen(page: Page, name: Name, meanwhile: () => Promise
 }
 
 test(
-  'a stream that is deleted while a screen of it is open is told as gone, and nothing typed is lost',
+  'a stream deleted while one of its pages is open is reported as not found, and the input is kept',
   full,
   async ({ page }) => {
     test.setTimeout(360_000);
@@ -62,9 +62,9 @@ test(
       () => expect(messages).toHaveCount(3),
       () => publish('plain', 'of another stream'),
     );
-    // The list is that of the other stream; it was read at a moment of its own, and is read again.
+    // The list now belongs to the new stream. It may have loaded before the publish, so refresh it.
     await expect(messages).not.toHaveCount(3, { timeout: 20_000 });
-    await page.getByRole('button', { name: 'Read again' }).click();
+    await page.getByRole('button', { name: 'Refresh' }).click();
     await expect(messages).toHaveCount(1, { timeout: 20_000 });
 
     await goTo(page, 'streams/APP/PLAIN/subjects');
@@ -76,7 +76,7 @@ test(
       () => expect(subjects).toHaveCount(1),
       () => publish('plain.b', 'x'),
     );
-    await page.getByRole('button', { name: 'Count again' }).click();
+    await page.getByRole('button', { name: 'Refresh' }).click();
     await expect(subjects).toHaveCount(1, { timeout: 20_000 });
 
     await goTo(page, 'streams/APP/PLAIN/publish');
@@ -103,14 +103,14 @@ test(
     await page.getByRole('button', { name: 'New key…' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Key', { exact: true }).fill('b');
-    await dialog.getByLabel('Value, as text').fill('typed before it was gone');
+    await dialog.getByLabel('Value (text)').fill('typed before it was gone');
     await deletedWhileOpen(
       page,
       'KV_keys',
       async () => {
         await dialog.getByRole('button', { name: 'Write', exact: true }).click();
         await expect(dialog.getByRole('alert')).toBeVisible({ timeout: 15_000 });
-        await expect(dialog.getByLabel('Value, as text')).toHaveValue('typed before it was gone');
+        await expect(dialog.getByLabel('Value (text)')).toHaveValue('typed before it was gone');
       },
       () => Promise.resolve(),
     );
@@ -120,7 +120,7 @@ test(
     await expect(page.getByTestId('key-row')).toHaveAttribute('data-key', 'b');
 
     await goTo(page, 'objects/APP/files');
-    const upload = page.getByRole('button', { name: 'Upload a file…' });
+    const upload = page.getByRole('button', { name: 'Upload file…' });
     await upload.click();
     await dialog
       .getByLabel('File')

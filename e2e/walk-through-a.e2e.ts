@@ -6,8 +6,8 @@ import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 /**
- * A cluster newly deployed: nothing is configured but the system account with an administrator whose password is kept as a
- * hash. Everybody else is in the default account, without a login.
+ * A newly deployed cluster: only the system account is configured, with an administrator whose password is stored as a
+ * hash. All other clients use the default account without authentication.
  */
 const password = 'of-this-walk-through';
 const deployed: Accounts = {
@@ -19,17 +19,17 @@ system_account: "$SYS"
   ) as unknown as Accounts['logins'],
 };
 
-/** Milliseconds: a server may be slow to answer over HTTP. */
+/** In milliseconds: a server may be slow to respond over HTTP. */
 const slow = 10_000;
 
-/** With `CONCLAVE_SHOTS=1` each stage is kept as a picture for `docs/walk-through-a.md`. */
+/** With `CONCLAVE_SHOTS=1`, saves a screenshot of each stage for `docs/walk-through-a.md`. */
 async function stage(page: Page, name: string) {
   if (process.env['CONCLAVE_SHOTS'] !== '1') return;
   await page.evaluate(() => document.fonts.ready);
   await page.screenshot({ path: `docs/screenshots/walk-through-a-${name}.png` });
 }
 
-/** What the servers themselves say of the stream over HTTP. */
+/** What the servers report about the stream over HTTP. */
 interface Told {
   readonly leader: string;
   readonly messages: number;
@@ -42,7 +42,7 @@ interface Told {
     readonly active: number;
     readonly lag?: number;
   }[];
-  /** Own last sequence of each copy. */
+  /** The last sequence that each replica reports. */
   readonly copies: Readonly<Record<string, number>>;
 }
 
@@ -74,16 +74,16 @@ async function toldOf(world: World): Promise<Told> {
   return { ...told, copies };
 }
 
-/** Once somebody else leads the stream. */
+/** Waits until the stream has a leader other than the given one. */
 function ledByOther(world: World, old = ''): Promise<Told> {
   const led = async () => {
     const told = await toldOf(world);
     return told.leader !== '' && told.leader !== old ? told : null;
   };
-  return waitFor(led, { what: 'my_stream is led' });
+  return waitFor(led, { what: 'my_stream has a leader' });
 }
 
-/** What the page says of a copy. */
+/** What the page shows for a replica. */
 async function shownOf(page: Page, server: string) {
   const row = copyRow(page, server);
   const read = async (name: string) => row.getAttribute(`data-${name}`);
@@ -98,7 +98,7 @@ async function shownOf(page: Page, server: string) {
   };
 }
 
-/** Leader, replicas, current, age and operations behind on the page, as the servers report them at the same time. */
+/** Checks that the leader, replicas, contact, last seen time and lag on the page match what the servers report. */
 async function expectAgreement(page: Page, world: World) {
   await expect(async () => {
     const told = await toldOf(world);
@@ -111,12 +111,12 @@ async function expectAgreement(page: Page, world: World) {
       const shown = await shownOf(page, name);
       expect(shown.presence).toBe(offline ? 'silent' : 'answering');
       const age = active / 1_000_000;
-      // Up to 10 s after its last word the leader calls a copy current: fresh or late here. Each side is up to a poll old.
+      // The leader reports a replica as current for 10 s after it was last seen. Either side can be one poll old.
       if (current && !offline && age < 2_000) expect(shown.contact).toMatch(/fresh|late/);
       if (!current && age > 13_000) expect(shown.contact).toBe('lost');
       expect(Math.abs(Number(shown.heard) - age)).toBeLessThan(4_000);
       if (!offline) expect(shown.behind ?? '0').toBe(String(lag));
-      // Of one that is away it is the leader's word of some moment, and grows between two looks.
+      // For an offline replica, the lag is an earlier report by the leader, and it grows between two reads.
       else expect(Math.abs(Number(shown.lastEntries ?? '0') - lag)).toBeLessThanOrEqual(6);
     }
   }).toPass({ timeout: 20_000 });
@@ -131,12 +131,12 @@ async function logIn(page: Page, world: World) {
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 }
 
-/** The default account is reached with nothing. */
+/** The default account needs no credentials. */
 async function connectAnonymously(page: Page) {
   await goTo(page, 'access?account=%24G');
-  await page.getByRole('button', { name: 'Add a connection for $G…' }).click();
+  await page.getByRole('button', { name: 'Sign in to $G…' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Log in with').selectOption({ label: 'No login' });
+  await dialog.getByLabel('Sign in with').selectOption({ label: 'No authentication' });
   await dialog.getByRole('button', { name: 'Connect' }).click();
   await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'connection', { timeout: 15_000 });
 }
@@ -147,12 +147,12 @@ const fetchPlace = (consumer: string) => `${place}/consumers/${consumer}/fetch`;
 async function fetchAndAcknowledge(page: Page, count: number): Promise<readonly number[]> {
   const open = page.locator('[data-testid="delivery"][data-state="open"]');
   const outcome = page.getByTestId('fetch-outcome');
-  // A consumer that was made while a server is away may have no leader yet: then nobody answers, and it is asked again.
+  // A consumer created while a server is down may have no leader yet. The fetch then has no responders and is repeated.
   await expect(async () => {
     await expect(outcome).not.toHaveAttribute('data-state', 'fetching', { timeout: 8_000 });
     const missing = count - (await open.count());
     if (missing > 0) {
-      await page.getByLabel('Messages, at most').fill(String(missing));
+      await page.getByLabel('Batch size').fill(String(missing));
       await page.getByTestId('fetch').click({ timeout: 8_000 });
     }
     await expect(open).toHaveCount(count, { timeout: 8_000 });
@@ -168,8 +168,8 @@ async function startPublishing(page: Page) {
   await page.getByRole('button', { name: 'Many messages' }).click();
   await page.getByLabel('Subject', { exact: true }).fill('foo');
   await page.getByLabel('Body', { exact: true }).fill('publication #{{n}} @ {{time}}');
-  await page.getByLabel('How many', { exact: true }).fill('1000');
-  await page.getByLabel('Interval, ms').fill('1000');
+  await page.getByLabel('Count', { exact: true }).fill('1000');
+  await page.getByLabel('Interval (ms)').fill('1000');
   await page.getByTestId('publish-send').click();
   await expect(page.getByTestId('publish-progress')).toHaveAttribute('data-state', 'running', { timeout: 15_000 });
 }
@@ -184,15 +184,15 @@ test.beforeAll(async () => {
 test.afterAll(() => world.dispose());
 
 test(
-  'a new cluster: a stream, its consumers, and the loss and return of its leader',
+  'a new cluster: create a stream and consumers, then stop and restart the stream leader',
   { tag: '@full' },
   async ({ page, browser }) => {
     test.setTimeout(240_000);
     await logIn(page, world);
     await connectAnonymously(page);
-    // What anybody may do is said, with what ends it.
+    // The page warns about anonymous access and shows how to disable it.
     const open = page.getByTestId('anonymous-open');
-    await expect(open).toContainText('Anonymous access is open');
+    await expect(open).toContainText('Anonymous access is enabled');
     await expect(open).toContainText('authorization {');
 
     await stage(page, '1-access');
@@ -225,7 +225,7 @@ test(
       expect(consumer?.ack_floor.stream_seq).toBe(Math.max(...mine!, ...theirs!));
     }).toPass({ timeout: 15_000 });
 
-    // The leader's server is stopped.
+    // Stop the leader's server.
     await goTo(page, place);
     const { leader } = await ledByOther(world);
     await stopAndBeSilent(page, world, leader);
@@ -234,7 +234,7 @@ test(
     await expectAgreement(page, world);
     await stage(page, '5-leader-stopped');
 
-    // Publishing goes on; where its connection was with the server that is gone, it is asked to.
+    // Publishing continues. If it was connected to the stopped server, it has to be resumed.
     await goTo(page, `${place}/publish`);
     const progress = page.getByTestId('publish-progress');
     await expect(progress).toHaveAttribute('data-state', /running|failed/, { timeout: 15_000 });
@@ -256,7 +256,7 @@ test(
     await expect(page.getByTestId('delivery').last()).toContainText('publication #1 @ ');
     await stage(page, '6-from-the-first');
 
-    // Back again, it catches up and follows.
+    // After a restart, the server catches up as a follower.
     await world.cluster.start(leader);
     await goTo(page, 'servers');
     await expect(serverRow(page, leader)).toHaveAttribute('data-presence', 'answering', { timeout: 20_000 });
@@ -298,7 +298,7 @@ interface ConsumerFacts {
   readonly cluster?: { readonly leader?: string };
 }
 
-/** A consumer by the word of the server that leads it; `null`: nobody does. */
+/** A consumer as its leader reports it; `null` if it has no leader. */
 async function consumerOf(world: World, name: string): Promise<ConsumerFacts | null> {
   for (const server of world.cluster.servers.filter(({ state }) => state === 'running')) {
     const jsz = (await world.cluster.monitor(server.name, '/jsz?accounts=true&streams=true&consumers=true', slow)) as {
@@ -334,7 +334,7 @@ async function createStream(page: Page) {
   await expectCreated(page, 'my_stream');
 }
 
-/** Explicit acknowledgements, from the first message on. */
+/** Explicit acknowledgements, starting at the first message. */
 async function createConsumer(page: Page, name: string) {
   await goTo(page, `${place}/create/consumer?step=essentials`);
   await field(page, 'Durable name').fill(name);

@@ -8,13 +8,13 @@ import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 /*
- * The administration of a cluster C1 of n1 to n5, from an empty account to a server that is gone for good, in the browser
- * alone. Everything that the page shows is held against the servers' own monitoring ports.
+ * Administers cluster C1 (n1 to n5) entirely in the browser, from an empty account to removing a server permanently.
+ * Everything that the page shows is compared with the servers' own monitoring ports.
  */
 
 const account = 'ORDERS';
 const others = [0, 1, 2, 3, 4, 5].map((index) => `ORDERS_${String(index)}`);
-/** Of what is tried again as a whole; more than a round. */
+/** For assertions inside a retried block; longer than one poll. */
 const quick = { timeout: 5_000 };
 
 interface ServerJsz {
@@ -33,17 +33,17 @@ interface ServerJsz {
   }[];
 }
 
-test('a cluster is administered from the page alone', { tag: '@full' }, async ({ page }) => {
+test('a cluster is administered entirely in the browser', { tag: '@full' }, async ({ page }) => {
   test.setTimeout(300_000);
   const world = await startWorld({ fill: false });
   try {
     await page.setViewportSize({ width: 1920, height: 1000 });
     await openHealthy(page, world);
-    await test.step('ORDERS and its consumer NEW are made', () => create(page, world));
-    await test.step('the report of streams', () => streamReport(page, world));
+    await test.step('stream ORDERS and its consumer NEW are created', () => create(page, world));
+    await test.step('the stream report matches the servers', () => streamReport(page, world));
     await test.step('leaders step down', () => stepDowns(page, world));
-    await test.step('the report of servers and the meta group', () => serverReport(page, world));
-    await test.step('a server goes for good', () => oneGoes(page, world));
+    await test.step('the server report and the meta group match the servers', () => serverReport(page, world));
+    await test.step('a server is removed permanently', () => oneGoes(page, world));
   } finally {
     await world.dispose();
   }
@@ -52,15 +52,15 @@ test('a cluster is administered from the page alone', { tag: '@full' }, async ({
 const jszOf = async ({ cluster }: World, server: string) =>
   (await cluster.monitor(server, '/jsz?streams=true&consumers=true', 10_000)) as ServerJsz;
 
-/** The record of a stream by its leader, once there is one, and of whom it says that they hold it. */
-const told = (world: World, stream: string) => waitFor(() => toldNow(world, stream), { what: `${stream} is told of` });
+/** Waits for the stream to have a leader, and returns that leader's report, including the replicas. */
+const told = (world: World, stream: string) => waitFor(() => toldNow(world, stream), { what: `${stream} is reported` });
 
 async function toldNow(world: World, stream: string) {
   const leader = await holderOf(world.cluster, account, stream);
   const { account_details: accounts = [] } = await jszOf(world, leader);
   const streams = accounts.flatMap(({ stream_detail: details = [] }) => details);
   const detail = streams.find(({ name }) => name === stream);
-  if (detail === undefined) throw new Error(`${leader} does not tell of ${stream}`);
+  if (detail === undefined) throw new Error(`${leader} does not report ${stream}`);
   return { leader, ...detail };
 }
 
@@ -89,7 +89,7 @@ async function expectReport(row: Locator, world: World, name: string) {
     consumers: String(consumers.length),
   };
   for (const [column, text] of Object.entries(facts)) await expect(cell(row, column)).toHaveText(text, quick);
-  // The leader first.
+  // The leader is listed first.
   const holders = [leader, ...(cluster?.replicas ?? []).map((copy) => copy.name).toSorted()];
   const shown = (await cell(row, 'copies').innerText()).trim().split(/\s+/);
   expect([shown[0], ...shown.slice(1).toSorted()]).toEqual(holders);
@@ -108,7 +108,7 @@ async function stepDowns(page: Page, world: World) {
     (await told(world, 'ORDERS')).consumer_detail?.find(({ name }) => name === 'NEW')?.cluster?.leader ?? '';
   const consumer = page.locator('[data-testid="consumer-row"][data-consumer="NEW"]');
   const newIsLed = (before = '') =>
-    waitFor(async () => (await leaderOfNew()).replace(before, ''), { what: 'NEW is led', timeoutMs: 10_000 });
+    waitFor(async () => (await leaderOfNew()).replace(before, ''), { what: 'NEW has a leader', timeoutMs: 10_000 });
   const old = await newIsLed();
   await expect(consumer).toHaveAttribute('data-leader', old);
   await consumer.getByRole('link', { name: 'NEW' }).click();
@@ -143,7 +143,7 @@ async function serverReport(page: Page, world: World) {
   await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', after);
 }
 
-/** n4 if it holds a copy of ORDERS, else another one that does and does not lead the meta group. */
+/** Removes a server that holds a replica of ORDERS and is not the meta leader, preferably n4. */
 async function oneGoes(page: Page, world: World) {
   const meta = await world.cluster.waitForMetaLeader();
   const { leader, cluster } = await told(world, 'ORDERS');
@@ -154,19 +154,19 @@ async function oneGoes(page: Page, world: World) {
 
   await goTo(page, 'streams/ORDERS/ORDERS');
   await expect(copyRow(page, gone)).toHaveAttribute('data-presence', /^(silent|stopped)$/, { timeout: 10_000 });
-  await page.getByRole('button', { name: 'Remove a dead copy…' }).click();
-  // It opens for the first silent one.
-  await page.getByRole('dialog').getByLabel('Copy on').selectOption(gone);
-  await confirm(page, `Remove the copy on ${gone}`, 60_000);
+  await page.getByRole('button', { name: 'Remove peer…' }).click();
+  // The dialog preselects the first replica that is not responding.
+  await page.getByRole('dialog').getByLabel('Replica on').selectOption(gone);
+  await confirm(page, `Remove peer ${gone}`, 60_000);
   await expect(copyRow(page, gone)).toHaveCount(0);
   await expect(page.getByTestId('copy-row')).toHaveCount(3);
-  // Picked and filled, as the new one says itself.
+  // A new replica is placed and in sync, according to its own server.
   const copies = await waitFor(
     async () => {
       const found = (await sampleServers(world.cluster)).streams.get(`${account}/ORDERS`);
       return found?.leader === '' ? null : found;
     },
-    { what: 'ORDERS is led' },
+    { what: 'ORDERS has a leader' },
   );
   expect([...copies.copies.keys()].filter((name) => !others.includes(name))).toEqual([]);
   expect([...copies.copies.values()]).toEqual([copies.lastSeq, copies.lastSeq, copies.lastSeq]);
@@ -174,7 +174,7 @@ async function oneGoes(page: Page, world: World) {
     await expect(copyRow(page, name)).toHaveAttribute('data-store', name === copies.leader ? 'leader' : 'complete');
 
   await goTo(page, 'meta');
-  await page.getByRole('button', { name: 'Remove a server…' }).click();
+  await page.getByRole('button', { name: 'Remove server…' }).click();
   await page.getByRole('dialog').getByLabel('Server', { exact: true }).selectOption(gone);
   await confirm(page, `Remove ${gone}`);
   const { meta_cluster: group } = await jszOf(world, await world.cluster.waitForMetaLeader());
@@ -182,7 +182,7 @@ async function oneGoes(page: Page, world: World) {
   await expect(page.getByTestId('peer-row')).toHaveCount(4);
 }
 
-/** Types what has to be typed, presses the button, waits until what came of it is verified, and closes the dialog. */
+/** Types any required confirmation, presses the button, waits until the outcome is verified and closes the dialog. */
 async function confirm(page: Page, button: string, timeout = 30_000) {
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('button', { name: button })).toBeVisible();
@@ -194,7 +194,7 @@ async function confirm(page: Page, button: string, timeout = 30_000) {
   await expect(dialog).toHaveCount(0);
 }
 
-/** The stream and its consumer by the wizards; the others, and messages, as an application would. */
+/** Creates the stream and its consumer in the wizards, then the other streams and the messages as a client would. */
 async function create(page: Page, world: World) {
   const field = (name: string) => page.getByTestId('wizard-step').getByRole('textbox', { name, exact: true });
   await goTo(page, 'create/stream?account=ORDERS');
@@ -208,7 +208,7 @@ async function create(page: Page, world: World) {
   await page.getByRole('button', { name: 'Create ORDERS' }).click();
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
 
-  await page.getByRole('link', { name: 'To the stream ORDERS' }).click();
+  await page.getByRole('link', { name: 'Open ORDERS' }).click();
   await page.getByRole('link', { name: 'New consumer…' }).click();
   await field('Durable name').fill('NEW');
   await page.locator('[data-template="workers"]').click();
@@ -229,7 +229,7 @@ async function create(page: Page, world: World) {
     const stream = connection.jetstream();
     for (const name of ['ORDERS', ...others]) {
       for (let index = 0; index < 5; index += 1) {
-        // Stored once, however often it is sent.
+        // The message ID deduplicates retries.
         const msgID = `${name} ${String(index)}`;
         await askUntilAnswered(msgID, () => stream.publish(`${name}.x`, 'order', { msgID }));
       }
