@@ -3,10 +3,10 @@ import { after, recordMarks } from '../support/marks';
 import { expect, test } from '../support/test';
 import { startWorld } from '../support/world';
 
-/** Milliseconds. How much sooner it is, `npm run bench` tells. */
+/** Milliseconds. `npm run bench` measures the actual time. */
 const greenAtMost = 10_000;
 
-test('a server killed by SIGKILL loses its green within 10 s', async ({ page }) => {
+test('a server killed with SIGKILL is no longer shown as healthy within 10 s', async ({ page }) => {
   const world = await startWorld({ fill: false });
   try {
     await openHealthy(page, world);

@@ -18,8 +18,8 @@ test.afterEach(() => world.dispose());
 const names = Array.from({ length: accounts }, (_, index) => `TENANT_${String(index)}`);
 const loginOf = (name: string) => ({ user: name, password: 'of-this-test-run' });
 
-/** More streams than one reply may hold, so that the accounts are read one by one. */
-test('log-in until all streams of many accounts are read', async ({ browser }) => {
+/** Too many streams for one response, so the accounts are loaded one by one. */
+test('sign-in until the streams of many accounts have loaded', async ({ browser }) => {
   const { text, logins } = demoAccounts(newestLine);
   const tenants = names.map((name) => {
     const { user, password } = loginOf(name);
@@ -42,7 +42,7 @@ test('log-in until all streams of many accounts are read', async ({ browser }) =
     await admin.click();
     took.push((await fullPicture(page, { servers: 3, streams: accounts * streamsEach })) - clicked);
     const said = (await words.entries()).map(({ values }) => values['data-state']);
-    // Green is said of all of them, or not at all.
+    // The overview must not turn green before all accounts have loaded.
     expect(said.indexOf('ok')).toBe(said.length - 1);
     await context.close();
   }

@@ -6,7 +6,7 @@ import { startScriptedWorld } from '../support/scripted';
 import { report } from './results';
 import { saidAt } from './seen';
 
-test('an engine that dies', async ({ browser }) => {
+test('the background worker crashes', async ({ browser }) => {
   const took: number[] = [];
   const world = await startScriptedWorld(demoCluster());
   try {
@@ -16,7 +16,7 @@ test('an engine that dies', async ({ browser }) => {
       await openHealthy(page, world);
       const marks = await recordMarks(page, '[data-testid="overview-sentence"]', 'data-testid', ['data-state']);
       const died = Date.now();
-      // The answer of a dead engine does not come.
+      // A closed worker never responds.
       void page
         .workers()[0]!
         .evaluate(() => {

@@ -8,19 +8,19 @@ import { saidAt } from './seen';
 
 /** Milliseconds. An election after a crash takes up to 9 s. */
 const settleTimeout = 60_000;
-/** Milliseconds, from the signal. */
+/** Milliseconds after the signal. */
 const limit = { p95: 4_000 };
 
-// High enough for every stream and link: rows out of sight are not in the document.
+// Tall enough for all streams and links: rows outside the viewport are not in the DOM.
 test.use({ viewport: { width: 1440, height: 2_000 } });
 
 interface Failure {
   readonly what: string;
   readonly by: 'kill' | 'stop' | 'freeze';
-  /** One after the other. The page is connected to the first server of the cluster. */
+  /** Failed one at a time. The page is connected to the first server of the cluster. */
   readonly servers: readonly string[];
   readonly path: string;
-  /** The marks that have to tell of it, all of them, by `key`; and what they say then. */
+  /** Selects the elements that must all show the failure. `key` identifies them; `says` is the expected value. */
   readonly marks: (server: string) => string;
   readonly key: string;
   readonly says: readonly [attribute: string, value: string];
@@ -34,7 +34,7 @@ const row = {
   key: 'data-server',
   says: ['data-presence', 'silent'],
 } as const;
-/** Of the last server by name each link is drawn to it. */
+/** For the last server by name, every link has that server as its target. */
 const links = {
   path: 'topology',
   marks: (server: string) => `[data-testid="topology-link"][data-kind="route"][data-to="${server}"]`,
@@ -88,7 +88,7 @@ for (const [topology, each] of failures)
       });
 
     if (topology === 'one')
-      test('a stream leader killed', async ({ page }) => {
+      test('a stream leader is killed', async ({ page }) => {
         const fromSignal: number[] = [];
         const fromAdvisory: number[] = [];
         for (let n = 0; n < 5; n += 1) {
@@ -101,7 +101,7 @@ for (const [topology, each] of failures)
       });
   });
 
-/** A page of its own for each failure, so that it is connected to the first server. */
+/** Reloads the page for each failure, so that it connects to the first server. */
 async function open(page: Page, { cluster, demoUrl }: World, path: string) {
   await cluster.waitUntilHealthy(settleTimeout);
   await page.goto('about:blank');
@@ -111,7 +111,7 @@ async function open(page: Page, { cluster, demoUrl }: World, path: string) {
   await goTo(page, path, new URL(page.url()).hash.split('/')[2]);
 }
 
-/** Milliseconds from the signal until every mark says so. */
+/** Milliseconds from the signal until every element shows the failure. */
 async function measure(page: Page, world: World, { by, path, marks, key, says }: Failure, server: string) {
   await open(page, world, path);
   const [attribute, value] = says;
@@ -144,6 +144,6 @@ async function replaceStreamLeader(page: Page, world: World) {
   const shown = await saidAt(marks, ['ORDERS_1'], since, { 'data-leader': next });
   await advisories.close();
   await world.cluster.start(leader);
-  // The page may hear the advisory before this test does.
+  // The page may receive the advisory before the test does.
   return { signal: lost - since, advisory: Math.max(0, shown - at) };
 }

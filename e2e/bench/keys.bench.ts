@@ -7,9 +7,9 @@ import { measured } from './measured';
 import { report } from './results';
 
 const keys = 100_000;
-/** Keys written between two looks at whether the server keeps up. */
+/** Keys written between checks that the server is keeping up. */
 const burst = 20_000;
-/** Changes a second, and seconds of them. */
+/** Changes per second, and the duration in seconds. */
 const rate = 1_000;
 const seconds = 15;
 
@@ -39,7 +39,7 @@ async function heap(page: Page): Promise<number> {
   return (metrics.find(({ name }) => name === 'JSHeapUsedSize')?.value ?? 0) / 1024;
 }
 
-/** Writes so many keys a second until it is stopped. */
+/** Writes keys at a fixed rate until stopped. */
 async function change(): Promise<() => Promise<void>> {
   const app = await connectAs(world.cluster, 'app');
   let next = 0;
@@ -55,7 +55,7 @@ async function change(): Promise<() => Promise<void>> {
   };
 }
 
-test('a bucket of 100,000 keys, and one that changes 1,000 times a second', async ({ browser, page }) => {
+test('a bucket with 100,000 keys, idle and with 1,000 changes per second', async ({ browser, page }) => {
   await openDemo(page, world);
   await goTo(page, 'kv/APP/big');
   await page.getByTestId('needs-connection').click();
@@ -95,7 +95,7 @@ test('a bucket of 100,000 keys, and one that changes 1,000 times a second', asyn
   });
   const stop = await change();
   await measured(browser, page, 'keys, 100,000: 1,000 changes a second', async () => {
-    // A share of time, not a condition: what is measured is what comes in it.
+    // A fixed measurement window, not a wait for a condition.
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
   });
   await goTo(page, 'kv/APP/big?sort=-revision');

@@ -20,7 +20,7 @@ test.beforeEach(async ({ page }) => {
 });
 test.afterEach(() => world.dispose());
 
-test('lag board: main thread while polls arrive', async ({ browser, page }) => {
+test('replica lag page: main thread during polling', async ({ browser, page }) => {
   const written = [...world.server.cluster.streams.values()].filter((_, index) => index % 4 === 0);
   for (const stream of written) stream.lastSeq += 100_000;
   const writing = setInterval(() => written.forEach(write), 1_000);
@@ -29,15 +29,15 @@ test('lag board: main thread while polls arrive', async ({ browser, page }) => {
   await expect(sentence).not.toHaveAttribute('data-behind', '0', { timeout: 60_000 });
   await expect(page.getByTestId('lag-chart')).toBeVisible();
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
-  // A share of time, not a condition: two rounds of polls come in it.
+  // A fixed measurement window that covers two rounds of polls.
   await new Promise((resolve) => setTimeout(resolve, 65_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
   clearInterval(writing);
-  console.log(`${await sentence.getAttribute('data-behind')} copies behind`);
+  console.log(`${await sentence.getAttribute('data-behind')} replicas behind`);
   report(`lag board, main thread: CPU time of a task, ${streams} streams`, 'ms', tasks, { max: 100 });
 });
 
-/** 300 messages, of which the last copy gets more or less. */
+/** Adds 300 messages and varies the lag of the last replica. */
 function write(stream: ScriptedStream) {
   stream.lastSeq += 300;
   const last = stream.copies.at(-1);

@@ -12,7 +12,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => world.dispose());
 
-test('log-in to full picture', async ({ browser }) => {
+test('sign-in until fully loaded', async ({ browser }) => {
   const fromClick: number[] = [];
   const fromSocket: number[] = [];
   for (let n = 0; n < tries; n++) {
@@ -39,7 +39,7 @@ test('bytes on the wire', async ({ page }) => {
   for (let n = 0; n < 3; n++) {
     const [before] = await browserConnections();
     const from = Date.now();
-    // A share of time, not a condition: what is measured is what comes in it.
+    // A fixed measurement window, not a wait for a condition.
     await new Promise((resolve) => setTimeout(resolve, 20_000));
     const [after] = await browserConnections();
     const minutes = (Date.now() - from) / 60_000;
@@ -48,7 +48,7 @@ test('bytes on the wire', async ({ page }) => {
   report('received at rest, 30 streams, before compression', 'KiB/min', perMinute);
 });
 
-test('main thread while polls arrive', async ({ browser, page }) => {
+test('main thread during polling', async ({ browser, page }) => {
   await openHealthy(page, world);
   await reportMainThread(browser, page, 30);
 });
@@ -61,7 +61,7 @@ interface Connection {
   readonly out_bytes: number;
 }
 
-/** WebSocket connections as the servers themselves count them. */
+/** WebSocket connections as reported by the servers. */
 async function browserConnections(): Promise<readonly Connection[]> {
   const replies = await Promise.all(
     world.cluster.servers.map(({ name }) => world.cluster.monitor(name, '/connz') as Promise<Connz>),

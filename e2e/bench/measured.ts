@@ -2,7 +2,7 @@ import type { Browser, Page } from '@playwright/test';
 import { report } from './results';
 import { mainThreadTasks } from './trace';
 
-/** Reports what the main thread did meanwhile. */
+/** Reports the main thread's tasks while a function runs. */
 export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<void>) {
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
   await run();

@@ -6,7 +6,7 @@ import { measured } from './measured';
 
 const messages = 1_000_000;
 const subjects = 100_000;
-/** Messages published between two looks at whether the server keeps up. */
+/** Messages published between checks that the server is keeping up. */
 const burst = 20_000;
 
 let world: World;
@@ -26,7 +26,7 @@ test.beforeAll(async () => {
       app.publish(`big.${String(number % 100)}.${String(number)}`, body);
     }
     await app.flush();
-    // What a server has taken and not stored yet waits in its memory.
+    // Messages that a server has received but not yet stored are held in memory.
     await expect
       .poll(async () => (await manager.streams.info('BIG')).state.messages, { timeout: 60_000 })
       .toBeGreaterThanOrEqual(sent + burst / 2);
@@ -65,10 +65,10 @@ test('a stream of 1,000,000 messages and 100,000 subjects', async ({ browser, pa
     await expect(page).toHaveURL(/time=/);
     await expect(first(page)).toBeVisible();
   });
-  await page.getByRole('button', { name: 'From the newest' }).click();
+  await page.getByRole('button', { name: 'Jump to newest' }).click();
   await expect(first(page)).toContainText('1,000,000');
   await measured(browser, page, 'messages: a rare subject, newest first', async () => {
-    await page.getByLabel('Subject, with').fill('big.99.4099');
+    await page.getByLabel('Subject (* and > allowed)').fill('big.99.4099');
     await page.keyboard.press('Enter');
     await expect(first(page)).toContainText('big.99.4099');
   });

@@ -21,8 +21,8 @@ test.beforeEach(async ({ page }) => {
 });
 test.afterEach(() => world.dispose());
 
-test('placement: model to first drawing', async ({ page }) => {
-  // Its code is loaded with the first visit.
+test('placement: time to first render', async ({ page }) => {
+  // The first visit loads the page's code.
   await untilDrawn(page);
   const took: number[] = [];
   for (let n = 0; n < 10; n += 1) {
@@ -50,11 +50,11 @@ for (const [what, move] of [
     console.log(`${late} of ${frames.length} frames over 20 ms: ${((100 * late) / frames.length).toFixed(2)} %`);
   });
 
-test('placement: main thread while polls arrive', async ({ browser, page }) => {
+test('placement: main thread during polling', async ({ browser, page }) => {
   await untilDrawn(page);
   const busy = startWriting();
   await browser.startTracing(page, { categories });
-  // A share of time, not a condition: two rounds of polls come in it.
+  // A fixed measurement window that covers two rounds of polls.
   await new Promise((resolve) => setTimeout(resolve, 65_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
   clearInterval(busy);
@@ -67,7 +67,7 @@ function startWriting() {
   return setInterval(() => busy.forEach((stream) => (stream.lastSeq += 10)), 1_000);
 }
 
-/** Milliseconds from the change of the address to the first frame in which the matrix is drawn. */
+/** Milliseconds from the URL change to the first frame that shows the matrix. */
 async function untilDrawn(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const started = performance.now();
@@ -89,7 +89,7 @@ async function untilDrawn(page: Page): Promise<number> {
   });
 }
 
-/** Milliseconds between one frame and the next, as the page itself sees them. */
+/** Milliseconds between frames, as measured in the page. */
 async function framesWhile(page: Page, move: (page: Page) => Promise<void>): Promise<readonly number[]> {
   await page.evaluate(() => {
     const times: number[] = [];
@@ -105,7 +105,7 @@ async function framesWhile(page: Page, move: (page: Page) => Promise<void>): Pro
   return times.slice(1).map((at, index) => at - times[index]!);
 }
 
-/** A wheel or finger that moves at a steady speed, in both directions. */
+/** Scrolls at steady speeds, in both directions. */
 async function scroll(page: Page) {
   const box = (await page.getByTestId('placement-matrix').boundingBox())!;
   const session = await page.context().newCDPSession(page);
@@ -124,7 +124,7 @@ async function scroll(page: Page) {
   await session.detach();
 }
 
-/** Out until every stream is in sight, and in again, ten times. */
+/** Zooms out until all streams are visible and back in, ten times. */
 async function zoom(page: Page) {
   await page.getByTestId('placement-matrix').focus();
   for (let n = 0; n < 10; n += 1)

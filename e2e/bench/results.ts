@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** What a result may be at most, in its own unit: `npm run bench` fails when it is more. */
+/** Upper limits in the result's unit. `npm run bench` fails if one is exceeded. */
 type Limit = Readonly<Partial<Record<'median' | 'p95' | 'p99' | 'max', number>>>;
 
 /** One line of the table that `npm run bench` prints. */
@@ -16,7 +16,7 @@ export interface Result {
   readonly limit: Limit;
 }
 
-/** Appends a result to the file that the bench was told of, as a JSON line. */
+/** Appends a result to the configured results file as a JSON line. */
 export function report(name: string, unit: Result['unit'], values: readonly number[], limit: Limit = {}) {
   const file = process.env['CONCLAVE_BENCH_FILE'] ?? '.cache/bench/results.jsonl';
   mkdirSync(dirname(file), { recursive: true });

@@ -18,7 +18,7 @@ for (const [streams, limit] of [
   [1_000, { p95: 2_000 }],
   [10_000, {}],
 ] as const) {
-  test(`log-in to full picture, ${streams} streams`, async ({ browser }) => {
+  test(`sign-in until fully loaded, ${streams} streams`, async ({ browser }) => {
     world = await start(streams);
     const took: number[] = [];
     for (let n = 0; n < tries; n++) {
@@ -35,7 +35,7 @@ for (const [streams, limit] of [
     report(`log-in click to full picture, ${streams} streams`, 'ms', took, limit);
   });
 
-  test(`main thread while polls arrive, ${streams} streams`, async ({ browser, page }) => {
+  test(`main thread during polling, ${streams} streams`, async ({ browser, page }) => {
     world = await start(streams);
     await openDemo(page, world);
     await fullPicture(page, { servers, streams });

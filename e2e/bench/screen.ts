@@ -3,7 +3,7 @@ import { goTo } from '../support/console';
 import { report } from './results';
 import { mainThreadTasks } from './trace';
 
-/** When the page itself first showed everything (ms since 1970). */
+/** When the page first showed all servers and streams (Unix time in ms). */
 export async function fullPicture(page: Page, whole: { servers: number; streams: number }): Promise<number> {
   const shown = await page.waitForFunction(({ servers, streams }) => {
     const answering = document.querySelectorAll('[data-testid="server-row"][data-presence="answering"]').length;
@@ -14,12 +14,12 @@ export async function fullPicture(page: Page, whole: { servers: number; streams:
   return shown.jsonValue();
 }
 
-/** What the main thread did in half a minute with the list of streams on screen. */
+/** Reports the main thread's tasks during 30 seconds on the stream list. */
 export async function reportMainThread(browser: Browser, page: Page, streams: number) {
   await goTo(page, 'streams');
   await expect(page.locator('[data-testid="stream-row"]').first()).toBeVisible();
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
-  // A share of time, not a condition: what is measured is what comes in it.
+  // A fixed measurement window, not a wait for a condition.
   await new Promise((resolve) => setTimeout(resolve, 30_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
   report(`main thread: CPU time of a task, ${streams} streams`, 'ms', tasks, { max: 100 });

@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test';
 import { after, type recordMarks } from '../support/marks';
 
-/** Milliseconds. What takes longer is no result. */
+/** Milliseconds. Anything slower fails the benchmark. */
 const patience = 60_000;
 
-/** When the last of these marks first said something after a moment (ms since 1970), by the page's own record. */
+/** When the last of these elements first showed the wanted values after `since`, as recorded in the page (Unix time in ms). */
 export async function saidAt(
   marks: Awaited<ReturnType<typeof recordMarks>>,
   keys: readonly string[],

@@ -10,7 +10,7 @@ import { saidAt } from './seen';
 const tries = 20;
 
 for (const line of testedLines('2.10', '2.9')) {
-  test(`step-down to pixel, nats-server ${line}`, async ({ page }) => {
+  test(`step-down until the new leader is shown, nats-server ${line}`, async ({ page }) => {
     const world = await startWorld({ line, traffic: true });
     try {
       await openHealthy(page, world, 'meta');
@@ -42,7 +42,7 @@ for (const line of testedLines('2.10', '2.9')) {
         await page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
       }
       report(`meta step-down, ${line}: click to pixel`, 'ms', fromClick, line === newestLine ? { p95: 400 } : {});
-      // 2.9 announces no election of the meta group.
+      // 2.9 publishes no advisory for meta leader elections.
       if (fromAdvisory.length > 0) {
         report(`meta step-down, ${line}: advisory to pixel`, 'ms', fromAdvisory, { p95: 300 });
         report(`meta step-down, ${line}: advisory to drawing`, 'ms', drawnAfter, { p95: 300 });
@@ -54,7 +54,7 @@ for (const line of testedLines('2.10', '2.9')) {
   });
 }
 
-/** Sends it, as an operator does. Returns when the button was clicked (ms since 1970). */
+/** Steps the leader down through the dialog. Returns the time of the click (Unix time in ms). */
 async function stepDown(page: Page, leader: string): Promise<number> {
   await page.getByRole('button', { name: 'Step down…' }).click();
   const button = page.getByRole('dialog').getByRole('button', { name: `Step down ${leader}` });

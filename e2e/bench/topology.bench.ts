@@ -21,7 +21,7 @@ test.beforeEach(async ({ page }) => {
   await openHealthy(page, world);
 });
 
-/** Where a server that joins is drawn, and names that were not used before: one that was removed is refused for minutes. */
+/** Pages that draw a joining server, each with unused names: a removed name is rejected for several minutes. */
 for (const [path, mark, names] of [
   ['topology', 'topology-server', ['n6', 'n7', 'n8']],
   ['meta', 'meta-peer', ['n9', 'n10', 'n11']],
@@ -69,7 +69,7 @@ interface Jsz {
   readonly meta_cluster?: { readonly leader?: string; readonly replicas?: readonly { readonly name: string }[] };
 }
 
-/** When a leader first listed the server, as the servers say over HTTP. */
+/** When the meta leader first listed the server, as reported over HTTP. */
 async function firstListed(cluster: Cluster, name: string): Promise<number> {
   const names = cluster.servers.map((server) => server.name).filter((other) => other !== name);
   for (;;) {
@@ -81,7 +81,7 @@ async function firstListed(cluster: Cluster, name: string): Promise<number> {
   }
 }
 
-/** When something is no longer on the page, in milliseconds since 1970. */
+/** When an element disappears from the page (Unix time in ms). */
 function goneAt(page: Page, selector: string): Promise<number> {
   return page.evaluate(
     (wanted) =>

@@ -1,4 +1,4 @@
-/** Events of a Chromium trace, as far as they are read here. Times in us. */
+/** The fields of a Chromium trace event that are used here. Times are in microseconds. */
 interface TraceEvent {
   readonly name: string;
   readonly ph: string;
@@ -12,16 +12,16 @@ interface TraceEvent {
 }
 
 /**
- * How long each task of the page's main thread ran (ms of CPU time, so that other processes of a small machine do not
- * count). Of the renderer that worked most: others belong to empty tabs.
+ * The duration of each main-thread task, in ms of CPU time so that other processes on a small machine do not
+ * count. Uses the busiest renderer, because the others belong to empty tabs.
  */
 export function mainThreadTasks(trace: Buffer): readonly number[] {
   return tasksOf(mainThread(trace)).map(cpu);
 }
 
 /**
- * What the main thread did for each frame (ms of CPU time): all of its tasks from the one that makes the frame to the next
- * such one; script, layout and paint, and whatever else came in between.
+ * Main-thread work per frame, in ms of CPU time: all tasks from the one that starts a frame until the next frame
+ * starts, including script, layout, paint and anything in between.
  */
 export function mainThreadFrames(trace: Buffer): readonly number[] {
   const events = mainThread(trace);
@@ -53,7 +53,7 @@ function mainThread(trace: Buffer): readonly TraceEvent[] {
   return busiest.own;
 }
 
-/** In order. Of tasks that are told twice, by two categories of the trace, the outer one. */
+/** Tasks in order. If two trace categories report the same task, only the outer one is kept. */
 function tasksOf(events: readonly TraceEvent[]): readonly TraceEvent[] {
   let end = 0;
   return events

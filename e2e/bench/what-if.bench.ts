@@ -11,7 +11,7 @@ let world: ScriptedWorld;
 test.afterEach(() => world.dispose());
 
 for (const servers of [9, 60]) {
-  test(`main thread while what-if is asked, ${streams} streams on ${servers} servers`, async ({ browser, page }) => {
+  test(`failure impact: main thread, ${streams} streams on ${servers} servers`, async ({ browser, page }) => {
     world = await startScriptedWorld(
       generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 1 }),
     );
@@ -27,7 +27,7 @@ for (const servers of [9, 60]) {
     await expect(page.getByTestId('stopping-set').first()).toBeVisible({ timeout: 20_000 });
     for (const index of [0, 1, 2, 3, 4, 5]) {
       await page.getByTestId('what-if-server').nth(index).getByRole('checkbox').click();
-      // A share of time, not a condition: polls come in it.
+      // A fixed measurement window during which polls arrive.
       await new Promise((resolve) => setTimeout(resolve, 2_500));
     }
     const tasks = mainThreadTasks(await browser.stopTracing());
@@ -36,6 +36,6 @@ for (const servers of [9, 60]) {
       max: 100,
     });
     const worst = tasks.toSorted((a, b) => b - a).slice(0, 5);
-    console.log(`the longest: ${worst.map((ms) => ms.toFixed(1)).join(', ')} ms`);
+    console.log(`longest tasks: ${worst.map((ms) => ms.toFixed(1)).join(', ')} ms`);
   });
 }

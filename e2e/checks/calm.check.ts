@@ -7,14 +7,14 @@ import { expect, test } from '../support/test';
 import { startWorld, type World } from '../support/world';
 
 const minutes = Number(process.env['CONCLAVE_CALM_MINUTES'] ?? 10);
-/** Until a copy that is held back has to be named (ms). */
+/** Time limit for showing a held-back replica as behind (ms). */
 const limit = 10_000;
-/** A page shows what servers said up to a round earlier (ms). */
+/** The page may show data that is up to one poll old (ms). */
 const round = 1_000;
 
 const attributes = ['data-state', 'data-account', 'data-stream', 'data-server', 'data-messages-behind', 'data-as-of'];
 
-/** Where copies are called behind, and what tells the marks there apart. */
+/** Pages that show replicas as behind, and the attributes that identify their rows. */
 const places = [
   { place: 'streams', marks: 'stream-row', key: ['data-account', 'data-stream'] },
   { place: 'lag', marks: 'lag-row', key: ['data-key'] },
@@ -28,7 +28,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('no copy is called behind that was in sync, and one that is held back is named', async ({ browser }) => {
+test('in-sync replicas are never shown as behind, and a held-back replica is', async ({ browser }) => {
   test.setTimeout((minutes + 10) * 60_000);
   const pages = await open(browser);
   const sampling = keepSampling(world.cluster);
@@ -36,14 +36,14 @@ test('no copy is called behind that was in sync, and one that is held back is na
   const said = (await Promise.all(pages.map((page) => page.behind()))).flat();
   const wrong = said.filter((word) => wasInSync(sampling.samples, word));
   const { samples } = sampling;
-  console.log(`${minutes} min, ${samples.length} looks at the servers, ${said.length} times a copy was called behind`);
+  console.log(`${minutes} min, ${samples.length} server samples, ${said.length} times a replica was shown as behind`);
   await sampling.stop();
   expect(wrong).toEqual([]);
 
   const stream = 'INVOICES';
   const leader = await holderOf(world.cluster, 'ORDERS', stream);
   const { copies } = (await sampleServers(world.cluster)).streams.get(`ORDERS/${stream}`)!;
-  // Not the one that the pages are connected to.
+  // Avoid the server that the pages are connected to.
   const held = [...copies.keys()].find((name) => name !== leader && name !== 'n1')!;
   await world.cluster.freeze(held);
   const missing = 40_000;
@@ -56,16 +56,16 @@ test('no copy is called behind that was in sync, and one that is held back is na
     return words.find((word) => word.server === held && word.stream === `ORDERS/${stream}` && word.at > since)?.at;
   };
   await expect.poll(named, { timeout: limit }).toBeDefined();
-  console.log(`${held}, held back, was named after ${((await named())! - since) / 1000} s`);
+  console.log(`${held} was held back and shown as behind after ${((await named())! - since) / 1000} s`);
   await catching;
 });
 
 interface Word {
   readonly at: number;
-  /** The moment that the picture is from. */
+  /** The timestamp of the data shown. */
   readonly asOf: number;
   readonly stream: string;
-  /** Empty: some copy of the stream. */
+  /** Empty means any replica of the stream. */
   readonly server: string;
 }
 
@@ -91,7 +91,7 @@ function wordOf({ at, values }: MarkEntry, of: string | null): Word {
   return { at, asOf: Number(values['data-as-of']), stream, server: values['data-server'] ?? '' };
 }
 
-/** In the second that the picture is from the copy, or every copy, had all that its leader had. */
+/** Whether the replica (or every replica) was in sync with its leader in the second before the data's timestamp. */
 function wasInSync(samples: readonly Sample[], { asOf, stream, server }: Word): boolean {
   return samples.some(({ from, to, streams }) => {
     const sample = streams.get(stream);

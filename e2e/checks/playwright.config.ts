@@ -1,6 +1,6 @@
 import base from '../../playwright.config';
 
-/** One after the other: each has the cores to itself. */
+/** Runs serially, so that each check has all cores to itself. */
 export default {
   ...base,
   projects: undefined,

@@ -10,25 +10,25 @@ const advisory = (type: string, fields: object) => ({
   ...fields,
 });
 
-test('the page of a server gives its reasons for being unhealthy, each with the way to its stream', async ({
-  page,
-  start,
-}) => {
+test('the server page lists health check errors and links each to its stream', async ({ page, start }) => {
   const cluster = demoCluster();
   const error = "JetStream stream 'APP > AUDIT' is not current: stream write error: no space left on device";
   nodeOf(cluster, 'n2').unwell = [{ type: 'STREAM', account: 'APP', stream: 'AUDIT', error }];
   await openHealthy(page, await start(cluster), 'servers/n2');
   const reasons = page.getByTestId('health-reasons');
-  await expect(reasons).toContainText('n2 says that it is not healthy');
+  await expect(reasons).toContainText('n2 is failing its health check');
   await reasons.getByRole('link', { name: error }).click();
   await expect(page).toHaveURL(/streams\/APP\/AUDIT/);
   await goTo(page, 'servers/n1');
   await expect(page.getByTestId('server-title')).toContainText('n1');
-  await expect(page.getByText('By its own word')).toBeVisible();
+  await expect(page.getByText('Health check', { exact: true })).toBeVisible();
   await expect(reasons).toHaveCount(0);
 });
 
-test('a full disk is a problem, and the activity leads to what it tells of', async ({ page, start }) => {
+test('a full disk is listed as a problem, and activity entries link to their server or stream', async ({
+  page,
+  start,
+}) => {
   const world = await start();
   await openHealthy(page, world, 'overview');
   const n3 = nodeOf(world.server.cluster, 'n3');
@@ -42,7 +42,7 @@ test('a full disk is a problem, and the activity leads to what it tells of', asy
     json: advisory('snapshot_complete', { stream: 'AUDIT', error: 'flow control timeout' }),
   });
   await expect(page.locator('[data-testid="finding"][data-code="outOfStorage"]')).toContainText(
-    'The disk of n3 is full · it has turned its JetStream off',
+    'n3 is out of disk space · the server has disabled JetStream',
   );
   const entry = (kind: string) => page.locator(`[data-testid="activity"][data-kind="${kind}"]`);
   await expect(entry('outOfStorage').getByRole('link', { name: 'n3' })).toBeVisible();
@@ -51,22 +51,19 @@ test('a full disk is a problem, and the activity leads to what it tells of', asy
   await expect(page).toHaveURL(/streams\/APP\/AUDIT/);
 });
 
-test('a stream that its servers do not run is shown with their reason, and so is its consumer', async ({
-  page,
-  start,
-}) => {
+test('an offline stream and its consumer show the reason that the servers report', async ({ page, start }) => {
   const cluster = demoCluster();
   const reason = 'unsupported - required API level: 4, current API level: 2';
   addStream(cluster, 'APP', 'NEWER', []).offline = reason;
   await openDemo(page, await start(cluster));
   await goTo(page, 'streams');
   const row = streamRow(page, 'APP', 'NEWER');
-  await expect(row).toContainText('unreachable');
+  await expect(row).toContainText('unavailable');
   await expect(row).toContainText(reason);
   await goTo(page, 'streams/APP/NEWER');
-  await expect(page.getByText(`Its servers have it and do not run it: ${reason}`)).toBeVisible();
-  await expect(page.getByText('The configuration is not known: no server that answers')).toBeVisible();
+  await expect(page.getByText(`The servers store this stream but are not running it: ${reason}`)).toBeVisible();
+  await expect(page.getByText('Configuration unknown: no responding server')).toBeVisible();
   await goTo(page, 'streams/APP/NEWER/consumers/READER');
-  await expect(page.getByText('Its servers do not run it')).toBeVisible();
+  await expect(page.getByText('The servers are not running this consumer')).toBeVisible();
   await expect(page.getByText(`consumer is offline: ${reason}`)).toBeVisible();
 });

@@ -6,19 +6,19 @@ import { goTo, openHealthy, serverRow } from '../support/console';
 import type { ScriptedWorld } from '../support/scripted';
 import { expect, test, type Start } from './test';
 
-/** Each state of a page once: where it is, and what is there when it is drawn. By test, so that they run side by side. */
+/** Each page state once: its path, and a selector that shows it has rendered. Grouped into tests that run in parallel. */
 const screens = {
-  'the cluster': [
+  'the cluster pages': [
     ['overview', '[data-testid="overview-sentence"]'],
     ['meta', '[data-testid="meta-drawing"]'],
     ['meta?servers=n1,n4', '[data-testid="consequence-bar"]'],
     ['servers', '[data-testid="server-row"]'],
     ['servers/n1', '[data-testid="server-title"]'],
-    ['activity', 'text=Changes from this browser'],
+    ['activity', 'text=Audit log'],
     ['what-if?servers=n1,n4', '[data-testid="what-if-streams"]'],
     ['what-if?servers=n1,n4&show=consumers', '[data-testid="what-if-consumer"]'],
   ],
-  'copies and links': [
+  'the replica and topology pages': [
     ['placement', '[data-testid="placement-matrix"]'],
     ['placement?view=table', 'role=grid[name="Streams and servers"]'],
     ['placement?view=balance', '[data-testid="placement-skew"]'],
@@ -26,9 +26,9 @@ const screens = {
     ['placement?heat=bytes&at=n1/ORDERS/ORDERS', '[data-testid="placement-explanation"]'],
     ['lag', '[data-testid="lag-row"]'],
     ['topology?servers=n3', '[data-testid="topology-server"]'],
-    ['topology?view=matrix', 'role=img[name=/server by server/]'],
+    ['topology?view=matrix', 'role=img[name=/Routes between the servers/]'],
   ],
-  streams: [
+  'the stream pages': [
     ['streams', '[data-testid="stream-row"]'],
     ['streams/ORDERS/ORDERS', '[data-testid="raft-lane"]'],
     ['streams/ORDERS/ORDERS?log=table', 'role=table[name="Raft log"]'],
@@ -37,17 +37,17 @@ const screens = {
   ],
 } satisfies Screens;
 
-/** What is typed does not depend on how the cluster is. */
+/** Wizards do not depend on the state of the cluster. */
 const wizards = {
-  'the wizard of streams': [
-    ['create/stream', 'text=Which one?'],
+  'the stream wizard': [
+    ['create/stream', 'text=Select the account that will own the stream'],
     ['create/stream?account=APP', '[data-testid="wizard-paste"]'],
     ['create/stream?account=APP&step=essentials', '[data-testid="wizard-check"]'],
     ['create/stream?account=APP&step=more&from=ORDERS_ALL&fromAccount=ORDERS', 'role=button[name=/^Sources 1/]'],
     ['create/stream?account=APP&step=review&from=ORDERS&fromAccount=ORDERS', '[data-testid="wizard-export"]'],
     ['streams/ORDERS/ORDERS/edit?step=more', '[data-testid="wizard-step"]'],
   ],
-  'the wizards of buckets and consumers': [
+  'the bucket and consumer wizards': [
     ['create/kv?account=APP', '[data-testid="wizard-step"]'],
     ['create/objects?account=APP', '[data-testid="wizard-step"]'],
     ['streams/ORDERS/ORDERS/create/consumer?step=start', '[data-step="start"]'],
@@ -67,7 +67,7 @@ async function expectAllClean(page: Page, paths: Screens[string]) {
   }
 }
 
-/** Opens a page that has seen all well; since then a copy has fallen behind and a route is missing. */
+/** Opens a healthy cluster, then makes one replica lag and cuts one route. */
 async function open(page: Page, start: Start): Promise<ScriptedWorld> {
   const world = await start();
   await openHealthy(page, world);
@@ -79,8 +79,8 @@ async function open(page: Page, start: Start): Promise<ScriptedWorld> {
 
 for (const [what, paths] of Object.entries({ ...screens, ...wizards }))
   test(
-    `axe finds nothing on ${what}, in both themes`,
-    { tag: what === 'the cluster' ? [] : '@full' },
+    `axe finds no violations on ${what}, in both themes`,
+    { tag: what === 'the cluster pages' ? [] : '@full' },
     async ({ page, start }) => {
       await open(page, start);
       await expectAllClean(page, paths);
@@ -89,7 +89,7 @@ for (const [what, paths] of Object.entries({ ...screens, ...wizards }))
 
 for (const [what, paths] of Object.entries(screens))
   test(
-    `axe finds nothing on ${what} with a silent server, in both themes`,
+    `axe finds no violations on ${what} while a server is not responding, in both themes`,
     { tag: '@full' },
     async ({ page, start }) => {
       const world = await open(page, start);
@@ -99,7 +99,7 @@ for (const [what, paths] of Object.entries(screens))
     },
   );
 
-test('axe finds nothing where one connects, in both themes', async ({ page, start }) => {
+test('axe finds no violations on the connect page, in both themes', async ({ page, start }) => {
   await page.goto((await start()).demoUrl);
   await expect(page.getByRole('button', { name: /administrator/i })).toBeVisible();
   await expectCleanInBothThemes(page);

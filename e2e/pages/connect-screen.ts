@@ -10,7 +10,7 @@ export async function logIn(page: Page, url: string, user: string, password: str
 
 export const problem = (page: Page, code: string) => page.locator(`[data-problem="${code}"]`);
 
-/** The problem in its own words: what it is, why it is so, and what to do next. */
+/** Expects this problem alone, with its full text: what happened, why, and what to do next. */
 export async function expectTold(
   page: Page,
   code: 'expiredCredentials' | 'badCredentials' | 'jetstreamDisabled' | 'connectionLimit',
@@ -23,12 +23,12 @@ export async function expectTold(
 
 export async function logInWithCreds(page: Page, url: string, creds: string) {
   await page.getByLabel('Servers').fill(url);
-  await page.getByLabel('Log in with').selectOption({ label: 'Credentials file' });
+  await page.getByLabel('Sign in with').selectOption({ label: 'Credentials file' });
   await page.getByLabel('Credentials', { exact: true }).fill(creds);
   await page.getByRole('button', { name: 'Connect' }).click();
 }
 
-/** What was typed is still there, and nothing of it can be read anywhere on the page or in its address. */
+/** Expects the input to be kept, and no secret to be readable on the page or in its URL. */
 export async function expectKept(page: Page, url: string, creds: string) {
   await expect(page.getByLabel('Servers')).toHaveValue(url);
   const field = page.getByLabel('Credentials', { exact: true });

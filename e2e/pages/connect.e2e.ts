@@ -6,10 +6,7 @@ import { expect, test } from './test';
 
 const { user, password } = scriptedLogin;
 
-test('a port where nothing listens, and a TLS address of a plain port, name the likely causes', async ({
-  page,
-  start,
-}) => {
+test('a closed port and a TLS URL for a plain port both show the likely causes', async ({ page, start }) => {
   const gone = await start();
   await gone.dispose();
   const [closed = ''] = gone.server.urls;
@@ -22,7 +19,7 @@ test('a port where nothing listens, and a TLS address of a plain port, name the 
   await expect(problem(page, 'unreachable')).toContainText('wss://', { timeout: 15_000 });
 });
 
-test('an address that the policy of the page forbids is told apart', async ({ page, start }) => {
+test('a URL blocked by the Content Security Policy is reported as blocked', async ({ page, start }) => {
   const foreign = await start();
   const world = await start(demoCluster(), { build: 'production' });
   await page.goto(world.url);
@@ -31,7 +28,7 @@ test('an address that the policy of the page forbids is told apart', async ({ pa
   expect(foreign.server.bytesOut()).toBe(0);
 });
 
-test('a login of another account is sent to the system account', async ({ page, start }) => {
+test('a user of another account is told to use the system account', async ({ page, start }) => {
   const world = await start(demoCluster(), { build: 'production', account: 'ORDERS' });
   world.server.switches.noResponders = ['$SYS.REQ.SERVER.>'];
   await page.goto(world.url);
@@ -39,7 +36,7 @@ test('a login of another account is sent to the system account', async ({ page, 
   await expect(problem(page, 'notSystemAccount')).toBeVisible({ timeout: 15_000 });
 });
 
-test('servers without JetStream are told as such, with what enables it', async ({ page, start }) => {
+test('servers without JetStream are reported, with the configuration that enables it', async ({ page, start }) => {
   const world = await start({ ...demoCluster(), jetstream: false }, { build: 'production' });
   await page.goto(world.url);
   await logIn(page, world.server.urls[0]!, user, password);
@@ -48,34 +45,31 @@ test('servers without JetStream are told as such, with what enables it', async (
   await expect(page.getByLabel('Password')).toHaveValue(password);
 });
 
-test('credentials that cannot be read are refused with the reason, before anything is sent', async ({
-  page,
-  start,
-}) => {
+test('invalid credentials are rejected with a reason before anything is sent', async ({ page, start }) => {
   const { server, url } = await start(demoCluster(), { build: 'production' });
   const [address = ''] = server.urls;
   await page.goto(url);
   await page.getByLabel('Servers').fill(address);
-  await page.getByLabel('Log in with').selectOption({ label: 'NKey seed' });
+  await page.getByLabel('Sign in with').selectOption({ label: 'NKey seed' });
   await page.getByLabel('User seed').fill('SUNOTASEED');
   await page.getByRole('button', { name: 'Connect' }).click();
   await expect(problem(page, 'badCredentials')).toBeVisible();
   await expect(page.getByLabel('User seed')).toHaveValue('SUNOTASEED');
 
   const whole = await (await createOperatorMode()).creds('system');
-  // Only the client library knows a wrong checksum.
+  // Only the client library detects a wrong checksum.
   const broken = whole.replace(/(\nSU\w+)\w{4}\n/, '$1AAAA\n');
   await logInWithCreds(page, address, broken);
   await expectTold(page, 'badCredentials');
-  await expect(page.getByText(/^User ada of the account A\w{55}$/)).toBeVisible();
+  await expect(page.getByText(/^User ada in account A\w{55}$/)).toBeVisible();
   await expectKept(page, address, broken);
 
   const field = page.getByLabel('Credentials', { exact: true });
   const connect = page.getByRole('button', { name: 'Connect' });
   for (const [text, words] of [
-    [whole.slice(0, whole.indexOf('BEGIN USER')), 'Its seed is missing'],
-    ['no credentials', 'There is no login in it'],
-    [JSON.stringify({ creds: '/home/ada/sys.creds' }), 'Choose or paste what is there: /home/ada/sys.creds'],
+    [whole.slice(0, whole.indexOf('BEGIN USER')), 'The seed (the line that starts with SU) is missing'],
+    ['no credentials', 'No credentials found'],
+    [JSON.stringify({ creds: '/home/ada/sys.creds' }), 'Choose or paste them instead: /home/ada/sys.creds'],
   ] as const) {
     await field.fill(text);
     await expect(page.getByText(words)).toBeVisible();
@@ -86,7 +80,7 @@ test('credentials that cannot be read are refused with the reason, before anythi
     mimeType: 'text/plain',
     buffer: Buffer.alloc(100_000),
   });
-  await expect(page.getByText('This is longer than 64.0 KiB')).toBeVisible();
+  await expect(page.getByText('This is larger than 64.0 KiB')).toBeVisible();
   await expect(field).toHaveValue('');
   expect(server.bytesOut()).toBe(0);
 });

@@ -4,7 +4,7 @@ import { addStream, generateCluster, type ScriptedCluster } from '../../src/test
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const zones = ['az:a', 'az:b', 'az:c', 'az:a', 'az:b'];
 
-/** A made-up cluster that holds what the demo's real ones do: five servers in three zones, with its streams and consumers. */
+/** A simulated version of the demo cluster: five servers in three zones, with the same streams and consumers. */
 export function demoCluster(): ScriptedCluster {
   const accounts = ['ORDERS', 'APP'];
   const cluster = generateCluster({ servers, streams: 0, accounts, imports: accounts });
@@ -17,7 +17,7 @@ export function demoCluster(): ScriptedCluster {
       (_, at) => fitting[(index + at) % fitting.length]!,
     );
     addStream(cluster, account.toUpperCase(), config.name, copies, {
-      // What copies from others has no subjects of its own.
+      // Mirrors and sourcing streams have no subjects of their own.
       config: { subjects: undefined, ...config },
       consumers: consumers.map(({ durable_name: name }) => name),
       consumerStates: new Map(consumers.map((consumer) => [consumer.durable_name, { config: consumer }])),

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { goTo, openHealthy, serverRow, waitForHealthy } from '../support/console';
 import { expect, test } from './test';
 
-/** Milliseconds. It is started again after ten seconds of silence. */
+/** Milliseconds. The worker is restarted after ten seconds without a response. */
 const settleTimeout = 40_000;
 
 test.beforeEach(async ({ page, start }) => {
@@ -10,11 +10,11 @@ test.beforeEach(async ({ page, start }) => {
 });
 
 test(
-  'an engine that hangs is noticed, nothing stays green, and a new one takes over',
+  'a hung background worker is detected and replaced, and nothing stays green meanwhile',
   { tag: '@full' },
   async ({ page }) => {
     await expectNoticedAndBack(page, () => {
-      // Bounded, and longer than the page waits before it starts another one.
+      // Finite, but longer than the page waits before it starts a new worker.
       const end = Date.now() + 60_000;
       while (Date.now() < end);
     });
@@ -22,7 +22,7 @@ test(
 );
 
 test(
-  'an engine that dies is noticed, nothing stays green, and a new one takes over',
+  'a crashed background worker is detected and replaced, and nothing stays green meanwhile',
   { tag: '@full' },
   async ({ page }) => {
     await expectNoticedAndBack(page, () => {
@@ -31,13 +31,13 @@ test(
   },
 );
 
-test('a wizard is not drawn anew for a new engine', { tag: '@full' }, async ({ page }) => {
+test('a wizard stays mounted when the background worker restarts', { tag: '@full' }, async ({ page }) => {
   await goTo(page, 'create/stream?account=ORDERS&step=essentials');
   const step = await page.getByTestId('wizard-step').elementHandle();
   await page.workers()[0]!.evaluate(() => {
     self.close();
   });
-  await expect(page.getByRole('alert')).toContainText(/engine/i);
+  await expect(page.getByRole('alert')).toContainText(/background worker/i);
   const picture = page.locator('[data-as-of]').first();
   const last = (await picture.getAttribute('data-as-of')) ?? '';
   await expect(picture).not.toHaveAttribute('data-as-of', last, { timeout: settleTimeout });
@@ -45,13 +45,13 @@ test('a wizard is not drawn anew for a new engine', { tag: '@full' }, async ({ p
 });
 
 async function expectNoticedAndBack(page: Page, break_: () => void) {
-  // The answer of a broken engine does not come.
+  // A broken worker never responds.
   void page
     .workers()[0]!
     .evaluate(break_)
     .catch(() => undefined);
 
-  await expect(page.getByRole('alert')).toContainText(/engine/i);
+  await expect(page.getByRole('alert')).toContainText(/background worker/i);
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) {
     await expect(serverRow(page, name)).toHaveAttribute('data-state', 'unknown');
   }

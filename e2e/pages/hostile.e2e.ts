@@ -6,7 +6,7 @@ import type { ScriptedWorld } from '../support/scripted';
 import { expect, test, type Start } from './test';
 import { expectUnhurt, screens } from './unhurt';
 
-/** What a cluster may call its things; `shown` is the part of the page's text that stands for it. */
+/** Names that a cluster could report. `shown` is the text expected on the page. */
 const names = [
   { said: '<img src=x onerror="window.conclaveHurt=1">', shown: '<img src=x onerror="window.conclaveHurt=1">' },
   { said: '<script>window.conclaveHurt=1</script>', shown: '<script>window.conclaveHurt=1</script>' },
@@ -19,7 +19,7 @@ const hostileServer = '<b onmouseover="window.conclaveHurt=1">n4</b>';
 
 for (const width of [1440, 390]) {
   const seldom = { tag: width === 390 ? '@full' : [] };
-  test(`hostile names are text, at ${width} px`, seldom, async ({ page, start }) => {
+  test(`hostile names are rendered as text, at ${width} px`, seldom, async ({ page, start }) => {
     const cluster = generateCluster({
       servers: ['n1', 'n2', 'n3', hostileServer],
       streams: 3,
@@ -58,7 +58,7 @@ for (const width of [1440, 390]) {
   });
 
   test(
-    `hostile names of a cluster and of a server that fell silent are text, at ${width} px`,
+    `hostile names of a cluster and of a server that is not responding are rendered as text, at ${width} px`,
     seldom,
     async ({ page, start }) => {
       const silent = `silent\u202e${hostileServer}`;
@@ -89,7 +89,7 @@ for (const width of [1440, 390]) {
   );
 }
 
-test('a hostile refusal of a command is shown as the text that it is', async ({ page, start }) => {
+test('a hostile error response to an action is rendered as text', async ({ page, start }) => {
   const description = `<img src=x onerror="window.conclaveHurt=1">\u202e${'x'.repeat(4096)}`;
   const world = await open(
     page,
@@ -110,16 +110,16 @@ test('a hostile refusal of a command is shown as the text that it is', async ({ 
   await expectUnhurt(page);
 });
 
-/** Of these one server's replies can be read all the same: they are odd, but of the right shape. */
+/** These responses are unusual but well-formed, so they can still be parsed. */
 const readable: readonly string[] = ['markup', 'bidi', 'longStrings', 'prototype'];
 
-/** One that is read all the same and one that is not are seen by hand too. */
+/** One readable and one unreadable case also run in the default suite. */
 const often: readonly string[] = ['markup', 'wrongTypes'];
 
 for (const [what, spoiler] of Object.entries(hostile)) {
   const seldom = { tag: often.includes(what) ? [] : '@full' };
   test(
-    `replies that are ${what} from one server leave the page alive and the others right`,
+    `corrupted responses from one server (${what}) do not break the page or affect other servers`,
     seldom,
     async ({ page, start }) => {
       const cluster = generateCluster({ servers: 3, streams: 9, accounts: ['APP'], r3Share: 1, imports: ['APP'] });
@@ -142,7 +142,7 @@ for (const [what, spoiler] of Object.entries(hostile)) {
       }
       await expect(page.getByTestId('answered')).toHaveAttribute('data-state', 'warn');
       await expect(page.getByTestId('answered')).toContainText('unreadable');
-      // Its copies are not none, and nobody elects in place of the leader that it may be.
+      // Its replica count is unknown rather than zero. It may be the leader, so no election is shown.
       await expect(copiesOf('n3')).toHaveAttribute('data-presence', 'answering');
       await expect(copiesOf('n3')).not.toHaveAttribute('data-copies', /./);
       await goTo(page, 'overview');

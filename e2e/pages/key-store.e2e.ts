@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { openDemo } from '../support/console';
 import { expect, test } from './test';
 
-/** Adds keys to the browser's store, and returns the names of all that it has. */
+/** Adds keys to the browser's key store and returns the names of all stored keys. */
 function storedKeys(page: Page, added: readonly string[] = []): Promise<IDBValidKey[]> {
   return page.evaluate(async (names) => {
     const opening = indexedDB.open('conclave');
@@ -16,7 +16,11 @@ function storedKeys(page: Page, added: readonly string[] = []): Promise<IDBValid
   }, added);
 }
 
-test('beyond 1,000 sealing keys, the oldest make room for that of a new tab', async ({ page, context, start }) => {
+test('above 1,000 encryption keys, the oldest are evicted to make room for a new tab’s key', async ({
+  page,
+  context,
+  start,
+}) => {
   const world = await start();
   await openDemo(page, world);
   await expect.poll(() => storedKeys(page)).toHaveLength(1);

@@ -2,7 +2,7 @@ import { nodeOf } from '../../src/testing/scripted-server/cluster';
 import { goTo, openHealthy, serverRow } from '../support/console';
 import { expect, test } from './test';
 
-test('every screen is reached, and a stream opened, by keyboard alone', async ({ page, start }) => {
+test('pages and streams can be opened with the keyboard alone', async ({ page, start }) => {
   await openHealthy(page, await start());
   await page.keyboard.press('g');
   await page.keyboard.press('t');
@@ -17,13 +17,13 @@ test('every screen is reached, and a stream opened, by keyboard alone', async ({
   await expect(page).toHaveURL(/streams\/ORDERS\/ORDERS_3/);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('n4');
-  await expect(page.getByRole('combobox')).toHaveValue('n4');
+  await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('n4');
   await expect(page.getByRole('option', { name: /n4/ }).first()).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/servers\/n4/);
 });
 
-test('a screen with nothing but text on it is reached and scrolled by keyboard', async ({ page, start }) => {
+test('a text-only page can be focused and scrolled with the keyboard', async ({ page, start }) => {
   await page.setViewportSize({ width: 1440, height: 320 });
   const world = await start();
   await openHealthy(page, world);
@@ -34,7 +34,7 @@ test('a screen with nothing but text on it is reached and scrolled by keyboard',
   const content = page.locator('#content');
   const outline = () => content.evaluate((element) => getComputedStyle(element).outlineStyle);
   await expect(content).toBeFocused();
-  // Nobody pressed a key to come here.
+  // No focus ring: the page was not opened with the keyboard.
   expect(await outline()).toBe('none');
   await page.keyboard.press('Shift+Tab');
   await expect(content).not.toBeFocused();

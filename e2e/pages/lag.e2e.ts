@@ -3,10 +3,10 @@ import { openDemo, goTo } from '../support/console';
 import { demoCluster } from './demo';
 import { expect, test } from './test';
 
-/** Several polls of streams (ms). */
+/** Long enough for several stream polls (ms). */
 const patient = { timeout: 40_000 };
 
-test('a copy that has caught up is no longer counted as behind', async ({ page, start }) => {
+test('a replica that has caught up is no longer counted as behind', async ({ page, start }) => {
   const cluster = demoCluster();
   const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);
   behind.set('n3', 50);
@@ -17,5 +17,5 @@ test('a copy that has caught up is no longer counted as behind', async ({ page, 
   behind.clear();
   await expect(now).toContainText(/Behind now\s*0/, patient);
   await expect(now.getByTestId('lag-row')).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'complete now' }).getByTestId('lag-row')).toHaveCount(1);
+  await expect(page.getByRole('region', { name: 'Caught up in the last hour' }).getByTestId('lag-row')).toHaveCount(1);
 });

@@ -7,7 +7,7 @@ const drawing = (page: Page) => page.getByTestId('meta-drawing');
 const member = (page: Page, name: string): Locator =>
   drawing(page).locator(`[data-testid="meta-peer"][data-server="${name}"]`);
 
-test('members, zones and clusters are chosen by click and by keyboard, and the address holds them', async ({
+test('peers, zones and clusters can be selected by mouse and keyboard, and the URL keeps the selection', async ({
   page,
   start,
 }) => {
@@ -19,9 +19,9 @@ test('members, zones and clusters are chosen by click and by keyboard, and the a
   const bar = page.getByTestId('consequence-bar');
   await expect(bar).toHaveAttribute('data-servers', 'n2,n3');
   await expect(bar).toHaveAttribute('data-stops', /^[1-9]/);
-  await expect(bar).toContainText(/2 servers chosen: \d+ streams would stop/);
+  await expect(bar).toContainText(/2 servers selected · \d+ streams would stop/);
 
-  // Goes on from the member that has the focus; the space bar takes it out of the choice again.
+  // Continues from the focused peer. Space deselects it.
   await page.keyboard.press(' ');
   await expect(page).toHaveURL(/servers=n2$/);
   await page.keyboard.press('ArrowRight');
@@ -34,7 +34,7 @@ test('members, zones and clusters are chosen by click and by keyboard, and the a
   await goTo(page, 'overview');
   await goTo(page, 'meta?servers=n2,n3');
   await expect(bar).toHaveAttribute('data-stops', stops);
-  await bar.getByRole('link', { name: 'Open What if' }).click();
+  await bar.getByRole('link', { name: 'Open failure impact' }).click();
   await expect(page).toHaveURL(/what-if\?servers=n2%2Cn3|what-if\?servers=n2,n3/);
   await expect(page.getByTestId('what-if')).toHaveAttribute('data-stops', stops);
 
@@ -45,7 +45,7 @@ test('members, zones and clusters are chosen by click and by keyboard, and the a
   await expect(bar).toHaveCount(0);
 });
 
-test('votes without a name, servers without a vote, and a hundred members in clusters and zones', async ({
+test('shows unnamed peers, servers outside the meta group, and about a hundred peers by cluster and zone', async ({
   page,
   start,
 }) => {
@@ -67,6 +67,6 @@ test('votes without a name, servers without a vote, and a hundred members in clu
     'notMember',
   );
   await drawing(page).locator('[data-testid="meta-place"][data-place="west"]').click();
-  await expect(page.getByTestId('consequence-bar')).toContainText('49 servers chosen');
-  await expect(page.getByTestId('consequence-bar')).toContainText('the meta group would lose its quorum');
+  await expect(page.getByTestId('consequence-bar')).toContainText('49 servers selected');
+  await expect(page.getByTestId('consequence-bar')).toContainText('the meta group would lose quorum');
 });

@@ -4,10 +4,10 @@ import { addStream, generateCluster } from '../../src/testing/scripted-server/cl
 import { goTo, openDemo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
-// High enough for every row of the demo: the words beside the drawing are those of the rows in sight.
+// Tall enough for all demo rows: only visible rows have labels.
 test.use({ viewport: { width: 1440, height: 1_400 } });
 
-test('a cell is reached, explained and linked by keyboard alone, and an empty one says why', async ({
+test('cells can be reached, explained and linked with the keyboard alone, including empty ones', async ({
   page,
   start,
 }) => {
@@ -28,9 +28,11 @@ test('a cell is reached, explained and linked by keyboard alone, and an empty on
     const state = (await said.getAttribute('data-state'))!;
     seen.add(state);
     await expect(said).toContainText(
-      state === 'empty' ? /could hold a copy|Not on n\d/ : /Here because|asks for no server in particular/,
+      state === 'empty'
+        ? /is eligible for a replica|No replica on n\d/
+        : /Matches the stream’s placement|has no placement constraints/,
     );
-    await expect(said).toContainText("the server's own choice may differ");
+    await expect(said).toContainText('The meta leader may choose differently');
     await page.keyboard.press('ArrowRight');
   }
   expect([...seen]).toEqual(expect.arrayContaining(['leader', 'empty']));
@@ -42,7 +44,7 @@ test('a cell is reached, explained and linked by keyboard alone, and an empty on
   const zone = page.locator('[data-testid="zone-pick"][data-zone="az:a"]');
   await zone.click();
   await expect(page).toHaveURL(/servers=n1%2Cn4%2Cn5/);
-  await expect(page.getByTestId('consequence-bar')).toContainText('the meta group would lose its quorum');
+  await expect(page.getByTestId('consequence-bar')).toContainText('the meta group would lose quorum');
   await zone.click();
   await expect(page).toHaveURL(/servers=n5/);
   const address = page.url();
@@ -52,11 +54,11 @@ test('a cell is reached, explained and linked by keyboard alone, and an empty on
     location.hash = hash;
   }, new URL(address).hash);
   await expect(said).toHaveAttribute('data-server', 'n5');
-  await page.getByTestId('consequence-bar').getByRole('link', { name: 'Open What if' }).click();
+  await page.getByTestId('consequence-bar').getByRole('link', { name: 'Open failure impact' }).click();
   await expect(page.getByTestId('what-if')).toHaveAttribute('data-servers', 'n5');
 });
 
-test('PNG and CSV hold all rows, and a name is no formula', async ({ page, start }) => {
+test('PNG and CSV exports contain all rows, and names cannot become formulas', async ({ page, start }) => {
   const cluster = generateCluster({ servers: 9, streams: 2_000, accounts: 20, r3Share: 1 });
   addStream(cluster, 'ACC1', '=cmd()', ['n1', 'n2', 'n3']);
   await openDemo(page, await start(cluster));
@@ -84,13 +86,13 @@ test('PNG and CSV hold all rows, and a name is no formula', async ({ page, start
     [...png],
   );
   expect(width).toBeGreaterThan(600);
-  // So many rows are drawn smaller: the last of them are there as well.
+  // Rows are scaled down so that the last ones still fit.
   expect(height).toBeLessThanOrEqual(16_000);
   expect(height).toBeGreaterThan(2_001);
   expect(colours).toBeGreaterThan(2);
 });
 
-test('consumers of a stream have their copies beneath it, on demand', async ({ page, start }) => {
+test('a stream can be expanded to show its consumers’ replicas', async ({ page, start }) => {
   await openHealthy(page, await start(), 'placement');
   await page.getByTestId('placement-matrix').focus();
   await page.keyboard.press('/');

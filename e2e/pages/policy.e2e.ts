@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { goTo, openDemo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
-test('the built app runs under the policy without a violation', async ({ page, start }) => {
+test('the built app runs without Content Security Policy violations', async ({ page, start }) => {
   const violations: string[] = [];
   page.on('console', (message) => {
     if (/content security policy|trusted type/i.test(message.text())) violations.push(message.text());
@@ -18,7 +18,7 @@ test('the built app runs under the policy without a violation', async ({ page, s
 });
 
 for (const file of ['index.html', 'wall.html', 'embed.html']) {
-  test(`${file} takes no markup from a text where its host sends no policy`, async ({ page, start }) => {
+  test(`${file} enforces Trusted Types even if the web server sends no policy`, async ({ page, start }) => {
     const address = `${(await start()).url}/${file}`;
     await page.route(address, async (route) => {
       await route.fulfill({ contentType: 'text/html', body: await (await route.fetch()).body() });
@@ -31,16 +31,16 @@ for (const file of ['index.html', 'wall.html', 'embed.html']) {
   });
 }
 
-test('inside the worker eval and a foreign fetch fail', async ({ page, start }) => {
+test('eval and cross-origin fetch are blocked in the background worker', async ({ page, start }) => {
   await openDemo(page, await start());
   const engine = page.workers().find((worker) => worker.url().includes('engine-full'))!;
-  // In a task of its own: what the driver evaluates itself is exempt from the policy.
+  // Runs in a separate task, because code that Playwright evaluates directly is exempt from the policy.
   const evaluated = await engine.evaluate(
     () =>
       new Promise<string>((resolve) => {
         setTimeout(() => {
           try {
-            // oxlint-disable-next-line no-eval -- whether it is refused is what is tested
+            // oxlint-disable-next-line no-eval -- the test checks that eval is blocked
             resolve(String((0, eval)('1 + 1')));
           } catch (error) {
             resolve(error instanceof Error ? error.name : 'thrown');
@@ -50,7 +50,7 @@ test('inside the worker eval and a foreign fetch fail', async ({ page, start }) 
   );
   expect(evaluated).toBe('EvalError');
 
-  // Any page may read it, as the monitoring port of a server, so only the policy can be what refuses it.
+  // Allows any origin, like a server's monitoring port, so only the policy can block the request.
   const foreign = createServer((_request, response) => {
     response.setHeader('Access-Control-Allow-Origin', '*').end('{}');
   });
@@ -69,7 +69,10 @@ test('inside the worker eval and a foreign fetch fail', async ({ page, start }) 
   expect(fetched).toBe('refused');
 });
 
-test('the code of the demo leaves the address at once and is in no request line', async ({ page, start }) => {
+test('the demo code is removed from the URL immediately and never appears in a request URL', async ({
+  page,
+  start,
+}) => {
   const urls: string[] = [];
   page.on('request', (request) => urls.push(request.url()));
   const world = await start();
@@ -81,10 +84,7 @@ test('the code of the demo leaves the address at once and is in no request line'
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 });
 
-test('the printed address once more in the same tab offers both logins again, and is not kept', async ({
-  page,
-  start,
-}) => {
+test('reopening the demo URL in the same tab offers both users again and removes the code', async ({ page, start }) => {
   const world = await start();
   await openDemo(page, world, 'observer');
   const { hash } = new URL(world.demoUrl);

@@ -3,7 +3,7 @@ import { recordedBackup } from '../../src/testing/backups';
 import { goTo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
-test('the folder of an account’s backups is dropped as the nats tool made it, and one of them is chosen', async ({
+test('a nats CLI account backup folder can be dropped, and one of its backups selected', async ({
   page,
   start,
 }, info) => {
@@ -12,7 +12,7 @@ test('the folder of an account’s backups is dropped as the nats tool made it, 
   mkdirSync(`${folder}/SHELF`, { recursive: true });
   writeFileSync(`${folder}/SHELF/backup.json`, JSON.stringify(reply));
   writeFileSync(`${folder}/SHELF/stream.arc.s2`, data);
-  // What the tool leaves of a stream in memory that it was refused.
+  // What the CLI leaves behind when the server refuses to back up a memory stream.
   mkdirSync(`${folder}/MEM`);
   writeFileSync(`${folder}/MEM/backup.json`, '');
   writeFileSync(`${folder}/MEM/stream.tar.s2`, '');
@@ -29,7 +29,7 @@ test('the folder of an account’s backups is dropped as the nats tool made it, 
       data: { items: [], files: [folder], dragOperationsMask: 1 },
     });
   }
-  const choice = page.getByLabel('There are 2 backups in it');
+  const choice = page.getByLabel('Stream to restore (2 backups found)');
   await choice.selectOption('all/MEM');
   await expect(page.getByRole('alert')).toContainText('did not finish this backup');
   await choice.selectOption('all/SHELF');

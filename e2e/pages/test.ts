@@ -7,7 +7,7 @@ export { expect } from '../support/test';
 
 export type Start = (cluster?: ScriptedCluster, options?: ScriptedWorldOptions) => Promise<ScriptedWorld>;
 
-/** Tests of the page alone. Each starts a made-up cluster of its own, like the demo's unless told, so that they run side by side. */
+/** UI-only tests. Each starts its own simulated cluster (by default like the demo), so they can run in parallel. */
 export const test = base.extend<{ start: Start }>({
   start: async ({}, use) => {
     const worlds: ScriptedWorld[] = [];

@@ -8,7 +8,7 @@ import { expect, test } from './test';
 /** Milliseconds. */
 const settleTimeout = 20_000;
 
-// High enough for every link of six servers: rows out of sight are not in the document.
+// Tall enough for all links of six servers: rows outside the viewport are not in the DOM.
 test.use({ viewport: { width: 1440, height: 2_000 } });
 
 const node = (page: Page, name: string): Locator =>
@@ -18,7 +18,7 @@ const rows = (page: Page, where: string): Locator => page.locator(`[data-testid=
 const allUp = (page: Page, count: number) =>
   expect(links(page, '[data-link-state="both"]')).toHaveCount(count, { timeout: settleTimeout });
 
-test('servers chosen in the drawing, one by one or as a zone, are what the address and What if say', async ({
+test('servers selected in the graph, individually or by zone, carry over to the URL and to Failure impact', async ({
   page,
   start,
 }) => {
@@ -33,17 +33,17 @@ test('servers chosen in the drawing, one by one or as a zone, are what the addre
   await page.locator('[data-testid="zone-pick"][data-zone="az:b"]').click();
   await expect(page.getByTestId('topology-chosen')).toHaveText('n1n2n4n5');
   await page.reload();
-  // The tab logs in again by itself.
+  // The tab signs in again automatically.
   await allUp(page, 10);
   await expect(node(page, 'n5')).toHaveAttribute('aria-checked', 'true');
   const bar = page.getByTestId('consequence-bar');
   await expect(bar).toHaveAttribute('data-servers', 'n1,n2,n4,n5');
-  await expect(bar).toContainText('the meta group would lose its quorum');
-  await bar.getByRole('link', { name: 'Open What if' }).click();
+  await expect(bar).toContainText('the meta group would lose quorum');
+  await bar.getByRole('link', { name: 'Open failure impact' }).click();
   await expect(page).toHaveURL(/what-if\?servers=n1%2Cn2%2Cn4%2Cn5/);
 });
 
-test('by keyboard: one stop for all servers, arrows between them, and every link is a row of the table', async ({
+test('keyboard: the servers are one tab stop, arrow keys move between them, and each link has a table row', async ({
   page,
   start,
 }) => {
@@ -63,10 +63,7 @@ test('by keyboard: one stop for all servers, arrows between them, and every link
   await expect(page.getByTestId('link-details')).toBeVisible();
 });
 
-test('a missing route is drawn as missing, a one-way one as such, a slow server is told once', async ({
-  page,
-  start,
-}) => {
+test('missing and one-way routes are marked, and a slow server is listed once', async ({ page, start }) => {
   const cluster = generateCluster({ servers: 6, streams: 2, accounts: 1 });
   cutRoute(cluster, 'n1', 'n3');
   cluster.links.cut.add('n2 n4');
@@ -84,21 +81,21 @@ test('a missing route is drawn as missing, a one-way one as such, a slow server 
   }
   await expect(page.getByRole('button', { name: /^n6/ })).toHaveText(/n6\s*5 links: slow/);
   await rows(page, '[data-link-state="oneWay"]').click();
-  await expect(page.getByTestId('link-details')).toContainText('n4 lists it, n2 answers and does not.');
+  await expect(page.getByTestId('link-details')).toContainText('Reported by n4 but not by n2, which is responding.');
 });
 
-test('sixty servers: what is odd comes first, and axe finds nothing', { tag: '@full' }, async ({ page, start }) => {
+test('with 60 servers, problems come first and axe finds no violations', { tag: '@full' }, async ({ page, start }) => {
   const cluster = generateCluster({ servers: 60, streams: 20, accounts: 2, r3Share: 0.5 });
   cutRoute(cluster, 'n3', 'n31');
   await openDemo(page, await start(cluster));
   await goTo(page, 'topology?servers=n7');
   await expect(node(page, 'n60')).toHaveAttribute('data-presence', 'answering', { timeout: settleTimeout });
   await expect(links(page, '[data-link-state="missing"]')).toHaveCount(1, { timeout: settleTimeout });
-  // The mesh itself is not drawn but for the chosen server, whose links can be told apart.
+  // The full mesh is not drawn, only the links of the selected server.
   await expect(links(page, '[data-link-state="both"]')).toHaveCount(59);
   await expectCleanInBothThemes(page, 'graph');
   await goTo(page, 'topology?view=matrix');
-  await expect(page.getByRole('img', { name: /server by server/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /Routes between the servers/ })).toBeVisible();
   await expect(rows(page, '').first()).toHaveAttribute('data-link-state', 'missing');
   await expectCleanInBothThemes(page, 'matrix');
 });

@@ -1,12 +1,12 @@
 import { expect, type Page } from '@playwright/test';
 
-/** Screens that name servers, streams or accounts. */
+/** Pages that show server, stream or account names. */
 export const screens = ['overview', 'servers', 'meta', 'streams', 'topology', 'what-if'];
 
-/** What turns writing around or cannot be seen: to be shown as an escape, never as itself. */
+/** Bidirectional controls and invisible characters, which must always be shown escaped. */
 const invisible = '[\\u200b-\\u200f\\u202a-\\u202e\\u2066-\\u2069]';
 
-/** Nothing of the cluster's became an element or ran, nothing hides, and nothing pushes the page out of its width. */
+/** Expects that no cluster data became an element, ran as script, hid characters or made the page overflow. */
 export async function expectUnhurt(page: Page) {
   const state = await page.evaluate((pattern) => {
     const hidden = new RegExp(pattern, 'u');

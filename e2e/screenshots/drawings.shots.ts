@@ -5,7 +5,7 @@ import { cutRoute } from '../../src/testing/scripted-server/links';
 import { chooseRole, goTo } from '../support/console';
 import { startScriptedWorld } from '../support/scripted';
 
-/** Draws every drawing for clusters of three sizes, in both themes, into `docs/screenshots/`. */
+/** Screenshots of every drawing are saved here, for three cluster sizes and both themes. */
 const directory = 'docs/screenshots';
 
 const drawings = [
@@ -18,7 +18,7 @@ const drawings = [
 ] as const;
 
 for (const servers of [3, 9, 60]) {
-  test(`drawings of ${servers} servers`, async ({ page }) => {
+  test(`drawings of a cluster with ${servers} servers`, async ({ page }) => {
     mkdirSync(directory, { recursive: true });
     const cluster = clusterOf(servers);
     const world = await startScriptedWorld(cluster);
@@ -28,9 +28,9 @@ for (const servers of [3, 9, 60]) {
       await page.goto(world.demoUrl);
       await chooseRole(page, 'admin');
       await expect(page.getByTestId('server-row')).not.toHaveCount(0);
-      // Two clusters make one super-cluster, which is called by both.
+      // Two clusters form a super-cluster, which is named after both.
       const name = decodeURIComponent(/#\/c\/([^/]+)/.exec(page.url())?.[1] ?? '');
-      // A page that saw it alive knows what it held.
+      // Stop the server only now, so that the page knows which replicas it held.
       if (servers > 3) nodeOf(cluster, 'n3').up = false;
       for (const theme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme: theme });
@@ -54,7 +54,7 @@ for (const servers of [3, 9, 60]) {
   });
 }
 
-/** Three zones, some copies behind, one link missing. */
+/** Three zones, some lagging replicas and one missing route. */
 function clusterOf(servers: number): ScriptedCluster {
   const streams = { 3: 12, 9: 120, 60: 1500 }[servers] ?? 12;
   const cluster = generateCluster({ servers, streams, accounts: servers > 3 ? 6 : 2, r3Share: 0.8 });

@@ -6,8 +6,8 @@ import { retryingPublishOptions } from '../../src/testing/new-stream';
 import type { Cluster } from './world';
 
 /**
- * One request of a client, `STREAM.DELETE.name` for example, until it is accepted: a young or loaded cluster refuses one or
- * drops it. Gives what the reply holds.
+ * Sends a JetStream API request, such as `STREAM.DELETE.name`, and retries until it is accepted: a new or busy cluster
+ * may reject or drop requests. Returns the response.
  */
 export function askAs(
   cluster: Cluster,
@@ -33,7 +33,7 @@ export function askAs(
   );
 }
 
-/** As a client of the account APP. */
+/** Sends the request as a user of account APP. */
 export const askApp = (cluster: Cluster, what: string, body?: unknown) => askAs(cluster, 'app', what, body);
 
 export async function createStream(
@@ -44,14 +44,14 @@ export async function createStream(
   await askAs(cluster, login, `STREAM.CREATE.${config.name}`, config);
 }
 
-/** Publishes as a client of the account APP, and waits until each is stored. */
+/** Publishes as a user of account APP and waits until each message is stored. */
 export async function publishAsApp(cluster: Cluster, subject: string, ...bodies: readonly string[]) {
   const app = await connectAs(cluster, 'app');
   for (const body of bodies) await app.jetstream().publish(subject, body, retryingPublishOptions);
   await app.close();
 }
 
-/** The server's words for "stream not found" and "consumer not found": what an attempt deleted whose reply was lost. */
+/** Error codes for "stream not found" and "consumer not found", seen when a delete succeeded but its response was lost. */
 const notFound: readonly unknown[] = [10059, 10014];
 
 function isGone(what: string, reply: unknown): boolean {

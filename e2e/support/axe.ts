@@ -1,10 +1,10 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 
-/** The rules of WCAG 2.1 A and AA that look at colours: between two themes nothing else differs. */
+/** The WCAG 2.1 A and AA rules about colour, which is all that differs between the themes. */
 const ofColours = ['color-contrast', 'link-in-text-block'];
 
-/** Nothing of what the page shows now breaks a rule of WCAG 2.1 AA that axe can check. `what`: named by the failure. */
+/** Expects axe to find no WCAG 2.1 AA violation on the current page. `what` labels a failure. */
 export async function expectClean(page: Page, what?: string): Promise<void> {
   await expectNone(axe(page).withTags(['wcag2a', 'wcag2aa', 'wcag21aa']), what);
 }
@@ -16,13 +16,13 @@ export async function expectCleanInBothThemes(page: Page, what = ''): Promise<vo
   await expectNone(axe(page).withRules(ofColours), `${what} dark`);
 }
 
-/** A button under the pointer is drawn paler. */
+/** Moves the pointer away first, because a hovered button is paler. */
 export async function expectCleanAtRest(page: Page): Promise<void> {
   await page.mouse.move(0, 0);
   await expectClean(page);
 }
 
-/** Without frames there is nothing to be put together in a page of its own, which is opened otherwise. */
+/** The page has no frames, so legacy mode works and avoids opening an extra page to merge results. */
 function axe(page: Page): AxeBuilder {
   return new AxeBuilder({ page }).setLegacyMode();
 }

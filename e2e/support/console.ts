@@ -1,19 +1,19 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { World } from './world';
 
-/** Opens the demo's address and chooses a login, as a new user does. */
+/** Opens the demo URL and signs in with a role, as a new user would. */
 export async function openDemo(page: Page, world: Pick<World, 'demoUrl'>, role: 'admin' | 'observer' = 'admin') {
   await page.goto(world.demoUrl);
   await chooseRole(page, role);
 }
 
-/** One click on the connect screen of the demo. */
+/** Selects a role on the demo's connect page. */
 export async function chooseRole(page: Page, role: 'admin' | 'observer') {
   await page.getByRole('button', { name: new RegExp(role, 'i') }).click();
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 }
 
-/** Goes to a screen of the cluster without loading the page again. */
+/** Navigates to a page of the cluster without reloading. */
 export async function goTo(page: Page, path: string, cluster = 'C1') {
   await page.evaluate(
     (hash) => {
@@ -23,7 +23,7 @@ export async function goTo(page: Page, path: string, cluster = 'C1') {
   );
 }
 
-/** By keyboard, once the button may be pressed: `press` alone does not wait for that, and nothing would happen. */
+/** Presses Enter once the button is enabled. `press` alone does not wait for that and would have no effect. */
 export async function pressEnter(button: Locator) {
   await expect(button).not.toHaveAttribute('aria-disabled', 'true', { timeout: 30_000 });
   await button.press('Enter');
@@ -38,14 +38,14 @@ export const streamRow = (page: Page, account: string, name: string): Locator =>
 export const copyRow = (page: Page, server: string): Locator =>
   page.locator(`[data-testid="copy-row"][data-server="${server}"]`);
 
-/** Opens the demo on a screen of the cluster, once the page knows all of it. */
+/** Opens the demo, waits until it has fully loaded, then navigates to a page. */
 export async function openHealthy(page: Page, world: Pick<World, 'demoUrl'>, screen?: string) {
   await openDemo(page, world);
   await waitForHealthy(page);
   if (screen !== undefined) await goTo(page, screen);
 }
 
-/** Waits until the page knows the whole demo and finds nothing wrong. */
+/** Waits until all five demo servers are responding and the overview reports nothing critical. */
 export async function waitForHealthy(page: Page) {
   await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
     timeout: 20_000,

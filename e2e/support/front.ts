@@ -2,18 +2,18 @@ import { createServer, request as ask, type RequestListener } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 
-/** A web server before the console's own, which answers for this machine only. */
+/** A reverse proxy in front of the console's own web server, which serves only localhost. */
 export interface Front {
-  /** Without a slash at its end. */
+  /** Has no trailing slash. */
   readonly url: string;
-  /** To be told before the first request, because a page's address must be known to the servers before theirs to it. */
+  /** Call before the first request. The target is set late because the servers need the page's origin first. */
   leadTo(url: string): void;
   close(): Promise<void>;
 }
 
 /**
- * The console under another name, as a company's web server would have it: over plain http, or over https with a certificate.
- * @param host a name that the browser was told to find on this machine
+ * Serves the console under another host name, like a company web server: over HTTP, or HTTPS if given a certificate.
+ * @param host a name that the browser is configured to resolve to this machine
  */
 export async function startFront(
   host: string,

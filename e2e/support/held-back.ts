@@ -4,10 +4,10 @@ import { askUntilAnswered } from '../../scripts/demo/ask.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import type { Cluster } from './world';
 
-/** Messages that are on their way at a time. */
+/** Number of messages in flight at a time. */
 const batch = 500;
 
-/** Does something as a client of the account ORDERS. */
+/** Runs a function with a connection to account ORDERS. */
 export async function withOrders<T>(cluster: Cluster, body: (connection: NatsConnection) => Promise<T>): Promise<T> {
   const connection = await connectAs(cluster, 'orders');
   try {
@@ -17,7 +17,7 @@ export async function withOrders<T>(cluster: Cluster, body: (connection: NatsCon
   }
 }
 
-/** Publishes until each is acknowledged; one that is sent again is stored once, by its id. */
+/** Publishes until every message is acknowledged. Message IDs deduplicate retries. */
 export async function publishAll(cluster: Cluster, subject: string, count: number) {
   const body = new Uint8Array(4096);
   await withOrders(cluster, async (connection) => {
@@ -30,7 +30,7 @@ export async function publishAll(cluster: Cluster, subject: string, count: numbe
   });
 }
 
-/** Thaws a server, and freezes it again for a moment whenever it has stored more of what it lacks than its share of 15 seconds. */
+/** Resumes a frozen server and keeps pausing it briefly, so that catching up takes about 15 seconds. */
 export async function catchUpSlowly(cluster: Cluster, name: string, stored: () => Promise<number>, all: number) {
   const begun = Date.now();
   let had: number | null = null;
@@ -45,7 +45,7 @@ export async function catchUpSlowly(cluster: Cluster, name: string, stored: () =
   }
 }
 
-/** Messages of a stream of the account ORDERS that a server has. */
+/** The last sequence that a server has stored for a stream in account ORDERS. */
 export async function storedOn(cluster: Cluster, server: string, stream: string): Promise<number> {
   const { account_details: accounts = [] } = (await cluster.monitor(server, '/jsz?streams=true', 10_000)) as Jsz;
   const streams = accounts.filter(({ name }) => name === 'ORDERS').flatMap((one) => one.stream_detail ?? []);

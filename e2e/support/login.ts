@@ -2,13 +2,13 @@ import { expect, type Page } from '@playwright/test';
 import type { Credentials } from '../../src/domain/session/access/credentials';
 import type { World } from './world';
 
-/** A user and a password, of what may be any login. */
+/** Narrows credentials to a user and password, or throws. */
 export function passwordOf(login: Credentials) {
   if (login.kind !== 'password') throw new Error('this world has passwords');
   return login;
 }
 
-/** Fills in the connect screen as somebody does who was given a login of the system account, and other addresses if told. */
+/** Signs in on the connect page as a system account user, optionally with other server URLs. */
 export async function logIn(
   page: Page,
   world: Pick<World, 'url' | 'cluster'>,
@@ -24,13 +24,13 @@ export async function logIn(
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 }
 
-/** Adds a connection of an account, on the access screen. */
+/** Signs in to an account on the Account access page. */
 export async function addConnection(
   page: Page,
   account: string,
   { user, password }: { readonly user: string; readonly password: string },
 ) {
-  await page.getByRole('button', { name: `Add a connection for ${account}…` }).click();
+  await page.getByRole('button', { name: `Sign in to ${account}…` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('User', { exact: true }).fill(user);
   await dialog.getByLabel('Password').fill(password);

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 
-/** What a mark on the page said, and from when on. */
+/** The attribute values of an element, and when they first appeared. */
 export interface MarkEntry {
-  /** Milliseconds since 1970; page and test share one clock. */
+  /** Unix time in milliseconds. The page and the test share a clock. */
   readonly at: number;
   readonly key: string;
   readonly values: Readonly<Record<string, string>>;
@@ -15,8 +15,8 @@ declare global {
 }
 
 /**
- * Writes down every change of the marks that a selector finds, from now on, without missing those between two looks.
- * `key` is the attribute that tells the marks apart, or several with a slash between their values; `attributes` are what they say.
+ * Records every change to the elements that match a selector from now on, including those that polling would miss.
+ * `key` is the attribute that identifies an element (several are joined with slashes); `attributes` are the ones recorded.
  */
 export async function recordMarks(
   page: Page,
@@ -51,7 +51,7 @@ export async function recordMarks(
   };
 }
 
-/** Entries of one mark after a time, in order. What was seen in that very millisecond was so before. */
+/** The entries for one element after a time, in order. An entry from that same millisecond counts as earlier. */
 export function after(entries: readonly MarkEntry[], key: string, at: number): readonly MarkEntry[] {
   return entries.filter((entry) => entry.key === key && entry.at > at);
 }

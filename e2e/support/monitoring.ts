@@ -1,11 +1,11 @@
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 
-/** What the servers themselves say over HTTP at one time; the page is held against this. */
+/** What the servers report over HTTP at one time. Tests compare the page with this. */
 export interface Sample {
-  /** Milliseconds since 1970: before the first request and after the last reply. */
+  /** Unix time in milliseconds, before the first request and after the last response. */
   readonly from: number;
   readonly to: number;
-  /** By `account/stream`, from the record of the stream's leader. */
+  /** Keyed by `account/stream`, as reported by the stream's leader. */
   readonly streams: ReadonlyMap<string, StreamSample>;
 }
 
@@ -13,7 +13,7 @@ export interface StreamSample {
   readonly messages: number;
   readonly lastSeq: number;
   readonly leader: string;
-  /** Own last sequence of each copy. */
+  /** The last sequence that each replica reports for itself. */
   readonly copies: ReadonlyMap<string, number>;
 }
 
@@ -30,10 +30,10 @@ interface Jsz {
 
 /** Milliseconds: a server may be slow on a busy machine. */
 const slow = 10_000;
-/** Milliseconds until a server that is asked again and again is taken for one that was frozen meanwhile. */
+/** Milliseconds after which a server is assumed to be frozen during continuous sampling. */
 const frozen = 2_000;
 
-/** Asks every server that is up. */
+/** Queries every running server. */
 export async function sampleServers(cluster: Cluster, timeoutMs = slow): Promise<Sample> {
   const from = Date.now();
   const names = cluster.servers.filter((server) => server.state === 'running').map((server) => server.name);
@@ -58,7 +58,7 @@ export async function sampleServers(cluster: Cluster, timeoutMs = slow): Promise
   return { from, to, streams };
 }
 
-/** Samples until stopped, one right after the other, without those that a server frozen meanwhile leaves incomplete. */
+/** Samples continuously until stopped. Drops samples that time out because a server was frozen. */
 export function keepSampling(cluster: Cluster) {
   const samples: Sample[] = [];
   const failures: unknown[] = [];
@@ -85,7 +85,7 @@ export function keepSampling(cluster: Cluster) {
 
 const isTimeout = (error: unknown) => error instanceof Error && error.name === 'TimeoutError';
 
-/** The server that leads a stream (for a single copy: holds it), as the servers say over HTTP. */
+/** The leader of a stream (for R1, the server that holds it), as reported over HTTP. */
 export async function holderOf(cluster: Cluster, account: string, stream: string): Promise<string> {
   const { streams } = await sampleServers(cluster);
   const leader = streams.get(`${account}/${stream}`)?.leader ?? '';

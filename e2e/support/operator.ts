@@ -3,11 +3,11 @@ import { createAccount, createOperator, createUser } from '@nats-io/nkeys';
 import type { Accounts } from '../../scripts/cluster/accounts.mjs';
 import { credentialsFile } from '../../src/testing/user-login';
 
-/** An operator with its accounts, as `nsc` would make them: users come with signed credentials instead of passwords. */
+/** An operator and its accounts, as `nsc` would create them. Users have signed credentials instead of passwords. */
 export interface Operator {
-  /** The configuration of servers that trust it. */
+  /** Server configuration that trusts this operator. */
   readonly accounts: Accounts;
-  /** A credentials file of a new user; `expires` in seconds since 1970, never unless told. */
+  /** A credentials file for a new user. `expires` is Unix time in seconds; by default it never expires. */
   creds(account: 'system' | 'full', expires?: number): Promise<string>;
 }
 

@@ -1,12 +1,12 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
-/** A way to the servers that lets a transfer come just so far. */
+/** A TCP relay to the servers that can stall a transfer partway. */
 export interface Relay {
-  /** Where a page connects to. */
+  /** The URL that the page connects to. */
   readonly url: string;
-  /** To be told before the first connection: ports, the first that answers is taken. */
+  /** Call before the first connection. The first port that accepts a connection is used. */
   leadTo(ports: readonly number[]): void;
-  /** Of what the page sends from now on no more than so many bytes pass, until its connection ends. Resolves then, with the port that they went to. */
+  /** Forwards only this many more bytes from the page until its connection ends. Resolves with the target port at the limit. */
   holdAfter(bytes: number): Promise<number>;
   close(): Promise<void>;
 }
@@ -37,7 +37,7 @@ export async function startRelay(): Promise<Relay> {
         state.left = Infinity;
       });
       to.socket.pipe(page);
-      // Read to its end, since a socket that is not read does not tell that it was closed.
+      // Keep reading: a socket that is not read never reports that it has closed.
       page.on('data', (bytes) => {
         if (state.left <= 0) return;
         to.socket.write(bytes);

@@ -7,10 +7,10 @@ import {
   type ScriptedServerOptions,
 } from '../../src/testing/scripted-server/scripted-server';
 
-/** The built console before a made-up cluster: for what real servers do not say, and for more than they could hold here. */
+/** The built console with a simulated cluster, for responses and cluster sizes that real servers cannot provide here. */
 export interface ScriptedWorld {
   readonly server: ScriptedServer;
-  /** Address of the console, without a fragment. */
+  /** The console's URL, without a fragment. */
   readonly url: string;
   readonly demoUrl: string;
   dispose(): Promise<void>;
@@ -18,7 +18,7 @@ export interface ScriptedWorld {
 
 export interface ScriptedWorldOptions extends Pick<ScriptedServerOptions, 'account' | 'login'> {
   readonly build?: 'demo' | 'production';
-  /** Further WebSocket origins that the page's policy allows. */
+  /** Additional WebSocket origins that the Content Security Policy allows. */
   readonly wsOrigins?: readonly string[];
 }
 

@@ -3,10 +3,10 @@ import { cpuSeconds } from '../../scripts/test/cpu-time.mjs';
 
 export { expect } from '@playwright/test';
 
-/** Of this worker, at the end of the test before: what a file prepares for its tests counts for the first of them. */
+/** This worker's CPU time at the end of the previous test, so a file's setup counts towards its first test. */
 let before = cpuSeconds();
 
-/** Notes beside each result what the test cost, for the report of the run. */
+/** Annotates each result with the test's CPU time, for the run report. */
 export const test = base.extend<{ cpuTime: undefined }>({
   cpuTime: [
     async ({}, use, info) => {

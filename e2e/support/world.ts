@@ -10,40 +10,40 @@ import { demoBuild, productionBuild } from '../../scripts/setup/build.mjs';
 
 export type { Cluster };
 
-/** A cluster of real servers, filled like the demo, and the console served for it. */
+/** A cluster of real servers with the demo's data, and a console served for it. */
 export interface World {
   readonly cluster: Cluster;
-  /** Address of the console, without a fragment. */
+  /** The console's URL, without a fragment. */
   readonly url: string;
-  /** The address that `npm start` prints. */
+  /** The URL that `npm start` prints. */
   readonly demoUrl: string;
   readonly traffic: Awaited<ReturnType<typeof startTraffic>> | null;
   dispose(): Promise<void>;
 }
 
 export interface WorldOptions {
-  /** Of the servers; the newest unless told. */
+  /** The nats-server release line. Defaults to the newest. */
   readonly line?: Line;
   readonly traffic?: boolean;
   readonly fill?: boolean;
-  /** One cluster of five, or two of three with a leaf node; one unless told. */
+  /** One cluster of five servers (the default), or two clusters of three with a leaf node. */
   readonly topology?: 'one' | 'super';
-  /** Names of the servers; those of the topology unless told. */
+  /** Server names. Defaults to those of the topology. */
   readonly names?: string[];
-  /** Those of the demo unless told; without them there is nothing to fill, and no demo login. */
+  /** Defaults to the demo's accounts, which the demo data and the demo users require. */
   readonly accounts?: Accounts;
   readonly build?: 'demo' | 'production';
-  /** Origins that the servers admit; the console's own unless told. */
+  /** Origins that the servers allow. Defaults to the console's own. */
   readonly allowedOrigins?: string[];
-  /** Each route through a relay of its own, for `cluster.cutRoute`. */
+  /** Sends each route through its own relay, so that it can be cut. */
   readonly separateRoutes?: boolean;
-  /** Of the WebSocket listeners, reached by `wss:` then, to be told in `wsOrigins`. The demo's clients do not trust it. */
+  /** Enables TLS on the WebSocket listeners; add their `wss:` origins to `wsOrigins`. The demo's clients do not trust it. */
   readonly certificate?: { readonly certFile: string; readonly keyFile: string };
   /** Lines added to the `jetstream` block of every server. */
   readonly jetstream?: string;
   /** Lines added to every server's configuration. */
   readonly extraConfig?: string;
-  /** Further WebSocket origins that the page's policy allows. */
+  /** Additional WebSocket origins that the Content Security Policy allows. */
   readonly wsOrigins?: readonly string[];
 }
 
@@ -80,7 +80,7 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
   started.cluster = cluster;
   pages.setWsOrigins([...cluster.servers.map((server) => server.wsUrl), ...(options.wsOrigins ?? [])]);
   if (options.fill ?? true) await fillDemo(cluster);
-  // With accounts or a configuration of its own a world may have no JetStream.
+  // With custom accounts or configuration, JetStream may be disabled.
   else if (options.accounts === undefined && options.extraConfig === undefined) await cluster.waitUntilHealthy();
   const traffic = options.traffic ? await startTraffic(cluster) : null;
 
@@ -97,13 +97,13 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
   };
 }
 
-/** Starts what an earlier test stopped, and waits until every copy is there again. */
+/** Restarts the servers that an earlier test stopped and waits until all replicas are back. */
 export async function heal(cluster: Cluster) {
   for (const { name, state } of cluster.servers) if (state === 'stopped') await cluster.start(name);
   await cluster.waitUntilHealthy(60_000);
 }
 
-/** Advisories as a client of the system account hears them, with the time of this machine. */
+/** Collects leader election advisories as a system account user, with local timestamps. */
 export async function hearAdvisories(cluster: Cluster) {
   const connection = await connectAs(cluster, 'admin');
   const heard: { at: number; subject: string; leader: string }[] = [];

@@ -1,23 +1,23 @@
 import type { Fact, Moment } from '../../../src/testing/truthfulness';
 import type { Cluster } from '../../support/world';
 
-/** Times between two looks (ms), and until a server that runs is taken for one that does not tell. */
+/** The sampling interval, and how long a running server may take to respond (ms). */
 const period = 250;
 const patience = 2_000;
-/** A follower has this long for what its leader has (ms). */
+/** Time allowed for a follower to reach its leader's position (ms). */
 const underWay = 1_000;
-/** So long an origin may be silent: it is asked anew then (ms). */
+/** How long an upstream may be inactive before the server contacts it again (ms). */
 const originSilent = 10_000;
 
 interface Word {
   readonly lastSeq: number;
   readonly leads: boolean;
-  /** Since when it has heard nothing of an origin; `null`: never did. */
+  /** When the least recently seen upstream was last seen; `null` if one was never seen. */
   readonly silentSince: number | null;
 }
 
 interface Origin {
-  /** Nanoseconds; -1: never heard. */
+  /** Nanoseconds; -1 if never seen. */
   readonly active: number;
   readonly error?: unknown;
 }
@@ -37,16 +37,16 @@ interface Jsz {
   readonly account_details?: readonly { readonly name: string; readonly stream_detail?: readonly Detail[] }[];
 }
 
-/** How the streams of a cluster are over time, by its processes and by what each server says of itself over HTTP. */
+/** The true state of a cluster's streams over time, based on its processes and on what each server reports over HTTP. */
 export class Facts {
   readonly streams = new Map<string, Moment<Fact>[]>();
-  /** Streams that no server with a copy is left of. */
+  /** The number of streams that have no replica on a running server. */
   readonly lost: Moment<number>[] = [];
-  /** Known by what was done to them: these say nothing of it. */
+  /** States set by the scenario, because the servers do not report them. */
   readonly #told = new Map<string, Fact>();
   readonly #holders = new Map<string, Set<string>>();
   readonly #positions = new Map<string, Moment<number>[]>();
-  /** Since when streams have been known that never heard of an origin. */
+  /** When each stream was first observed with an upstream that it has never seen. */
   readonly #unheard = new Map<string, number>();
   readonly #stopping = new AbortController();
   readonly #done: Promise<void>;
@@ -55,14 +55,14 @@ export class Facts {
     this.#done = this.#watch();
   }
 
-  /** From now on; `null`: what the servers say again. */
+  /** Overrides a row's state from now on. `null` reverts to what the servers report. */
   tell(row: string, fact: Fact | null): void {
     if (fact === null) this.#told.delete(row);
     else this.#told.set(row, fact);
     if (fact !== null) this.#note(row, fact);
   }
 
-  /** Since when every stream is well; `null`: it is not. */
+  /** Since when all streams have been healthy; `null` if they are not. */
   wellSince(): number | null {
     const latest = [...this.streams.values()].map((moments) => moments.at(-1));
     const isWell = latest.every((moment) => moment?.value === 'well' || moment?.value === 'behind');
@@ -85,7 +85,7 @@ export class Facts {
   async #look(): Promise<void> {
     const running = this.cluster.servers.filter(({ state }) => state === 'running').map(({ name }) => name);
     const words = new Map(await Promise.all(running.map(async (name) => [name, await this.#ask(name)] as const)));
-    // One that was stopped meanwhile did not tell, and was not expected to.
+    // A server that was stopped in the meantime is not expected to respond.
     const still = new Set(this.cluster.servers.filter(({ state }) => state === 'running').map(({ name }) => name));
     const isMute = [...words].some(([name, told]) => told === null && still.has(name));
     const known = new Set(this.cluster.servers.map(({ name }) => name));
@@ -110,7 +110,7 @@ export class Facts {
     return new Map(details);
   }
 
-  /** A server that tells of itself and leaves a stream out has no copy of it. */
+  /** A server that responds without listing a stream has no replica of it. */
   #place(name: string, told: ReadonlyMap<string, Word>): void {
     for (const stream of told.keys()) {
       const holders = this.#holders.get(stream) ?? new Set<string>();
@@ -125,7 +125,7 @@ export class Facts {
     words: ReadonlyMap<string, ReadonlyMap<string, Word> | null>,
     running: ReadonlySet<string>,
   ): Fact {
-    // Every server that has answered since leaves it out: it was deleted.
+    // No server lists the stream any more, so it was deleted.
     if (holders.size === 0) return 'open';
     const copies = [...holders].flatMap((name) => (running.has(name) ? (words.get(name)?.get(stream) ?? []) : []));
     if (copies.length === 0) return 'lost';
@@ -138,7 +138,7 @@ export class Facts {
     return copies.some(({ lastSeq }) => lastSeq < this.#earlier(stream, leader.lastSeq)) ? 'behind' : 'well';
   }
 
-  /** Where the leader was when a follower should have been there by now. */
+  /** The leader's earlier position, which followers should have reached by now. */
   #earlier(stream: string, lastSeq: number): number {
     const now = Date.now();
     const positions = this.#positions.get(stream) ?? [];
@@ -154,7 +154,7 @@ export class Facts {
   }
 }
 
-/** A copy that is the only one has no group, and leads itself. */
+/** An R1 stream has no Raft group and is its own leader. */
 function wordOf({ cluster, state, mirror, sources = [] }: Detail, name: string): Word {
   const now = Date.now();
   const origins = [...(mirror === undefined ? [] : [mirror]), ...sources];

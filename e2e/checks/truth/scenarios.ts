@@ -8,13 +8,13 @@ import { heal, type World, type WorldOptions } from '../../support/world';
 import type { Facts } from './facts';
 import { byStreams } from './watch';
 
-/** What a scenario works with. */
+/** The context passed to a scenario. */
 export interface Stage {
   readonly world: World;
   readonly facts: Facts;
-  /** Lets the pages be looked at for so long (s). */
+  /** Observes the pages for this many seconds. */
   readonly look: (seconds: number) => Promise<void>;
-  /** Ends a server by a signal that the pages are not told of. */
+  /** Stops a server with a signal, without telling the pages. */
   readonly end: (server: string, how: 'kill' | 'freeze' | 'stop') => Promise<void>;
   readonly pages: readonly Page[];
 }
@@ -22,18 +22,18 @@ export interface Stage {
 export interface Scenario {
   readonly name: string;
   readonly options?: WorldOptions;
-  /** So long a wrong word may stand (ms): a poll of servers comes every 2 s, one of streams every 5 s. */
+  /** How long a wrong state may be shown (ms). Servers are polled every 2 s, streams every 5 s. */
   readonly floor: number;
-  /** Whose consumers are looked at, too: `ACCOUNT/STREAM`. */
+  /** A stream whose consumers are also observed, as `ACCOUNT/STREAM`. */
   readonly consumersOf?: string;
-  /** Before the pages are opened. */
+  /** Runs before the pages are opened. */
   readonly prepare?: (world: World, facts: Facts) => Promise<void>;
   readonly run: (stage: Stage) => Promise<void>;
 }
 
 const byServers = 4_000;
 
-/** The pages are connected to the first address. */
+/** The pages connect to the first server. */
 const own = 'n1';
 
 const restoreAll: Scenario['run'] = async ({ world, look }) => {
@@ -54,7 +54,7 @@ const without =
 
 const only = (server: Promise<string>) => server.then((name) => [name]);
 
-/** A push consumer whose client ends, one at its limit of open messages, a full stream: made as their users do. */
+/** Each fault is caused as it would be in practice: a push client exits, outstanding acks hit their limit, a stream fills up. */
 export const scenarios: readonly Scenario[] = [
   {
     name: 'kill-leader',
@@ -202,7 +202,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'mirror-without-origin',
-    // The servers themselves take 10 s for it.
+    // The servers take 10 s to notice.
     floor: byStreams + 10_000,
     async prepare({ cluster }) {
       await createStream(cluster, { name: 'ORIGIN', subjects: ['origin'] });
@@ -242,7 +242,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'consumer-stuck',
-    // Whoever needs longer for a message than `ack_wait` says so.
+    // Allow for `ack_wait`: a client may take that long to acknowledge a message.
     floor: byStreams + 10_000,
     consumersOf: 'APP/WAITING',
     async prepare({ cluster }) {
@@ -265,12 +265,12 @@ export const scenarios: readonly Scenario[] = [
   { name: 'quiet', floor: byServers, run: ({ look }) => look(480) },
 ];
 
-/** The answer of a stream at its limit: the client library calls it 503, and keeps the words beside it. */
+/** Detects the error of a full stream. The client library reports a 503 and chains the server's description. */
 function isFull(error: unknown): true {
   const told = error instanceof Error && 'chainedError' in error ? error.chainedError : error;
   if (told instanceof Error && /maximum bytes exceeded/.test(told.message)) return true;
   throw error;
 }
 
-/** Of a cluster without room: refused, or nobody answers any more. */
+/** When storage is full, a publish is either rejected or times out. */
 const isRefused = () => true;

@@ -15,21 +15,21 @@ import { recordMarks, type MarkEntry } from '../../support/marks';
 import type { World } from '../../support/world';
 import type { Facts } from './facts';
 
-/** What a scenario came to, in seconds. */
+/** The result of a scenario, in seconds. */
 export interface Row extends Score {
   readonly seconds: number;
-  /** The overview named fewer unreachable streams than there were. */
+  /** Time during which the overview showed fewer unavailable streams than there were. */
   readonly hidden: number;
-  /** From the end of a server until its row was not green; `null`: none ended. */
+  /** From a server stopping until its row was no longer green; `null` if no server stopped. */
   readonly greenLost: number | null;
-  /** From truly whole until every row said so; `null`: it never was whole again. */
+  /** From actual recovery until every row showed it; `null` if the cluster never recovered. */
   readonly back: number | null;
   readonly pageErrors: number;
 }
 
 export interface Watched {
   readonly pages: readonly Page[];
-  /** Ends of servers, for `greenLost`. */
+  /** When each server was stopped. */
   readonly ended: Moment<string>[];
   finish(facts: Facts, floor: number): Promise<Row>;
 }
@@ -38,10 +38,10 @@ const streams = '[data-testid="stream-row"]';
 const overview = '[data-testid="server-row"], [data-testid="overview-sentence"]';
 const consumers = '[data-testid="consumer-row"]';
 
-/** Until a poll of streams tells what comes in and goes out (ms). */
+/** Time until a stream poll reflects changes in message flow (ms). */
 export const byStreams = 9_000;
 
-/** Opens the pages of a cluster and writes down all that they say from now on. `consumersOf`: `ACCOUNT/STREAM` to look at, too. */
+/** Opens the cluster's pages and records all that they show. `consumersOf` (`ACCOUNT/STREAM`) adds that stream's consumers. */
 export async function watchPages(browser: Browser, world: World, consumersOf: string | null): Promise<Watched> {
   const begun = Date.now();
   const context = await browser.newContext({ viewport: { width: 1440, height: 1800 } });
@@ -71,13 +71,13 @@ export async function watchPages(browser: Browser, world: World, consumersOf: st
       const said = await front.entries();
       await context.close();
       const from = begun + floor;
-      // That copies are back, and what comes in, is told by polls of streams alone.
+      // Only stream polls reveal recovered replicas and message flow.
       const isSlow = (fact: Fact) => fact === 'refusing' || (fact === 'well' && ended.length > 0);
       const span = { from, to, floor: (fact: Fact) => (isSlow(fact) ? Math.max(floor, byStreams) : floor) };
       const found = faults(facts.streams, words, span);
       for (const { kind, row, said: word, fact, ...when } of found)
         console.log(
-          `${kind}: ${row} said ${word.state}, led by ${word.leader || 'nobody'}, and was ${fact}:`,
+          `${kind}: ${row} showed ${word.state} (leader: ${word.leader || 'none'}) but was ${fact}:`,
           `${(when.from - begun) / 1000} to ${(when.to - begun) / 1000} s`,
         );
       return {
@@ -101,11 +101,11 @@ function linesOf(entries: readonly MarkEntry[]): ReadonlyMap<string, Timeline<Di
   return lines;
 }
 
-/** Counted like a stream that is gone while the overview leaves one out. */
+/** While the overview omits an unavailable stream, it is scored like a lost stream that is shown as healthy. */
 function hidden({ lost }: Facts, said: readonly MarkEntry[], span: ScoringWindow): number {
   const counts = said
     .filter(({ key }) => key.startsWith('overview-sentence'))
-    // Without a connection it says that it knows nothing.
+    // When disconnected, the overview reports the state as unknown.
     .map(({ at, values }) => ({
       at,
       value: values['data-state'] === 'unknown' ? Number.POSITIVE_INFINITY : Number(values['data-unreachable']),
@@ -133,7 +133,7 @@ function back(facts: Facts, words: ReadonlyMap<string, Timeline<DisplayedState>>
   const since = facts.wellSince();
   const latest = [...words.values()].map((line) => line.at(-1));
   if (since === null || latest.some((moment) => moment?.value.state !== 'ok')) return null;
-  // A row that only names another leader has not been away.
+  // A row whose leader merely changed was never unhealthy.
   const returns = [...words.values()].flatMap((line) => {
     const away = line.findLastIndex(({ value }) => value.state !== 'ok');
     return away < 0 ? [] : line[away + 1]!.at;
