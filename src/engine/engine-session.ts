@@ -307,21 +307,12 @@ export class EngineSession {
     this.#storage = new Lazy(
       async () => {
         const { ClusterStorage } = await import('./cluster-storage');
-        const onStorageChange = () => {
+        const onStored = () => {
           onStatus();
           onChange();
         };
         const since = this.#since;
-        return new ClusterStorage({
-          engine,
-          since,
-          shared,
-          audit,
-          recall,
-          onChange: onStorageChange,
-          onOther,
-          onError,
-        });
+        return new ClusterStorage({ engine, since, shared, audit, recall, onChange: onStored, onOther, onError });
       },
       onChange,
       onError,

@@ -10,7 +10,6 @@ import { newestStart, rollingRestart } from '../domain/actions/checklists/rollin
 import { domainName } from '../domain/base/ids';
 import type { ServerMs } from '../domain/base/time';
 import { isInLameDuck } from '../domain/cluster/model/presence';
-import { compareNames } from '../lib/compare-names';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 
 const hub = domainName('');

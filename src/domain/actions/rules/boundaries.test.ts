@@ -19,7 +19,7 @@ const allowed: Permit = { kind: 'allowed' };
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 function permit(model: ClusterModel, command: Command, change: Partial<PermitContext> = {}): Permit {
-  const context = { readOnly: false, now: model.now, maxAge: defaultMaxAge, looked: noPreflightResult };
+  const context = { readOnly: false, now: model.now, maxAge: defaultMaxAge, preflight: noPreflightResult };
   const apiPrefix = (account: string) => [account, '$JS', 'API'];
   return planCommand(model, command, { ...context, apiPrefix, ...change }).permit;
 }

@@ -24,7 +24,7 @@ function judge({ polls }: PolledScenario) {
   const model = modelOf([live(), ...polls.flat()], ms);
   return (command: Command, looked: PreflightResult = noPreflightResult): boolean => {
     const apiPrefix = (account: string) => [account, '$JS', 'API'];
-    const context = { readOnly: false, now: at(ms), maxAge: defaultMaxAge, apiPrefix, looked };
+    const context = { readOnly: false, now: at(ms), maxAge: defaultMaxAge, apiPrefix, preflight: looked };
     return planCommand(model, command, context).permit.kind === 'allowed';
   };
 }

@@ -45,7 +45,7 @@ export function assemble(
   });
 
   const metas = keepMapIdentity(previous?.metas, metasOf(named, peerNames, previous));
-  const context = { ...named, unseen: partitionedServers(metas) };
+  const context = { ...named, partitioned: partitionedServers(metas) };
   const before = previous ? blocksOf.get(previous) : undefined;
   const blocks = assembleBlocks(context, inventory, members, before);
   const streams = streamsOf(blocks, before, previous?.streams);

@@ -291,5 +291,5 @@ function markOf(
 function sameConsumer(a: ConsumerModel, b: ConsumerModel): boolean {
   const slack = asOfSlack.least;
   if (!sameAsOf(a.asOf, b.asOf, slack) || !sameReplicas(a.replicas, b.replicas, slack)) return false;
-  return deepEqual({ ...a, copies: null, asOf: 0 }, { ...b, copies: null, asOf: 0 });
+  return deepEqual({ ...a, replicas: null, asOf: 0 }, { ...b, replicas: null, asOf: 0 });
 }

@@ -181,5 +181,5 @@ function withoutTimes(row: StreamModel) {
   }));
   // The time a leader was lost carries over from model to model.
   const lead = leadership.kind === 'led' ? leadership : { kind: leadership.kind };
-  return { ...row, asOf: row.asOf !== null, copies, group: { ...group, leadership: lead } };
+  return { ...row, asOf: row.asOf !== null, replicas: copies, group: { ...group, leadership: lead } };
 }

@@ -67,7 +67,7 @@ describe('rows', () => {
     expect(second.slice(0, -1)).toEqual(first.slice(1));
     expect(second.slice(0, -1).every((row, index) => row === first[index + 1])).toBe(true);
     expect(second.at(-1)).not.toBe(first[0]);
-    const unread = unreadServers(serversWith(model, {}).map((server) => ({ ...server, copies: null })));
+    const unread = unreadServers(serversWith(model, {}).map((server) => ({ ...server, replicaCount: null })));
     expect(unread.size).toBeGreaterThan(0);
     expect(maker.rows(streams, unread)[1]).not.toBe(first[1]);
   });

@@ -62,7 +62,7 @@ describe('leadership', () => {
   });
 
   it('remembers the last observed leader, whichever server is reported as the former leader', () => {
-    const old = { ...input, told: serverName('old') };
+    const old = { ...input, reportedLeader: serverName('old') };
     const lostAt = (last: string | null) => at(last === 'old' ? 1 : 9);
     const lost = leadershipOf({ ...old, claim: null, lostAt, previous: leadershipOf(input) });
     expect(lost).toEqual({ kind: 'electing', last: 'n1', since: at(9) });
