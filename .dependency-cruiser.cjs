@@ -4,13 +4,16 @@
  */
 const root = '^(src|scripts/lint-canary)';
 
+/** What the engine hands to the commands. Both engines may name this type; only the full one loads the commands. */
+const commandDeps = `${root}/commands/deps\\.ts$`;
+
 const layers = {
   lib: [],
   domain: ['lib'],
   wire: ['domain', 'lib'],
   transport: ['domain', 'lib'],
   collect: ['wire', 'transport', 'domain', 'lib'],
-  commands: ['wire', 'transport', 'domain', 'lib'],
+  commands: ['collect', 'wire', 'transport', 'domain', 'lib'],
   engine: ['collect', 'wire', 'transport', 'domain', 'lib'],
   state: ['domain', 'lib'],
   ui: ['lib'],
@@ -35,13 +38,43 @@ const layerRules = Object.entries(layers).map(([layer, allowed]) => ({
 
 /** Files that a layer may import beyond whole layers. */
 function exceptions(layer) {
-  // The entries of the documents name the worker that they start; which one is the matter of a rule below.
+  // An entry names the worker that it starts. Rules below say which one.
   if (layer === 'app') return [`${root}/engine/(protocol|read|full)\\.ts$`];
   if (layer === 'state' || layer === 'pages' || layer === 'flows') return [`${root}/engine/protocol\\.ts$`];
-  if (layer === 'collect') return [`${root}/engine/protocol\\.ts$`];
-  if (layer === 'commands') return [`${root}/collect/`, `${root}/engine/protocol\\.ts$`];
+  if (layer === 'engine') return [commandDeps];
   return [];
 }
+
+/** The folders of the domain, from the bottom up. Each may import only the ones before it, so there can be no circle. */
+const domainFolders = [
+  'base',
+  'replies',
+  ...within('session', 'installation access'),
+  ...within('cluster', 'facts raft model inventory diagnosis assembly'),
+  ...within('cluster', 'known-clusters meta placement topology lag raft-log failure-impact'),
+  ...within('config', 'schema stream consumer form'),
+  ...within('actions', 'commands preconditions audit evacuation balance rules checklists'),
+  ...within('account', 'bodies backup queries'),
+].map((folder) => `${root}/domain/${folder}/`);
+
+function within(group, folders) {
+  return folders.split(' ').map((folder) => `${group}/${folder}`);
+}
+
+const domainRules = [
+  ...domainFolders.map((folder, index) => ({
+    name: 'domain-folders-in-order',
+    severity: 'error',
+    from: { path: folder, pathNot: '\\.test\\.ts$' },
+    to: { path: `${root}/domain/`, pathNot: domainFolders.slice(0, index + 1) },
+  })),
+  {
+    name: 'domain-folder-not-listed',
+    severity: 'error',
+    from: { path: '^src/domain/', pathNot: domainFolders },
+    to: {},
+  },
+];
 
 /** Packages that one layer alone may import. */
 const owners = { 'nats\\.ws': 'transport', '@tanstack/react-query': '(state|app)', zustand: 'state' };
@@ -49,6 +82,7 @@ const owners = { 'nats\\.ws': 'transport', '@tanstack/react-query': '(state|app)
 module.exports = {
   forbidden: [
     ...layerRules,
+    ...domainRules,
     {
       name: 'no-cycles',
       severity: 'error',
@@ -71,7 +105,7 @@ module.exports = {
       name: 'commands-only-in-the-full-engine',
       severity: 'error',
       from: { path: `${root}/`, pathNot: `${root}/(commands/|engine/full\\.ts$)|\\.(test|cli)\\.` },
-      to: { path: `${root}/(commands|wire/ops)/` },
+      to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
     },
     {
       name: 'flows-only-in-the-console',
