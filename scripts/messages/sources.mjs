@@ -12,13 +12,14 @@ export function parse(name, text) {
 }
 
 /**
- * Everything in `src` except tests and the catalogues themselves.
+ * The TypeScript files in `src`. Default: the product's code, without tests and catalogues.
  * @param {string} root
+ * @param {RegExp} paths
  */
-export function readSources(root) {
+export function readSources(root, paths = /^src\/(?!testing\/|app\/i18n\/[^/]+\/|.*\.test\.)/) {
   return readdirSync(`${root}/src`, { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file.replaceAll('\\', '/')}`)
-    .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !/^src\/(testing|app\/i18n\/[^/]+)\//.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && paths.test(file))
     .map((file) => parse(file, readFileSync(`${root}/${file}`, 'utf8')));
 }
 
