@@ -24,7 +24,7 @@ import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
-import { loadScreenWords } from './i18n/start';
+import { loadPageMessages } from './i18n/start';
 
 const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
 const ActivityPage = screen(async () => (await import('../pages/activity/activity-page')).ActivityPage);
@@ -49,7 +49,7 @@ const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithCh
 /** Lazily loads a screen together with its translations. */
 function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
   return lazy(async () => {
-    const [component] = await Promise.all([load(), loadScreenWords()]);
+    const [component] = await Promise.all([load(), loadPageMessages()]);
     return { default: component };
   });
 }

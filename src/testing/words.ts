@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { english } from '../app/i18n/catalogues';
-import { loadScreenWords, loadWizardWords, startI18n } from '../app/i18n/start';
+import { loadPageMessages, loadWizardMessages, startI18n } from '../app/i18n/start';
 import { translate, type Translate } from '../ui/translate';
 
 /** An English translator, for code that builds text outside a component. */
@@ -13,6 +13,6 @@ export async function englishTranslator(): Promise<Translate> {
 /** Loads all messages, for component tests. */
 export async function loadEnglishMessages(): Promise<void> {
   await startI18n();
-  await loadScreenWords();
-  await loadWizardWords();
+  await loadPageMessages();
+  await loadWizardMessages();
 }

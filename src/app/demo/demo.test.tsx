@@ -17,9 +17,9 @@ const logins = {
   },
 };
 const fetched = vi.fn<typeof fetch>();
-const heard: ToEngine[] = [];
+const seen: ToEngine[] = [];
 const client = () =>
-  new EngineClient(() => ({ post: (message) => void heard.push(message), close: () => undefined }), 'b');
+  new EngineClient(() => ({ post: (message) => void seen.push(message), close: () => undefined }), 'b');
 const open = async (engine: EngineClient) => {
   render(<EngineProvider client={engine}>{await prepareDemo(engine)}</EngineProvider>);
 };
@@ -27,7 +27,7 @@ const open = async (engine: EngineClient) => {
 beforeAll(startI18n);
 beforeEach(() => {
   sessionStorage.clear();
-  heard.length = 0;
+  seen.length = 0;
   fetched.mockReset();
   fetched.mockImplementation(() => Promise.resolve(Response.json(logins)));
   vi.stubGlobal('fetch', fetched);
@@ -52,14 +52,14 @@ describe('the demo', () => {
   it('signs in with one click, and automatically as the same user after a reload', async () => {
     location.hash = '#demo=abc';
     await open(client());
-    expect(heard.filter((message) => message.type === 'req')).toEqual([]);
+    expect(seen.filter((message) => message.type === 'req')).toEqual([]);
     await userEvent.click(screen.getByRole('button', { name: 'Open as observer' }));
     const chosen = { op: 'connect', args: { credentials: { user: 'observer' }, inboxPrefix: '_INBOX_observer' } };
-    expect(heard.find((message) => message.type === 'req')).toMatchObject(chosen);
+    expect(seen.find((message) => message.type === 'req')).toMatchObject(chosen);
 
-    heard.length = 0;
+    seen.length = 0;
     await prepareDemo(client());
-    expect(heard.find((message) => message.type === 'req')).toMatchObject(chosen);
+    expect(seen.find((message) => message.type === 'req')).toMatchObject(chosen);
     expect([sessionStorage, localStorage].map((kept) => JSON.stringify(kept)).join()).not.toContain('secret');
   });
 

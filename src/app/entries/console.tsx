@@ -24,14 +24,14 @@ import {
 } from '../../flows/controls';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import { FlowsProvider } from '../../state/flows';
-import { loadScreenWords, loadWizardWords } from '../i18n/start';
+import { loadPageMessages, loadWizardMessages } from '../i18n/start';
 import { ConsoleShell } from '../shell/console-shell';
 import { start } from '../start';
 
 /** Lazily loads a wizard together with its translations. */
 function wizard<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
   return lazy(async () => {
-    const [component] = await Promise.all([load(), loadScreenWords(), loadWizardWords()]);
+    const [component] = await Promise.all([load(), loadPageMessages(), loadWizardMessages()]);
     return { default: component };
   });
 }

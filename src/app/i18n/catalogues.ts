@@ -1,6 +1,6 @@
-import { firstWords } from './first-words';
-import { screenWords } from './screen-words';
-import { wizardWords } from './wizard-words';
+import { firstMessages } from './first-messages';
+import { pageMessages } from './page-messages';
+import { wizardMessages } from './wizard-messages';
 
 /** English, complete: every other language is checked against it. Keys are used as `t('namespace:key')`. */
-export const english = { ...firstWords, ...screenWords, ...wizardWords };
+export const english = { ...firstMessages, ...pageMessages, ...wizardMessages };

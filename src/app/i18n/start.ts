@@ -1,12 +1,12 @@
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { setLocale, type Language } from '../../ui/locale';
-import { firstWords } from './first-words';
+import { firstMessages } from './first-messages';
 
 type Namespaces = Readonly<Record<string, object>>;
 
 const loaders: Readonly<Record<Language, () => Promise<Namespaces>>> = {
-  en: () => Promise.resolve(firstWords),
+  en: () => Promise.resolve(firstMessages),
   'zh-CN': async () => (await import('./chinese')).chinese,
 };
 
@@ -16,8 +16,8 @@ export async function startI18n(): Promise<void> {
     lng: 'en',
     fallbackLng: 'en',
     defaultNS: 'ui',
-    ns: Object.keys(firstWords),
-    resources: { en: firstWords },
+    ns: Object.keys(firstMessages),
+    resources: { en: firstMessages },
     // React escapes what it renders; escaping twice would show entities.
     interpolation: { escapeValue: false },
   });
@@ -38,13 +38,13 @@ export async function showLanguage(language: Language): Promise<boolean> {
 }
 
 /** Loads the English messages of the pages. Awaited before the first page renders. */
-export async function loadScreenWords(): Promise<void> {
-  add('en', (await import('./screen-words')).screenWords);
+export async function loadPageMessages(): Promise<void> {
+  add('en', (await import('./page-messages')).pageMessages);
 }
 
 /** Loads the English messages of the wizards. Awaited before the first wizard renders. */
-export async function loadWizardWords(): Promise<void> {
-  add('en', (await import('./wizard-words')).wizardWords);
+export async function loadWizardMessages(): Promise<void> {
+  add('en', (await import('./wizard-messages')).wizardMessages);
 }
 
 function add(language: Language, namespaces: Namespaces): void {

@@ -28,7 +28,7 @@ export function Banners({ controls }: { readonly controls: boolean }) {
 function SessionBanner({ controls }: { readonly controls: boolean }) {
   const { t } = useTranslation();
   const engine = useEngine();
-  const { health, status, sessionLost: loginLost, wrongBuild } = useEngineState();
+  const { health, status, sessionLost, wrongBuild } = useEngineState();
   const asOf = useLastResponseAt();
   const now = useNow();
   const age = asOf === null ? '—' : formatAge(Math.max(now - asOf, 0));
@@ -77,7 +77,7 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
     case 'answering':
       break;
   }
-  if (loginLost) {
+  if (sessionLost) {
     return (
       <Banner
         tone="warn"

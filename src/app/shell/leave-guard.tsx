@@ -2,11 +2,11 @@ import { lazy, Suspense, useEffect } from 'react';
 import { useEngineState } from '../../state/use-engine-state';
 import { useEvacuationRun } from '../../state/use-rows';
 import { beginWork, useWorkInProgress } from '../../state/work-in-progress';
-import { loadScreenWords } from '../i18n/start';
+import { loadPageMessages } from '../i18n/start';
 import { ErrorBoundary } from './error-boundary';
 
 const loadDialog = async () => {
-  const [{ LeavingDialog: component }] = await Promise.all([import('./leave-confirmation-dialog'), loadScreenWords()]);
+  const [{ LeavingDialog: component }] = await Promise.all([import('./leave-confirmation-dialog'), loadPageMessages()]);
   return { default: component };
 };
 const LeavingDialog = lazy(loadDialog);
@@ -41,8 +41,8 @@ export function LeaveGuard() {
  */
 function useEvacuationWork() {
   const run = useEvacuationRun();
-  const { health, sessionLost: loginLost } = useEngineState();
-  const isLost = loginLost || health === 'restarting' || health === 'stopped';
+  const { health, sessionLost } = useEngineState();
+  const isLost = sessionLost || health === 'restarting' || health === 'stopped';
   const isDriven = run?.state.kind === 'running' || run?.state.kind === 'cancelling';
   const server = isDriven && !isLost ? run.server : null;
   useEffect(

@@ -8,7 +8,7 @@ const entry = (text: string, account = 'APP'): PaletteEntry => ({
   what: { kind: 'stream', account },
 });
 const entries = [entry('KV_orders'), entry('ORDERS'), entry('ORDERS_2', 'SHOP'), entry('jobs')];
-const found = (wish: string, most = 10) => matchEntries(entries, wish, most).shown.map(({ text }) => text);
+const found = (wish: string, maximum = 10) => matchEntries(entries, wish, maximum).shown.map(({ text }) => text);
 
 describe('the command palette', () => {
   it('ranks names that start with the query first', () => {

@@ -6,4 +6,4 @@ import shell from './en/shell';
 import ui from './en/ui';
 
 /** Words of the log-in and of the frame around every screen: part of the page, before its first paint. */
-export const firstWords = { config, connect, model, problems, shell, ui };
+export const firstMessages = { config, connect, model, problems, shell, ui };

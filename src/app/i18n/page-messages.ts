@@ -1,9 +1,9 @@
 import access from './en/access';
 import actions from './en/actions';
-import checks from './en/checks';
 import audit from './en/audit';
 import backup from './en/backup';
 import buckets from './en/buckets';
+import checks from './en/checks';
 import client from './en/client';
 import consumer from './en/consumer';
 import effects from './en/effects';
@@ -21,7 +21,7 @@ import topology from './en/topology';
 import whatIf from './en/what-if';
 
 /** Words of the screens and of what is done on them: loaded with the first screen. */
-export const screenWords = {
+export const pageMessages = {
   access,
   actions,
   audit,

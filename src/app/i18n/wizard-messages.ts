@@ -7,7 +7,7 @@ import streamRules from './en/stream-rules';
 import wizard from './en/wizard';
 
 /** Words of every field and rule: loaded with the first wizard. */
-export const wizardWords = {
+export const wizardMessages = {
   'bucket-fields': bucketFields,
   'consumer-fields': consumerFields,
   'consumer-rules': consumerRules,
