@@ -19,7 +19,7 @@ export interface AccessDeps {
   /** For example `{account}.$JS.API`. */
   readonly pattern: string;
   /** Returns the account's streams for which no server has reported more than the name. */
-  readonly untold: (account: AccountId, names: readonly StreamName[]) => readonly StreamName[];
+  readonly unreported: (account: AccountId, names: readonly StreamName[]) => readonly StreamName[];
 }
 
 /** In operator mode, `id` is a public key and `name` is the friendly name. */
@@ -110,7 +110,7 @@ export class AccountAccessProbe {
       if (!list) continue;
       const domainField = domain === undefined ? {} : { domain };
       this.#deps.take({ kind: 'names', at: this.#deps.clock.now(), account, ...domainField, pages: list.pages }, false);
-      await this.#askUntold(account, reach, this.#deps.untold(account, list.names));
+      await this.#askUntold(account, reach, this.#deps.unreported(account, list.names));
     }
   }
 

@@ -56,7 +56,7 @@ export class AccountIndex {
   }
 
   /** Returns the streams for which no server has reported more than the name. */
-  untold(account: AccountId, names: readonly StreamName[]): readonly StreamName[] {
+  unreported(account: AccountId, names: readonly StreamName[]): readonly StreamName[] {
     const detailedStreams = [...(this.#detailedStreams.get(account)?.values() ?? [])];
     return names.filter((name) => !detailedStreams.some((streams) => streams.has(name)));
   }

@@ -117,8 +117,8 @@ describe('polling a small cluster', () => {
     await clock.advance(10_000);
     const asked = transport.requests.filter(({ subject }) => subject.includes('STREAM.INFO'));
     expect(new Set(asked.map(({ subject }) => subject))).toEqual(new Set(['APP.$JS.API.STREAM.INFO.NEWER']));
-    const told = seen.flatMap(({ observation: one }) => (one.kind === 'offline' ? [...one.reasons] : []));
-    expect(told).toContainEqual(['NEWER', why]);
+    const reported = seen.flatMap(({ observation: one }) => (one.kind === 'offline' ? [...one.reasons] : []));
+    expect(reported).toContainEqual(['NEWER', why]);
   });
 
   it('requests compression only for large replies', async () => {
@@ -273,12 +273,12 @@ describe('liveness', () => {
     const [from, news] = [transport.requests.length, seen.length];
     nodeOf(cluster, 'n4').up = false;
     await clock.advance(3010);
-    const told = seen
+    const reported = seen
       .slice(news)
       .find(
         ({ observation }) => observation.kind === 'round' && !observation.round.answered.some((name) => name === 'n4'),
       );
-    expect(told?.urgent).toBe(true);
+    expect(reported?.urgent).toBe(true);
     expect(whole(since(from)).length + summaries(since(from)).length).toBeGreaterThanOrEqual(2);
   });
 
@@ -299,15 +299,15 @@ describe('liveness', () => {
 
   it('polls all servers for their load when one stops broadcasting it, as in lame duck mode', async () => {
     const { clock, cluster, transport, since } = await running();
-    const broadcast = (silent: string) => {
+    const broadcast = (unresponsive: string) => {
       for (const node of cluster.nodes.values())
-        if (node.name !== silent)
+        if (node.name !== unresponsive)
           transport.emit({ subject: `$SYS.SERVER.${node.id}.STATSZ`, json: statsz(cluster, node) });
     };
-    const minute = async (silent: string) => {
+    const minute = async (unresponsive: string) => {
       const from = transport.requests.length;
       for (let seconds = 0; seconds < 60; seconds += 10) {
-        broadcast(silent);
+        broadcast(unresponsive);
         await clock.advance(10_000);
       }
       return named(since(from), 'PING.STATSZ').length;
@@ -424,7 +424,7 @@ describe('events', () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(9000);
     const from = transport.requests.length;
-    const [key, stream] = [...cluster.streams].find(([, { copies }]) => copies.length === 3)!;
+    const [key, stream] = [...cluster.streams].find(([, { copies: replicas }]) => replicas.length === 3)!;
     electStreamLeader(cluster, key, stream.copies[1]!, transport.emit);
     await clock.advance(1);
     expect(accounts(since(from)).map(({ subject }) => subject)).toEqual([`$SYS.REQ.ACCOUNT.${stream.account}.JSZ`]);
@@ -434,7 +434,7 @@ describe('events', () => {
     const { clock, cluster, transport, since } = await running();
     await clock.advance(9000);
     const from = transport.requests.length;
-    const keys = [...cluster.streams].filter(([, { copies }]) => copies.length === 3);
+    const keys = [...cluster.streams].filter(([, { copies: replicas }]) => replicas.length === 3);
     for (let i = 0; i < 50; i += 1) {
       const [key, stream] = keys[i % keys.length]!;
       electStreamLeader(cluster, key, stream.copies[i % 3]!, transport.emit);

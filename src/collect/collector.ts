@@ -86,7 +86,7 @@ export class Collector {
       take: this.#take,
       signal: this.#abort.signal,
       pattern: deps.accountPrefix,
-      untold: (account, names) => (this.#placed ? this.#index.untold(account, names) : []),
+      unreported: (account, names) => (this.#placed ? this.#index.unreported(account, names) : []),
     });
     this.#targeted = new TargetedRefresh(clock, {
       meta: () => this.freshSummary(),

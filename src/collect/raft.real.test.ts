@@ -93,10 +93,10 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
     );
   }
 
-  const leadersIn = (members: ReadonlyMap<string, RaftNode>) =>
-    [...members.values()].filter(({ state }) => state === 'leader');
+  const leadersIn = (peers: ReadonlyMap<string, RaftNode>) =>
+    [...peers.values()].filter(({ state }) => state === 'leader');
 
-  function inWords(members: ReadonlyMap<string, RaftNode>) {
+  function asText(members: ReadonlyMap<string, RaftNode>) {
     const all = [...members.values()];
     const [leader] = leadersIn(members);
     const peers = (leader?.peers ?? []).filter(({ name }) => members.has(name ?? ''));
@@ -124,9 +124,9 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
       };
       const replies = await waitFor(answers, { what: 'all five servers, and one leader' });
       expect(replies.filter(({ kind }) => kind === 'raft')).toHaveLength(5);
-      const members = nodesIn(replies);
-      expect(members.size).toBe(3);
-      expect([...members.values()].every((node) => node.account === app && node.group === group)).toBe(true);
+      const peers = nodesIn(replies);
+      expect(peers.size).toBe(3);
+      expect([...peers.values()].every((node) => node.account === app && node.group === group)).toBe(true);
     });
 
     it("include first, applied, committed and last index, term, queues and, on the leader, each peer's confirmed index", async () => {
@@ -134,7 +134,7 @@ describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
       // Each peer reports at a different instant, so they agree only once the group is idle.
       const alike = { timeout: 30_000, interval: 50 };
       await expect
-        .poll(async () => inWords(await nodes(group)), alike)
+        .poll(async () => asText(await nodes(group)), alike)
         .toEqual({
           ...{ members: 3, leaders: 1, logs: 1, isBegun: true, queued: 0 },
           ...{ isApplied: true, areConfirmed: [true, true] },

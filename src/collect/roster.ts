@@ -24,7 +24,7 @@ const loadMaxAge: DurationMs = 15_000;
 export class Roster {
   /** Peers of each meta group as listed by its leader, including those never seen. */
   readonly #members = new Map<DomainName, ReadonlySet<ServerName>>();
-  readonly #known = new Map<ServerName, { version: string | null; answering: boolean }>();
+  readonly #known = new Map<ServerName, { version: string | null; responding: boolean }>();
   /** Remaining rounds in which each new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
@@ -44,7 +44,7 @@ export class Roster {
     if (observation.kind === 'statsz') this.#loads.set(info.name, observation.at);
     const known = this.#known.get(info.name);
     if (known) known.version = info.version;
-    else this.#known.set(info.name, { version: info.version, answering: true });
+    else this.#known.set(info.name, { version: info.version, responding: true });
     if (!known && info.jetstream) this.#joining.set(info.name, joiningRounds);
   }
 
@@ -63,7 +63,7 @@ export class Roster {
    * may have missed the response. If so, the caller should poll all servers. Resets the timer to give that poll time.
    */
   lacksLoad(now: LocalMs): boolean {
-    const late = [...this.answering()].filter((name) => now - (this.#loads.get(name) ?? 0) > loadMaxAge);
+    const late = [...this.responding()].filter((name) => now - (this.#loads.get(name) ?? 0) > loadMaxAge);
     for (const name of late) this.#loads.set(name, now);
     return late.length > 0;
   }
@@ -71,12 +71,13 @@ export class Roster {
   liveness(answered: ReadonlySet<ServerName>): RosterChange {
     const missing: ServerName[] = [];
     const returned: ServerName[] = [];
-    for (const name of answered) if (!this.#known.has(name)) this.#known.set(name, { version: null, answering: false });
+    for (const name of answered)
+      if (!this.#known.has(name)) this.#known.set(name, { version: null, responding: false });
     for (const [name, state] of this.#known) {
       const answers = answered.has(name);
-      if (state.answering && !answers) missing.push(name);
-      if (!state.answering && answers) returned.push(name);
-      state.answering = answers;
+      if (state.responding && !answers) missing.push(name);
+      if (!state.responding && answers) returned.push(name);
+      state.responding = answers;
     }
     for (const name of missing) this.#onUnresponsive.forEach((listener) => listener(name));
     return { missing, returned };
@@ -95,11 +96,11 @@ export class Roster {
 
   /** Whether a meta group peer is not responding. Only the accounts can then list its streams. */
   hasUnresponsivePeer(): boolean {
-    return this.#named().some((name) => !this.#known.get(name)?.answering);
+    return this.#named().some((name) => !this.#known.get(name)?.responding);
   }
 
-  answering(): ReadonlySet<ServerName> {
-    return new Set([...this.#known].filter(([, { answering }]) => answering).map(([name]) => name));
+  responding(): ReadonlySet<ServerName> {
+    return new Set([...this.#known].filter(([, { responding }]) => responding).map(([name]) => name));
   }
 
   /** Only the leader's list of peers is reliable. */
@@ -115,7 +116,7 @@ export class Roster {
 
   /** Whether every responding server is known to run at least this version. */
   allAtLeast(since: Version): boolean {
-    return [...this.#known.values()].every(({ answering, version }) => !answering || isAtLeast(version, since));
+    return [...this.#known.values()].every(({ responding, version }) => !responding || isAtLeast(version, since));
   }
 
   /** Whether any server is older than 2.10 and therefore does not support IDZ. */

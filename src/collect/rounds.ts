@@ -20,6 +20,6 @@ export class Rounds {
    */
   ask(spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
     const onUnresponsive: RoundDeps['onUnresponsive'] = (listener) => this.roster.onUnresponsive(listener);
-    return runRound({ ...this.deps, onUnresponsive }, withExpected(this.roster.answering(), spec));
+    return runRound({ ...this.deps, onUnresponsive }, withExpected(this.roster.responding(), spec));
   }
 }

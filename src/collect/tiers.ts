@@ -40,6 +40,6 @@ export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => P
   };
 }
 
-function namesPeriod({ hasUnresponsivePeer: hasSilentMember, isAccessOpen }: TierFacts): DurationMs {
-  return hasSilentMember() || isAccessOpen() ? periods.namesWhileSilent : periods.names;
+function namesPeriod({ hasUnresponsivePeer, isAccessOpen }: TierFacts): DurationMs {
+  return hasUnresponsivePeer() || isAccessOpen() ? periods.namesWhileSilent : periods.names;
 }
