@@ -172,8 +172,8 @@ async function expectSecret(page: TestPage, credentials: Credentials) {
         : [];
   expect(secrets).not.toEqual([]);
   const recording = await page.call('recording', null);
-  const told = JSON.stringify(page.messages) + JSON.stringify(recording);
-  for (const secret of secrets) expect(told.includes(secret)).toBe(false);
+  const reported = JSON.stringify(page.messages) + JSON.stringify(recording);
+  for (const secret of secrets) expect(reported.includes(secret)).toBe(false);
 }
 
 afterEach(() => {

@@ -19,16 +19,17 @@ const nothing = () => Promise.resolve();
 /** Defaults that servers fill in for omitted fields. */
 const filled = { duplicate_window: 120_000_000_000 };
 
-const tell = ({ stream: one }: CommandTestSession, told: ScriptedConsumer) => void one.consumerStates?.set('C', told);
+const tell = ({ stream: one }: CommandTestSession, reported: ScriptedConsumer) =>
+  void one.consumerStates?.set('C', reported);
 const withConsumer =
-  (told: ScriptedConsumer = {}) =>
+  (reported: ScriptedConsumer = {}) =>
   (session: CommandTestSession) => {
     session.stream.consumers = ['C'];
-    tell(session, told);
+    tell(session, reported);
     return nothing();
   };
 /** The consumer was deleted and re-created under the same name. */
-const madeAnew = (session: CommandTestSession) => tell(session, { created: session.clock.now() });
+const recreated = (session: CommandTestSession) => tell(session, { created: session.clock.now() });
 
 const until = serverMs(1_900_000_000_000);
 const pausedConfig = { config: { pause_until: new Date(until).toISOString() }, more: { paused: true } };
@@ -98,13 +99,13 @@ const cases: Readonly<Record<string, FaultCase>> = {
     command: { kind: 'consumerDelete', consumer },
     prepare: withConsumer({ delivered: 10, floor: 4 }),
     apply: (session) => void (session.stream.consumers = []),
-    interfere: madeAnew,
+    interfere: recreated,
   },
   'a pause of a consumer': {
     command: { kind: 'consumerPause', consumer, until },
     prepare: withConsumer(),
     apply: (session) => tell(session, pausedConfig),
-    interfere: madeAnew,
+    interfere: recreated,
   },
   'the end of a pause': {
     command: { kind: 'consumerPause', consumer, until: null },
@@ -117,7 +118,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
     prepare: withConsumer({ delivered: 10, floor: 4 }),
     apply: (session) =>
       tell(session, { delivered: 4, floor: 4, more: { delivered: { consumer_seq: 0, stream_seq: 4 } } }),
-    interfere: madeAnew,
+    interfere: recreated,
   },
   'the end of a pin': {
     command: { kind: 'consumerUnpin', consumer, group: 'g' },
@@ -191,7 +192,7 @@ describe('a deleted consumer', () => {
     const session = await commandSession(createCommands);
     const { command, prepare } = cases['a deletion of a consumer']!;
     await prepare(session);
-    session.answerWith(replyOf({ success: true }), () => madeAnew(session));
+    session.answerWith(replyOf({ success: true }), () => recreated(session));
     expect(await outcomeOf(session, command)).toMatchObject({
       kind: 'verified',
       result: { kind: 'consumerDeleted', isBack: true },

@@ -26,7 +26,14 @@ interface Jsz {
 
 describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
   let cluster: Cluster;
-  const { api, publish, copies, connected, run, closePages } = operate(
+  const {
+    api,
+    publish,
+    copies: replicas,
+    connected,
+    run,
+    closePages,
+  } = operate(
     line,
     () => cluster,
     () => Promise.resolve(createCommands),
@@ -115,8 +122,8 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
 
     const begin = { kind: 'start', server, domain: hub, pace: 'paced' } as const;
     const hasBegun = async () => {
-      const said = await page.call('evacuate', begin);
-      return said.ok && said.value === null;
+      const reported = await page.call('evacuate', begin);
+      return reported.ok && reported.value === null;
     };
     await waitFor(hasBegun, { what: 'an evacuation' });
     await becomes(server, 'copies', 'done');
@@ -137,7 +144,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
       ['B', 3],
       ['ONE', 1],
     ] as const)
-      expect((await copies(name)).map(({ messages }) => messages)).toEqual(Array(count).fill(20));
+      expect((await replicas(name)).map(({ messages }) => messages)).toEqual(Array(count).fill(20));
     // A page opened later shows the same state.
     closePages();
     const later = await connected((rows) => rows.length === 3);

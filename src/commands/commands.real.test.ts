@@ -45,7 +45,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     () => cluster,
     () => Promise.resolve(createCommands),
   );
-  const { api, publish, copies, copiesOn, permitted, refusalOf, refusedFor, run } = operated;
+  const { api, publish, copies: replicas, copiesOn: replicasOn, permitted, refusalOf, refusedFor, run } = operated;
   const allRead = (rows: readonly StreamModel[]) => rows.length === 6 && rows.every(({ config }) => config !== null);
   const connected = (before?: () => Promise<void>, ready = allRead) => operated.connected(ready, before);
 
@@ -101,7 +101,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
 
   /** The configuration from the leader's monitoring port, without the metadata that servers add. */
   async function configOf(name: string): Promise<Record<string, unknown>> {
-    const [leader] = (await copies(name)).filter(({ leads }) => leads);
+    const [leader] = (await replicas(name)).filter(({ leads }) => leads);
     const jsz = (await cluster.monitor(leader!.server, '/jsz?streams=true&config=true')) as Jsz;
     const details = (jsz.account_details ?? []).flatMap(({ stream_detail: streams }) => streams ?? []);
     return { ...details.find((stream) => stream.name === name)!.config!, metadata: null };
@@ -117,7 +117,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       const outcome = await run(page, { kind: 'streamStepDown', stream: key, preferred: null });
       if (outcome.kind !== 'verified' || outcome.result.kind !== 'leads') throw new Error(JSON.stringify(outcome));
       expect(outcome.result.leader).not.toBe(before);
-      const leaders = (await copies('THREE')).filter(({ leads }) => leads).map(({ server }) => server);
+      const leaders = (await replicas('THREE')).filter(({ leads }) => leads).map(({ server }) => server);
       expect(leaders).toEqual([outcome.result.leader]);
       const preferred = row('THREE')!
         .replicas.map(({ server }) => server)
@@ -128,7 +128,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
         return;
       }
       expect(await run(page, wish)).toMatchObject({ kind: 'verified', result: { leader: preferred } });
-      expect((await copies('THREE')).find(({ leads }) => leads)?.server).toBe(preferred);
+      expect((await replicas('THREE')).find(({ leads }) => leads)?.server).toBe(preferred);
     },
     60_000,
   );
@@ -200,7 +200,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       await runSteps(steps, sequencePort(page), (index, state) => void (ends[index] = state));
       expect(ends.map(({ kind }) => kind)).toEqual(steps.map(() => 'verified'));
       for (const { stream, consumer: own, to } of plan.moves) {
-        const [leader] = (await copies(stream.name)).filter(({ leads }) => leads);
+        const [leader] = (await replicas(stream.name)).filter(({ leads }) => leads);
         const name = own === null ? leader?.server : await consumerLeader(own.name);
         if (knowsPreferred) expect(name).toBe(to);
         else expect(name).not.toBe(from);
@@ -299,7 +299,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       }
       const outcome = await run(page, { kind: 'streamMove', stream: row(name)!.key, from });
       if (outcome.kind !== 'verified' || outcome.result.kind !== 'copies') throw new Error(JSON.stringify(outcome));
-      const held = await copiesOn(name, outcome.result.members);
+      const held = await replicasOn(name, outcome.result.members);
       expect(outcome.result.members).not.toContain(from);
       expect(held.map(({ messages }) => messages)).toEqual(held.map(() => 100));
     }
@@ -318,7 +318,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     const { tag, servers } = effect.tags.find((choice) => !choice.servers.includes(first!))!;
     const outcome = await run(page, { ...wish, tag });
     if (outcome.kind !== 'verified' || outcome.result.kind !== 'copies') throw new Error(JSON.stringify(outcome));
-    const held = await copiesOn(name, outcome.result.members);
+    const held = await replicasOn(name, outcome.result.members);
     expect(held.map(({ messages }) => messages)).toEqual(before.map(() => 100));
     const [newcomer] = held.filter(({ server }) => !before.includes(server));
     expect(servers).toContain(newcomer!.server);
@@ -345,7 +345,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       await until((stream) => stream.health === stuck, 'HELD', 'a move that does not go on');
       const outcome = await run(page, { kind: 'streamCancelMove', stream: row('HELD')!.key });
       expect(outcome).toMatchObject({ kind: 'verified', result: { kind: 'settled' } });
-      const held = await copiesOn('HELD', [home]);
+      const held = await replicasOn('HELD', [home]);
       expect(held).toEqual([{ server: home, leads: true, messages: 100 }]);
     } finally {
       await cluster.thaw(target);
@@ -364,7 +364,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       for (const replicas of [3, 1]) {
         const outcome = await run(page, { kind: 'streamScale', stream: key, replicas });
         if (outcome.kind !== 'verified' || outcome.result.kind !== 'copies') throw new Error(JSON.stringify(outcome));
-        const held = await copiesOn('SCALED', outcome.result.members);
+        const held = await replicasOn('SCALED', outcome.result.members);
         expect(held.map(({ messages }) => messages)).toEqual(Array(replicas).fill(100));
         expect(await configOf('SCALED')).toEqual({ ...before, num_replicas: replicas });
       }
@@ -423,7 +423,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
         const outcome = await run(page, { kind: 'streamPeerRemove', stream: row('DEAD')!.key, server: dead });
         if (outcome.kind !== 'verified' || outcome.result.kind !== 'copies') throw new Error(JSON.stringify(outcome));
         expect(outcome.result.members).not.toContain(dead);
-        const held = await copiesOn('DEAD', outcome.result.members);
+        const held = await replicasOn('DEAD', outcome.result.members);
         expect(held.map(({ messages }) => messages)).toEqual([100, 100, 100]);
       } finally {
         await cluster.start(dead);
@@ -441,8 +441,8 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       await until((stream) => stream.health === 'healthy', 'PLAIN', 'a healthy stream');
       const deletion = (name: string): Command => ({ kind: 'streamDelete', stream: row(name)!.key });
       expect(await run(page, deletion('PLAIN'))).toMatchObject({ kind: 'verified', result: { kind: 'deleted' } });
-      await copiesOn('PLAIN', []);
-      const [{ server } = { server: serverName('') }] = await copies('GONE');
+      await replicasOn('PLAIN', []);
+      const [{ server } = { server: serverName('') }] = await replicas('GONE');
       await cluster.kill(server);
       try {
         await until((stream) => stream.health === 'unreachable', 'GONE', 'an unreachable stream');
@@ -451,8 +451,10 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
         await cluster.start(server);
       }
       // The stream does not reappear when the server returns.
-      await waitFor(async () => (await copies('WIDE')).length === 5, { what: 'the copies of the server that is back' });
-      await waitFor(async () => (await copies('GONE')).length === 0, { what: 'no copy' });
+      await waitFor(async () => (await replicas('WIDE')).length === 5, {
+        what: 'the copies of the server that is back',
+      });
+      await waitFor(async () => (await replicas('GONE')).length === 0, { what: 'no copy' });
     },
     120_000,
   );
@@ -464,7 +466,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
     // The cluster chooses where the other R1 stream is placed, so ask the servers which streams will be lost.
     const lost: { account: string; name: string }[] = [];
     for (const stream of ['ONE', 'SCALED']) {
-      const held = await copies(stream);
+      const held = await replicas(stream);
       if (held.every(({ server }) => server === name)) lost.push({ account: 'APP', name: stream });
     }
     const given = lost.length;

@@ -56,8 +56,8 @@ describeLines('2.12')('a page connected with one end of a route that is cut, on 
       },
       { what: 'a refusal, since its leader hears it', timeoutMs: 40_000 },
     );
-    const silent = () => only(whole.rows()).findings.find(({ id }) => id === `serverSilent:${there}`);
-    await whole.until(() => silent()?.values['heardBy'] === leader, 'a finding that says so', 30_000);
+    const unresponsive = () => only(whole.rows()).findings.find(({ id }) => id === `serverSilent:${there}`);
+    await whole.until(() => unresponsive()?.values['heardBy'] === leader, 'a finding that says so', 30_000);
     // The server itself is as healthy as before.
     expect(await cluster.monitor(there, '/jsz')).toMatchObject({ meta_cluster: { leader } });
   }, 120_000);

@@ -97,9 +97,9 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
       'a meta leader',
     );
     const ask = async (wish: EvacuationRequest) => {
-      const said = await page.call('evacuate', wish);
-      if (!said.ok) throw new Error(said.error.code);
-      return said.value;
+      const reported = await page.call('evacuate', wish);
+      if (!reported.ok) throw new Error(reported.error.code);
+      return reported.value;
     };
     /** Retries, because on a busy machine a server may have missed the last poll. */
     const begun = (wish: EvacuationRequest) =>
@@ -134,8 +134,8 @@ describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line
     const counts = new Map<string, number>();
     for (const servers of (await holders()).values())
       for (const server of servers) counts.set(server, (counts.get(server) ?? 0) + 1);
-    const [[most] = ['']] = [...counts].sort(([, a], [, b]) => b - a);
-    return serverName(most);
+    const [[maximum] = ['']] = [...counts].sort(([, a], [, b]) => b - a);
+    return serverName(maximum);
   }
 
   const start = (server: ServerName) => ({ kind: 'start', server, domain: hub, pace: 'paced' }) as const;

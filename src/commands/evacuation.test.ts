@@ -59,8 +59,8 @@ describe('the evacuation runner', () => {
     await driver.ask(start);
     await until(() => changes.length === 2);
     await driver.ask({ kind: 'pause' });
-    for (const { name, copies } of cluster.streams.values())
-      if (changes.some((subject) => subject.endsWith(`.${name}`))) copies.splice(2, 1, 'n4');
+    for (const { name, copies: replicas } of cluster.streams.values())
+      if (changes.some((subject) => subject.endsWith(`.${name}`))) replicas.splice(2, 1, 'n4');
     await until(() => driver.run?.sent.length === 0);
     await clock.advance(10_000);
     expect(changes).toHaveLength(2);
@@ -146,7 +146,7 @@ describe('the evacuation runner', () => {
     await driver.ask({ kind: 'cancel', server, domain: hub });
     await becomes('cancelled');
     expect(changes.filter((subject) => subject.includes('CANCEL_MOVE'))).toHaveLength(2);
-    for (const { copies } of cluster.streams.values()) expect(copies).toEqual(['n1', 'n2', 'n3']);
+    for (const { copies: replicas } of cluster.streams.values()) expect(replicas).toEqual(['n1', 'n2', 'n3']);
   });
 
   it('cancels and retries a move that left its stream without a leader', async () => {
@@ -181,9 +181,9 @@ describe('the evacuation runner', () => {
     const gather = transport.gather.bind(transport);
     let asked = 0;
     // Fails immediately, as without a connection. Stops responding to a caller that retries in a tight loop.
-    const unheard = new Promise<never>(() => undefined);
+    const unseen = new Promise<never>(() => undefined);
     transport.gather = () =>
-      (asked += 1) > 200 ? unheard : Promise.resolve(err({ code: 'notLive', state: 'reconnecting' }));
+      (asked += 1) > 200 ? unseen : Promise.resolve(err({ code: 'notLive', state: 'reconnecting' }));
     transport.setState('reconnecting');
     await driver.ask({ kind: 'cancel', server, domain: hub });
     await clock.advance(5_000);
@@ -210,7 +210,7 @@ describe('the evacuation runner', () => {
   it('retries evacuating the whole server if a server missed the poll before the request', async () => {
     const { driver, answerWith, becomes, changes, cluster, clock, until } = await session();
     answerWith(accepted, () => {
-      for (const { copies } of cluster.streams.values()) copies.splice(2, 1, 'n4');
+      for (const { copies: replicas } of cluster.streams.values()) replicas.splice(2, 1, 'n4');
     });
     expect(await driver.ask({ ...start, pace: 'allAtOnce' })).toBeNull();
     nodeOf(cluster, 'n2').up = false;

@@ -57,10 +57,10 @@ describe.each([
     await Promise.all(cluster.servers.flatMap(({ name }) => (whole.includes(name) ? [] : [cluster.kill(name)])));
     cluster.wipe(emptied);
     await cluster.start(emptied);
-    const answering = [...whole, emptied].sort();
-    await row.until((rows) => only(rows).metas[0]?.quorum.have === answering.length, 'those that answer', 60_000);
+    const responding = [...whole, emptied].sort();
+    await row.until((rows) => only(rows).metas[0]?.quorum.have === responding.length, 'those that answer', 60_000);
     // After a real ten minutes, no server would still report a leader; here that takes up to 20 s.
-    for (const name of answering) {
+    for (const name of responding) {
       const hasForgotten = async () => !((await cluster.monitor(name, '/jsz')) as Jsz).meta_cluster?.leader;
       await waitFor(hasForgotten, { what: `no leader, by the word of ${name}` });
     }
@@ -72,14 +72,14 @@ describe.each([
       },
       { what: 'a rescue that is permitted' },
     );
-    expect(plan.basis.members).toEqual(answering);
+    expect(plan.basis.members).toEqual(responding);
     const outcome = await page.call('runCommand', plan);
     expect(outcome).toMatchObject({
       ok: true,
       value: {
         kind: 'verified',
         result: { kind: 'leads' },
-        rescue: answering.map((server) => ({
+        rescue: responding.map((server) => ({
           server,
           refused: server === emptied ? (expect.stringContaining('log is empty') as unknown) : null,
         })),

@@ -23,13 +23,13 @@ async function rescued(replies: readonly object[], leads: string | null) {
   await clock.advance(8000);
   session.model();
   await clock.advance(620_000);
-  const heard = session.answerInTurn(replies, () => {
+  const seen = session.answerInTurn(replies, () => {
     if (leads === null) return;
     cluster.rescuedTo = 2;
     electMetaLeader(cluster, leads, transport.emit);
   });
   const ran = await session.run(await session.plan(rescue));
-  return { outcome: ran.ok ? ran.value : null, heard: heard() };
+  return { outcome: ran.ok ? ran.value : null, heard: seen() };
 }
 
 describe('a meta group rescue', () => {
@@ -43,7 +43,7 @@ describe('a meta group rescue', () => {
       [took('n1'), refused('n2')],
     ],
   ])('succeeds if one peer accepts it, whichever responds first (%s)', async (_, replies) => {
-    const { outcome, heard } = await rescued(replies, 'n1');
+    const { outcome, heard: seen } = await rescued(replies, 'n1');
     expect(outcome).toMatchObject({
       kind: 'verified',
       result: { kind: 'leads', leader: 'n1' },
@@ -52,7 +52,7 @@ describe('a meta group rescue', () => {
         { server: 'n2', refused: 'log is empty' },
       ],
     });
-    expect(heard).toBe(2);
+    expect(seen).toBe(2);
   });
 
   it("fails with each peer's error if all refuse", async () => {

@@ -14,9 +14,9 @@ import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run';
  */
 export async function runRescue(deps: PipelineDeps, plan: Plan, sending: () => void): Promise<Outcome> {
   const responses = new Map<ServerName, Refusal | null>();
-  const outcome = await runCommand(deps, plan, undefined, async ({ request, basis: { members } }) => {
+  const outcome = await runCommand(deps, plan, undefined, async ({ request, basis: { members: peers } }) => {
     if (request === null) return { kind: 'aborted', reason: 'unsendable' };
-    const allResponded = () => members.every((name) => responses.has(name));
+    const allResponded = () => peers.every((name) => responses.has(name));
     const expect = ({ payload }: Reply) => {
       const reply = rescueReply.read(payload);
       if (reply.ok) responses.set(reply.value.server, null);

@@ -14,7 +14,7 @@ async function session(options: { readonly isReadOnly?: boolean } = {}) {
   return { ...one, sent };
 }
 
-function answering(answer: Result<Reply, TransportError>) {
+function responding(answer: Result<Reply, TransportError>) {
   return () => Promise.resolve(answer);
 }
 
@@ -41,7 +41,7 @@ describe('a meta leader step-down', () => {
 
   it('is not verified if it was accepted but changed nothing', async () => {
     const { commands, transport, run, sent } = await session();
-    transport.change = answering(replyOf({ success: true }));
+    transport.change = responding(replyOf({ success: true }));
     expect(await run(await commands.plan(command))).toEqual({
       ok: true,
       value: { kind: 'notVerified', reason: 'timeout' },
@@ -67,9 +67,9 @@ describe('a meta leader step-down', () => {
   it("uses the leader's response, not that of a peer that sees no leader", async () => {
     const { commands, cluster, answerInTurn, run } = await session();
     const error = { code: 503, err_code: 10008, description: 'JetStream system temporarily unavailable' };
-    const heard = answerInTurn([{ error }, { success: true }], () => (cluster.metaLeader = 'n4'));
+    const seen = answerInTurn([{ error }, { success: true }], () => (cluster.metaLeader = 'n4'));
     expect(await run(await commands.plan(command))).toMatchObject({ ok: true, value: { kind: 'verified' } });
-    expect(heard()).toBe(2);
+    expect(seen()).toBe(2);
     answerInTurn([{ error }]);
     expect(await run(await commands.plan(command))).toMatchObject({ ok: true, value: { kind: 'failed', code: 10008 } });
   });
@@ -77,7 +77,7 @@ describe('a meta leader step-down', () => {
   it("fails with the server's error if the leader refuses it", async () => {
     const { commands, transport, run } = await session();
     const error = { code: 400, err_code: 10005, description: 'no replacement peer connected' };
-    transport.change = answering(replyOf({ error }));
+    transport.change = responding(replyOf({ error }));
     expect(await run(await commands.plan(command))).toEqual({
       ok: true,
       value: { kind: 'failed', code: 10005, description: 'no replacement peer connected' },
@@ -86,7 +86,7 @@ describe('a meta leader step-down', () => {
 
   it('fails if the user lacks permission', async () => {
     const { commands, transport, run } = await session();
-    transport.change = answering(err({ code: 'denied', operation: 'publish' }));
+    transport.change = responding(err({ code: 'denied', operation: 'publish' }));
     expect(await run(await commands.plan(command))).toMatchObject({ value: { kind: 'failed', description: 'denied' } });
   });
 

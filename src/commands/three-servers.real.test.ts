@@ -17,7 +17,17 @@ interface Jsz {
 
 describeLines('2.10')('one of three servers of %s lost for good', (line) => {
   let cluster: Cluster;
-  const { ask, api, publish, copies, copiesOn, connected, refusedFor, run, closePages } = operate(
+  const {
+    ask,
+    api,
+    publish,
+    copies: replicas,
+    copiesOn: replicasOn,
+    connected,
+    refusedFor,
+    run,
+    closePages,
+  } = operate(
     line,
     () => cluster,
     () => Promise.resolve(createCommands),
@@ -45,7 +55,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
       await until(isUnderReplicated, 'KEPT', 'a stream that is short of a copy');
       for (const replicas of [1, 3])
         expect(await run(page, { kind: 'streamScale', stream: key, replicas })).toMatchObject({ kind: 'verified' });
-      const held = await copiesOn('KEPT', ['n1', 'n2', 'n3'].map(serverName));
+      const held = await replicasOn('KEPT', ['n1', 'n2', 'n3'].map(serverName));
       expect(held.map(({ messages }) => messages)).toEqual([50, 50, 50]);
       await until((stream) => !isUnderReplicated(stream), 'KEPT', 'a whole stream');
     }, 120_000);
@@ -62,7 +72,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
     // Up to 2.10 this would return an error but remove the replica anyway.
     const eviction: Command = { kind: 'streamPeerRemove', stream: key, server: dead };
     await refusedFor(page, eviction, 'noRoomElsewhere');
-    expect((await copies('KEPT')).length).toBe(2);
+    expect((await replicas('KEPT')).length).toBe(2);
 
     await cluster.add('n4');
     const row4 = page.watch('cluster');
@@ -78,7 +88,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
       ((await cluster.monitor(await cluster.waitForMetaLeader(), '/jsz')) as Jsz).meta_cluster?.cluster_size;
     expect(await size()).toBe(3);
     const whole = async () => {
-      const held = await copies('KEPT');
+      const held = await replicas('KEPT');
       return held.length === 3 && held.every(({ messages }) => messages === 50) ? held : null;
     };
     const held = await waitFor(whole, { what: 'three whole copies', timeoutMs: 60_000 });

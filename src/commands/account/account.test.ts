@@ -12,18 +12,18 @@ const pageSize = 256;
  * How a list reports an asset: in full; with its configuration and its name in `missing` (all its servers are down); by
  * name only (its leader is not responding); or by name twice, with a reason (it needs a newer server).
  */
-type Told = 'whole' | 'stopped' | 'silent' | 'unsupported';
+type Report = 'whole' | 'stopped' | 'silent' | 'unsupported';
 
 /** Builds a list the way the meta leader does (`jsClusteredStreamListRequest`, 2.15.3) and counts the pages read. */
-function world(count: number, toldOf: (index: number) => Told) {
+function world(count: number, reportOf: (index: number) => Report) {
   const asked = { pages: 0 };
-  const names = Array.from({ length: count }, (_, index) => ({ name: `S${index + 1000}`, told: toldOf(index) }));
+  const names = Array.from({ length: count }, (_, index) => ({ name: `S${index + 1000}`, told: reportOf(index) }));
   const ask = (_account: unknown, { subject, body }: { subject: readonly string[]; body: string }) => {
     asked.pages += 1;
     const { offset } = JSON.parse(body) as { readonly offset: number };
     const page = names.slice(offset, offset + pageSize);
-    const named = (...kinds: readonly Told[]) =>
-      page.filter(({ told }) => kinds.includes(told)).map(({ name }) => name);
+    const named = (...kinds: readonly Report[]) =>
+      page.filter(({ told: reported }) => kinds.includes(reported)).map(({ name }) => name);
     const rows = named('whole', 'stopped').map((name) => ({ name, config: { name } }));
     return Promise.resolve(
       replyOf({

@@ -34,17 +34,17 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     expect(text).toContain(limits);
     const { path } = await ensureNatsServer({ line });
     cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], accounts: { ...accounts, text } });
-    const copies = { num_replicas: 3, storage: 'file' };
-    await api('STREAM.CREATE.S', { name: 'S', subjects: ['S.>'], ...copies });
+    const replicas = { num_replicas: 3, storage: 'file' };
+    await api('STREAM.CREATE.S', { name: 'S', subjects: ['S.>'], ...replicas });
     const bucket = { allow_rollup_hdrs: true, allow_direct: true, discard: 'new' };
     await api('STREAM.CREATE.KV_k', {
       name: 'KV_k',
       subjects: ['$KV.k.>'],
       max_msgs_per_subject: 1,
-      ...copies,
+      ...replicas,
       ...bucket,
     });
-    await api('STREAM.CREATE.OBJ_o', { name: 'OBJ_o', subjects: ['$O.o.C.>', '$O.o.M.>'], ...copies, ...bucket });
+    await api('STREAM.CREATE.OBJ_o', { name: 'OBJ_o', subjects: ['$O.o.C.>', '$O.o.M.>'], ...replicas, ...bucket });
   });
   afterEach(() => closePages());
   afterAll(() => cluster.dispose());
@@ -61,7 +61,7 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
   const kindOf = (result: Result<unknown, AccountQueryFailure>) => (result.ok ? 'ok' : result.error.kind);
 
   /** Retries while the client reconnects to the remaining server. No response may take longer than 15 s. */
-  async function heard<T>(ask: () => Promise<Result<T, AccountQueryFailure>>): Promise<Result<T, AccountQueryFailure>> {
+  async function seen<T>(ask: () => Promise<Result<T, AccountQueryFailure>>): Promise<Result<T, AccountQueryFailure>> {
     const took: number[] = [];
     const answer = await waitFor(
       async () => {
@@ -99,16 +99,16 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
     await expect.poll(() => put(page, 'kept', new Uint8Array(3)).then(kindOf), { timeout: 15_000 }).toBe('ok');
     await Promise.all(['n2', 'n3'].map((name) => cluster.kill(name)));
     const failures = new Set(['silent', 'outcomeUnknown', 'nobodyListens', 'refused']);
-    expect(failures).toContain(kindOf(await heard(() => publish(page, new Uint8Array(1)))));
-    expect(failures).toContain(kindOf(await heard(() => put(page, 'b', new Uint8Array(1)))));
+    expect(failures).toContain(kindOf(await seen(() => publish(page, new Uint8Array(1)))));
+    expect(failures).toContain(kindOf(await seen(() => put(page, 'b', new Uint8Array(1)))));
     // The old leader may keep responding for a few seconds, and any remaining replica serves direct gets from its own
     // data.
     const listing = { stream: stream('S'), order: 'newest', filter: '', from: null, limit: 10 } as const;
-    const listed = await heard(() => page.askOnce('messagePage', listing));
+    const listed = await seen(() => page.askOnce('messagePage', listing));
     if (listed.ok) expect(listed.value.messages.length).toBeGreaterThan(0);
     else expect(failures).toContain(listed.error.kind);
-    const told = await heard(() => page.askOnce('objectList', { stream: stream('OBJ_o') }));
-    expect([...failures, 'ok']).toContain(kindOf(told));
+    const reported = await seen(() => page.askOnce('objectList', { stream: stream('OBJ_o') }));
+    expect([...failures, 'ok']).toContain(kindOf(reported));
     await Promise.all(['n2', 'n3'].map((name) => cluster.start(name)));
     await expect.poll(() => publish(page, new Uint8Array(1)).then(kindOf), { timeout: 60_000 }).toBe('ok');
     // A replica that has only just restarted may respond first.

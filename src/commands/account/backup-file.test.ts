@@ -127,12 +127,12 @@ describe('a selected backup', () => {
 
 describe('the data check before a restore', () => {
   it('reads to the end and reports progress', async () => {
-    const told: number[] = [];
-    expect(await checkData(new Blob([data]), never, (at) => told.push(at))).toMatchObject({
+    const reported: number[] = [];
+    expect(await checkData(new Blob([data]), never, (at) => reported.push(at))).toMatchObject({
       ok: true,
       value: { messages: { count: 10 }, consumers: 1 },
     });
-    expect(told).toEqual([data.length]);
+    expect(reported).toEqual([data.length]);
   });
 
   it('rejects damaged or truncated data', async () => {

@@ -50,7 +50,14 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
   const isNew = isAtLeast(line, 2, 15);
   let cluster: Cluster;
   let outside: NatsConnection;
-  const { api, connected, copies, permitted, refusedFor, closePages } = operate(
+  const {
+    api,
+    connected,
+    copies: replicas,
+    permitted,
+    refusedFor,
+    closePages,
+  } = operate(
     line,
     () => cluster,
     () => Promise.resolve(createCommands),
@@ -145,7 +152,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
 
   /** Also waits for the files on disk: 2.15 sometimes refuses to restore over leftovers. */
   async function untilGone(name: string): Promise<void> {
-    const isGone = async () => (await copies(name)).length === 0 && !foldersOf(name).some(existsSync);
+    const isGone = async () => (await replicas(name)).length === 0 && !foldersOf(name).some(existsSync);
     await waitFor(isGone, { what: `the end of ${name}` });
   }
 

@@ -296,9 +296,9 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
 
       const objects = await outside.jetstream().views.os('files');
       const info = await objects.putBlob({ name: 'damaged' }, content(300_000));
-      const piece = await manager.streams.getMessage('OBJ_files', { last_by_subj: `$O.files.C.${info.nuid}` });
-      await manager.streams.deleteMessage('OBJ_files', piece.seq);
-      await outside.jetstream().publish(`$O.files.C.${info.nuid}`, new Uint8Array(piece.data.length));
+      const chunk = await manager.streams.getMessage('OBJ_files', { last_by_subj: `$O.files.C.${info.nuid}` });
+      await manager.streams.deleteMessage('OBJ_files', chunk.seq);
+      await outside.jetstream().publish(`$O.files.C.${info.nuid}`, new Uint8Array(chunk.data.length));
       await even('OBJ_files');
       const down = await value('startJob', {
         kind: 'download',
@@ -397,9 +397,9 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await put('least', { 'Nats-Msg-Size': '-7' });
     await even('KV_settings');
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: 'hostile.>' } });
-    const told = await allRows(value, job);
+    const reported = await allRows(value, job);
     await value('stopJob', job);
-    const rows = new Map(told.map((row) => [row.key.slice('hostile.'.length), row]));
+    const rows = new Map(reported.map((row) => [row.key.slice('hostile.'.length), row]));
     expect([...rows.keys()].sort()).toEqual([...names, 'odd', 'least'].sort());
     for (const { operation, size } of rows.values()) {
       expect(operation).toBe('put');
@@ -437,8 +437,8 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
   });
 
   it('chunks from an upstream stream belong to its uploads and are not removed', async () => {
-    const pieces = [{ src: '$O.files.C.>', dest: '$O.copy.C.>' }];
-    const [name, origin] = ['OBJ_copy', { name: 'OBJ_files', subject_transforms: pieces }];
+    const chunks = [{ src: '$O.files.C.>', dest: '$O.copy.C.>' }];
+    const [name, origin] = ['OBJ_copy', { name: 'OBJ_files', subject_transforms: chunks }];
     const { value } = await client();
     const manager = await outside.jetstreamManager();
     await outside.jetstream().publish('$O.files.C.COPIED', new Uint8Array(10), { timeout: 5000 });

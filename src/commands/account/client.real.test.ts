@@ -226,11 +226,11 @@ describeLines('2.11')('a client of an account, on servers of %s', (line) => {
     const fetch = (of: string, name: string, wait: number) =>
       ask('fetchNext', { consumer: consumer(of, name), batch: 1, wait, group: null });
     // The consumer has no responders until it has propagated to all servers.
-    const heard = async () => {
+    const seen = async () => {
       const fetched = await fetch('FULL', 'EMPTY', 0);
       return fetched.ok && fetched.value.end === 'nobodyListens' ? null : fetched;
     };
-    expect(await waitFor(heard, { what: 'an answer' })).toMatchObject({ value: { end: 'empty', deliveries: [] } });
+    expect(await waitFor(seen, { what: 'an answer' })).toMatchObject({ value: { end: 'empty', deliveries: [] } });
     expect(await fetch('FULL', 'EMPTY', 300)).toMatchObject({ value: { end: 'expired', deliveries: [] } });
     expect(await fetch('FULL', 'NEVER', 300)).toMatchObject({ value: { end: 'nobodyListens' } });
     const waiting = fetch('FULL', 'EMPTY', 20_000);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { decompressBody } from './decompress-body';
 
 const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
-const most = 8 * 1024 * 1024;
+const maximum = 8 * 1024 * 1024;
 
 /** A zstd frame header with an 8 MiB window. */
 const head = [0x28, 0xb5, 0x2f, 0xfd, 0x00, 13 << 3];
@@ -36,12 +36,12 @@ describe('a compressed payload', () => {
   });
 
   it('is decompressed only up to the size limit', async () => {
-    const gzip = await decompressBody(new Uint8Array(gzipSync(new Uint8Array(3 * most))), '');
+    const gzip = await decompressBody(new Uint8Array(gzipSync(new Uint8Array(3 * maximum))), '');
     expect(gzip).toMatchObject({ kind: 'opened', whole: false });
-    expect(gzip?.kind === 'opened' && gzip.bytes.length).toBe(most);
+    expect(gzip?.kind === 'opened' && gzip.bytes.length).toBe(maximum);
     const zstd = await decompressBody(new Uint8Array([...head, ...runs(200, 128 * 1024)]), '');
     expect(zstd).toMatchObject({ kind: 'opened', packing: 'zstd', whole: false });
-    expect(zstd?.kind === 'opened' && zstd.bytes.length).toBe(most);
+    expect(zstd?.kind === 'opened' && zstd.bytes.length).toBe(maximum);
   });
 
   it('is not decompressed if its window exceeds the size limit', async () => {

@@ -7,7 +7,7 @@ import type { PipelineDeps } from '../deps';
 import { cleanUpChunks } from './purge-chunks';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
-const pieces = { kind: 'streamPurge', stream, filter: 'S.x', upToSequence: null, keep: null } as const;
+const chunks = { kind: 'streamPurge', stream, filter: 'S.x', upToSequence: null, keep: null } as const;
 
 async function broken() {
   // Preload the configuration code. The first pre-flight check would import it while the fake clock keeps running.
@@ -21,7 +21,7 @@ async function broken() {
   if (deps === undefined) throw new Error('no commands were made');
   const clear = async (isNamed: () => Promise<boolean | null>) => {
     const state: { left: string | null } = { left: null };
-    void cleanUpChunks(deps, session.transport, pieces, isNamed).then((left) => (state.left = left));
+    void cleanUpChunks(deps, session.transport, chunks, isNamed).then((left) => (state.left = left));
     for (let step = 0; step < 20_000 && state.left === null; step += 1) await session.clock.advance(50);
     return state.left;
   };

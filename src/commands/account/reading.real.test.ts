@@ -58,8 +58,8 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   async function remove(name: string, sequences: readonly number[]) {
     const areGone = async () => {
       for (const seq of sequences) await askAccount(`$JS.API.STREAM.MSG.DELETE.${name}`, { seq });
-      const told = (await askAccount(`$JS.API.STREAM.INFO.${name}`)) as { state?: { num_deleted?: number } };
-      return told.state?.num_deleted === sequences.length;
+      const reported = (await askAccount(`$JS.API.STREAM.INFO.${name}`)) as { state?: { num_deleted?: number } };
+      return reported.state?.num_deleted === sequences.length;
     };
     await waitFor(areGone, { what: `the end of messages of ${name}` });
   }
@@ -97,10 +97,10 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   });
 
   async function ask<Name extends AccountQueryName>(page: TestPage, name: Name, args: AccountQueries[Name]['args']) {
-    const told = await page.call('inside', { name, args });
-    if (!told.ok) throw new Error(told.error.code);
-    if (!told.value.ok) throw new Error(JSON.stringify(told.value.error));
-    return told.value.value as AccountQueries[Name]['value'];
+    const reported = await page.call('inside', { name, args });
+    if (!reported.ok) throw new Error(reported.error.code);
+    if (!reported.value.ok) throw new Error(JSON.stringify(reported.value.error));
+    return reported.value.value as AccountQueries[Name]['value'];
   }
 
   /** Opens a page that accesses the account through the prefix or over an account connection. */
@@ -213,8 +213,8 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
     const found = Number(await at(middle?.time ?? 0));
     expect(found).toBeGreaterThan(1);
     expect(found).toBeLessThanOrEqual(150);
-    const told = await ask(page, 'message', { stream, at: { kind: 'sequence', seq: found } });
-    expect(told?.time).toBeGreaterThanOrEqual(middle?.time ?? Infinity);
+    const reported = await ask(page, 'message', { stream, at: { kind: 'sequence', seq: found } });
+    expect(reported?.time).toBeGreaterThanOrEqual(middle?.time ?? Infinity);
     expect(await at(Date.now() + 3_600_000)).toBeNull();
   });
 
@@ -329,8 +329,8 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   it('missing streams and invalid requests return the matching error', async () => {
     const { page } = await connected((rows) => rows.length > 0);
     const tell = async (name: AccountQueryName, args: unknown) => {
-      const told = await page.call('inside', { name, args });
-      return told.ok ? told.value : told;
+      const reported = await page.call('inside', { name, args });
+      return reported.ok ? reported.value : reported;
     };
     const refused = { ok: false, error: { kind: 'refused', code: 10059 } };
     expect(await tell('messagePage', everything('GONE'))).toMatchObject(refused);
@@ -377,9 +377,9 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   it('falls back to the leader and misses no messages', async () => {
     const { page } = await connected((rows) => rows.length === 1);
     const args = { stream: keyOf('ONE'), order: 'newest', from: null, filter: '', limit: 100 };
-    const told = await page.call('inside', { name: 'messagePage', args });
-    expect(told).toMatchObject({ ok: true, value: { ok: true, value: { from: 'leader', ended: 'end' } } });
-    const { messages } = (told.ok && told.value.ok ? told.value.value : null) as MessagePage;
+    const reported = await page.call('inside', { name: 'messagePage', args });
+    expect(reported).toMatchObject({ ok: true, value: { ok: true, value: { from: 'leader', ended: 'end' } } });
+    const { messages } = (reported.ok && reported.value.ok ? reported.value.value : null) as MessagePage;
     expect(messages.map(({ seq }) => seq)).toEqual(Array.from({ length: 30 }, (_, index) => 30 - index));
   });
 });

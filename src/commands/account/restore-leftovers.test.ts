@@ -44,8 +44,8 @@ describe('a stream name left behind by a restore', () => {
     ['was gone by then', replyOf(refusal(10_059, 'stream not found')), 'nothing'],
     ['may not be deleted', replyOf(refusal(10_109, 'stream is sealed')), 'there'],
   ] as const)('that %s is reported accordingly', async (_, answer, expected) => {
-    const told = await left(({ script }) => (script.remove = () => answer));
-    expect(told).toMatchObject({ left: expected, asked: [deleted] });
+    const reported = await left(({ script }) => (script.remove = () => answer));
+    expect(reported).toMatchObject({ left: expected, asked: [deleted] });
   });
 
   it.each([
@@ -90,8 +90,8 @@ describe('a stream name left behind by a restore', () => {
   it('is deleted without a visible stream only if the account lists it', async () => {
     const unlisted = await left(({ script }) => (script.names = () => named('OTHER')));
     expect(unlisted).toMatchObject({ left: 'nothing', asked: [] });
-    const silent = await left(({ script }) => (script.names = () => lost));
-    expect(silent).toMatchObject({ left: 'unknown', asked: [] });
+    const unresponsive = await left(({ script }) => (script.names = () => lost));
+    expect(unresponsive).toMatchObject({ left: 'unknown', asked: [] });
   });
 
   it('is not deleted if it is already free, so that a stream created just then cannot be lost', async () => {
@@ -114,8 +114,8 @@ describe('a stream name left behind by a restore', () => {
         }
         return Promise.resolve();
       };
-      const told = await left((world) => (state.world = world), { audit: { target: null, keep } });
-      expect(told).toMatchObject({ left: expected, asked: [] });
+      const reported = await left((world) => (state.world = world), { audit: { target: null, keep } });
+      expect(reported).toMatchObject({ left: expected, asked: [] });
       expect(ends).toEqual([{ kind: 'aborted', reason: 'planChanged' }]);
     }
   });

@@ -31,7 +31,7 @@ const back = { messages: 10, firstSeq: 2, lastSeq: 12, consumers: 1 };
 /** The state of a same-named stream that an application created, with one message so far. */
 const another = { firstSeq: 1, lastSeq: 1, gone: new Set<number>(), consumers: [], lastTime: newest + 1 };
 const noSpace = refusal(10_023, 'insufficient resources, see /var/lib/nats/jetstream');
-const inWords = { kind: 'failed', code: 10_023, description: 'insufficient resources, see …/jetstream' };
+const asText = { kind: 'failed', code: 10_023, description: 'insufficient resources, see …/jetstream' };
 
 /** Runs the restore as a job, which ends when its connection is lost. */
 const begin: BeginRestore = (deps, order, changed) => {
@@ -182,7 +182,7 @@ describe('a restore that does not start', () => {
     const { run, script, asked } = await prepared();
     script.request = () => replyOf(noSpace);
     const { report, stages } = await run();
-    expect(report).toMatchObject({ outcome: inWords, left: null, found: null });
+    expect(report).toMatchObject({ outcome: asText, left: null, found: null });
     expect(stages).toEqual(['checking', 'done']);
     expect(asked()).toEqual([requested]);
   });
@@ -255,7 +255,7 @@ const troubles: Readonly<
   },
   'whose data the server refuses': {
     happens: ({ script }) => (script.piece = () => jsonPayload(noSpace)),
-    outcome: inWords,
+    outcome: asText,
   },
   'whose data an old server refuses in a text': {
     happens: ({ script }) => (script.piece = () => new TextEncoder().encode("-ERR 'no space on /data/js/x'")),
@@ -390,7 +390,7 @@ describe('a fully uploaded restore', () => {
       return jsonPayload(noSpace);
     };
     const { report } = await world.run();
-    expect(report).toMatchObject({ stage: 'done', outcome: inWords, left, found: null });
+    expect(report).toMatchObject({ stage: 'done', outcome: asText, left, found: null });
     expect(world.asked()).toEqual(left === 'removed' ? [requested, deleted] : [requested]);
   });
 });

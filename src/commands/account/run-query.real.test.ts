@@ -31,8 +31,8 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
 
   it("a stream's configuration is read, and a missing stream fails with the server's error", async () => {
     const { page, row } = await connected((rows) => rows.length === 1);
-    const told = await page.call('inside', { name: 'streamConfig', args: { stream: row('ONE')?.key } });
-    expect(told).toMatchObject({
+    const reported = await page.call('inside', { name: 'streamConfig', args: { stream: row('ONE')?.key } });
+    expect(reported).toMatchObject({
       ok: true,
       value: { ok: true, value: { config: { name: 'ONE', maxAge: 3_600_000_000_000 }, unknown: [] } },
     });
@@ -55,10 +55,10 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
     const { page } = await connected((rows) => rows.length > 0);
     const place = { account: accountId('APP'), domain: domainName('') };
     let last: unknown;
-    const told = async () => (last = await page.call('inside', { name: 'accountStreams', args: place }));
+    const reported = async () => (last = await page.call('inside', { name: 'accountStreams', args: place }));
     // A stream that missed the request is absent from the response.
     const complete = { ok: true, value: { ok: true, value: { complete: true } } };
-    await expect.poll(told, { timeout: 30_000 }).toMatchObject(complete);
+    await expect.poll(reported, { timeout: 30_000 }).toMatchObject(complete);
     const found = (last as { value: { value: AccountStreams } }).value.value;
     expect(found.streams.map(({ name }) => name)).toEqual(expect.arrayContaining([...names, 'ONE']));
     expect(found.total).toBe(found.streams.length);
@@ -71,7 +71,7 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
     // When a server with R1 streams is down, the meta leader reports those streams.
     const leader = await cluster.waitForMetaLeader();
     await cluster.stop(cluster.servers.find(({ name }) => name !== leader)?.name ?? '');
-    await expect.poll(told, { timeout: 30_000 }).toMatchObject(complete);
+    await expect.poll(reported, { timeout: 30_000 }).toMatchObject(complete);
     const still = (last as { value: { value: AccountStreams } }).value.value;
     expect(still.streams.map(({ name }) => name).sort()).toEqual(found.streams.map(({ name }) => name).sort());
   });
