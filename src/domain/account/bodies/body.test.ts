@@ -38,8 +38,8 @@ describe('body text', () => {
 
   it('may be truncated inside its last character', () => {
     const whole = bytes('aé€😀');
-    for (let most = 1; most <= whole.length; most += 1) {
-      const start = textStart(whole, most);
+    for (let maximum = 1; maximum <= whole.length; maximum += 1) {
+      const start = textStart(whole, maximum);
       expect(start !== null && 'aé€😀'.startsWith(start)).toBe(true);
     }
     expect(textStart(of(0x61, 0xff, 0x62, 0x63, 0x64, 0x65), 5)).toBeNull();

@@ -68,9 +68,9 @@ describe('the lines of a JSON document', () => {
   });
 
   it('are produced exactly when the text is valid JSON', () => {
-    const pieces = fc.constantFrom('{', '}', '[', ']', ',', ':', '"', '\\', '"a"', '1', '-', 'e', 'true', 'null', ' ');
+    const chunks = fc.constantFrom('{', '}', '[', ']', ',', ':', '"', '\\', '"a"', '1', '-', 'e', 'true', 'null', ' ');
     fc.assert(
-      fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
+      fc.property(fc.array(chunks, { maxLength: 12 }), (parts) => {
         const text = parts.join('');
         let isJson = true;
         try {

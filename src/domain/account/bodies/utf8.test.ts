@@ -31,10 +31,10 @@ describe('decoding UTF-8', () => {
 describe('the start of a text', () => {
   it('contains every complete character, wherever the bytes are cut', () => {
     fc.assert(
-      fc.property(anyText, fc.nat(200), (text, most) => {
+      fc.property(anyText, fc.nat(200), (text, maximum) => {
         const whole = bytes(text);
-        const start = textStart(whole, most);
-        const size = Math.min(most, whole.length);
+        const start = textStart(whole, maximum);
+        const size = Math.min(maximum, whole.length);
         expect(start !== null && text.startsWith(start)).toBe(true);
         // A character is at most four bytes, and only the cut character is missing.
         expect(size - bytes(start ?? '').length).toBeLessThan(4);

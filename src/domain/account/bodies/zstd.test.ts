@@ -75,10 +75,10 @@ describe('the parts of zstd data', () => {
 
   it('stop when there are so many that shifting the window alone would take seconds', () => {
     const wide = [...magic, 0x00, 13 << 3];
-    const many = Array.from({ length: 5000 }, () => block('run', 1)).flat();
-    const found = ends(...wide, ...many);
+    const numerous = Array.from({ length: 5000 }, () => block('run', 1)).flat();
+    const found = ends(...wide, ...numerous);
     expect(found).toHaveLength(1024);
-    expect(ends(...head, ...many)).toHaveLength(5000);
+    expect(ends(...head, ...numerous)).toHaveLength(5000);
   });
 
   it('are ordered and in bounds for any input', () => {

@@ -30,8 +30,8 @@ describe('a key', () => {
 });
 
 describe('arbitrary names and keys', () => {
-  const pieces = fc.constantFrom('a', 'Z', '0', '-', '_', '/', '=', '.', '*', '>', ' ', 'ü', '\n', '\0', '漢', '$');
-  const text = fc.array(pieces, { maxLength: 6 }).map((all) => all.join(''));
+  const chunks = fc.constantFrom('a', 'Z', '0', '-', '_', '/', '=', '.', '*', '>', ' ', 'ü', '\n', '\0', '漢', '$');
+  const text = fc.array(chunks, { maxLength: 6 }).map((all) => all.join(''));
   /** As defined in `nats.go`. */
   const validKey = /^[-/_=.a-zA-Z0-9]+$/;
 

@@ -56,10 +56,10 @@ describe('arbitrary deleted sequences', () => {
 
   test.prop([sequences])('each fall in exactly one range, with gaps between ranges', (deleted) => {
     const ranges = rangesOf(deleted);
-    const told = ranges.flatMap((range) =>
+    const reported = ranges.flatMap((range) =>
       Array.from({ length: Number(lengthOf(range)) }, (_, index) => add(range.from, index)),
     );
-    expect(told).toEqual(deleted);
+    expect(reported).toEqual(deleted);
     ranges.forEach(({ from }, index) => {
       const before = ranges[index - 1];
       if (before !== undefined) expect(BigInt(from) - BigInt(before.to)).toBeGreaterThan(1n);
@@ -68,10 +68,10 @@ describe('arbitrary deleted sequences', () => {
 
   test.prop([sequences, fc.integer({ min: 1, max: 20 })])(
     'never keep a range shorter than an omitted one',
-    (deleted, most) => {
+    (deleted, maximum) => {
       const ranges = rangesOf(deleted);
-      const kept = longestRanges(ranges, most);
-      expect(kept).toHaveLength(Math.min(most, ranges.length));
+      const kept = longestRanges(ranges, maximum);
+      expect(kept).toHaveLength(Math.min(maximum, ranges.length));
       expect(kept).toEqual(ranges.filter((range) => kept.includes(range)));
       const left = ranges.filter((range) => !kept.includes(range)).map((range) => Number(lengthOf(range)));
       const shortest = Math.min(...kept.map((range) => Number(lengthOf(range))));

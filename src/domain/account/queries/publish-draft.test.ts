@@ -14,7 +14,7 @@ import {
 
 const draft = (part: Partial<PublishDraft>): PublishDraft => ({ ...emptyDraft, subject: 'foo', ...part });
 const faults = (part: Partial<PublishDraft>) => faultsOf(draft(part)).fields;
-const many = (part: Partial<PublishDraft>) => draft({ mode: 'many', ...part });
+const numerous = (part: Partial<PublishDraft>) => draft({ mode: 'many', ...part });
 
 describe('a draft', () => {
   it('needs a subject without wildcards', () => {
@@ -186,8 +186,8 @@ describe('an arbitrary draft', () => {
   );
 
   it('uses default numbers when nothing is typed', () => {
-    expect(isFaultless(faultsOf(many({})))).toBe(true);
-    expect(publishManyArgsOf(many({}))).toMatchObject({ from: 1, count: 60, every: 1_000 });
+    expect(isFaultless(faultsOf(numerous({})))).toBe(true);
+    expect(publishManyArgsOf(numerous({}))).toMatchObject({ from: 1, count: 60, every: 1_000 });
     expect(publicationOf(draft({}))).toMatchObject({ id: null, lastSequence: null, ttl: null });
     // Zero means nothing is stored yet, which differs from having no expectation.
     expect(publicationOf(draft({ lastSequence: '0' })).lastSequence).toBe(0);
