@@ -79,7 +79,7 @@ type StepOf<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly 
 
 function describeHealthStep(
   t: Translate,
-  { id, state, hindrances }: StepOf<'ready' | 'whole'>,
+  { id, state, blockers: hindrances }: StepOf<'ready' | 'whole'>,
   name: { readonly server: string },
 ): readonly string[] {
   if (state === 'done') return [t(`checks:${id}.done`, name)];

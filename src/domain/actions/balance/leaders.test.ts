@@ -51,8 +51,8 @@ describe('leaders moved off a server', () => {
 
   it('move in batches, and later batches are not reported as staying', () => {
     const names = Array.from({ length: maxLeaderMoves + 5 }, (_, index) => `S${String(index)}`);
-    const many = names.reduce((cluster, name) => with3(cluster, name, 'n1', 'n2', 'n3'), five);
-    const plan = planLeadersOff(inputOf(many.withStream('ONE', ['n1'], { config: true })), serverName('n1'));
+    const numerous = names.reduce((cluster, name) => with3(cluster, name, 'n1', 'n2', 'n3'), five);
+    const plan = planLeadersOff(inputOf(numerous.withStream('ONE', ['n1'], { config: true })), serverName('n1'));
     expect(plan.moves).toHaveLength(maxLeaderMoves);
     expect(plan.after.get(serverName('n1'))).toMatchObject({ streams: 6 });
     expect(plan.staying.map(({ name }) => name)).toEqual(['ONE']);
@@ -78,7 +78,7 @@ const consumerOn = (name: string, ...on: string[]) =>
     group: {
       cluster: clusterName('C1'),
       leader: serverName(on[0]!),
-      replicas: on.slice(1).map((member) => peerRow(member)),
+      replicas: on.slice(1).map((peer) => peerRow(peer)),
       raftGroup: `C-R${on.length}F-${name}`,
       leaderSince: null,
       desired: null,

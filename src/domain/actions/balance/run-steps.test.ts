@@ -91,9 +91,9 @@ describe('a sequence of commands', () => {
 
   it('stops before the next step when an alarm is raised', async () => {
     let asked = 0;
-    const silent: StopReason = { kind: 'silent', server: serverName('n4') };
-    const { states, runs } = await statesOf({ alarm: () => ((asked += 1) > 1 ? silent : null) });
-    expect(states).toEqual([{ kind: 'verified', leader: 'n2' }, stop(silent)]);
+    const unresponsive: StopReason = { kind: 'silent', server: serverName('n4') };
+    const { states, runs } = await statesOf({ alarm: () => ((asked += 1) > 1 ? unresponsive : null) });
+    expect(states).toEqual([{ kind: 'verified', leader: 'n2' }, stop(unresponsive)]);
     expect(runs).toBe(1);
   });
 

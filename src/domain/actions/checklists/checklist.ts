@@ -46,7 +46,7 @@ export type Blocker =
 /** A step, with the values for its text. */
 export type ChecklistStep =
   /** No existing problem would be made worse by losing one more server. */
-  | { readonly id: 'ready'; readonly state: ChecklistStepState; readonly hindrances: readonly Blocker[] }
+  | { readonly id: 'ready'; readonly state: ChecklistStepState; readonly blockers: readonly Blocker[] }
   | {
       readonly id: 'leaders';
       readonly state: ChecklistStepState;
@@ -88,7 +88,7 @@ export type ChecklistStep =
   | {
       readonly id: 'whole';
       readonly state: ChecklistStepState;
-      readonly hindrances: readonly Blocker[];
+      readonly blockers: readonly Blocker[];
       /** The other servers' self-reported health, checked before the next one stops. */
       readonly selfReported?: SelfReportedHealth;
     };

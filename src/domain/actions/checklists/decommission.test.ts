@@ -83,9 +83,9 @@ describe('the decommission checklist', () => {
     expect(states(gone(empty, empty, 1))).toMatchObject({ copies: 'done', stop: 'busy', remove: 'locked' });
     expect(states(gone(empty))).toMatchObject({ ready: 'done', copies: 'done', stop: 'done', remove: 'open' });
     const left = empty.kill('n1');
-    const said = seen([...empty.poll(0), empty.departureOf('n1', 500), ...left.poll(600)], 800);
-    expect(states(said)).toMatchObject({ stop: 'done', remove: 'open' });
-    expect(step('remove', said).quorum).toEqual({ have: 4, need: 3, of: 5 });
+    const reported = seen([...empty.poll(0), empty.departureOf('n1', 500), ...left.poll(600)], 800);
+    expect(states(reported)).toMatchObject({ stop: 'done', remove: 'open' });
+    expect(step('remove', reported).quorum).toEqual({ have: 4, need: 3, of: 5 });
   });
 
   it('does not offer removal while a stream still lists a replica on the server', () => {
@@ -96,18 +96,18 @@ describe('the decommission checklist', () => {
 
   it('does not consider a dead, never-seen server empty while unreported streams may exist', () => {
     const left = five.kill('n1');
-    const unheard = [...left.rounds(0, 2), ...left.poll(2_000)];
+    const unseen = [...left.rounds(0, 2), ...left.poll(2_000)];
     const account = accountId('APP');
     const listing = (...names: string[]): readonly Observation[] => [
       { kind: 'access', at: at(2_100), account, access: 'prefix' },
       { kind: 'names', at: at(2_110), account, names: names.map(streamName) },
     ];
-    const hidden = seen([...unheard, ...listing('ONLY')], 2_200);
+    const hidden = seen([...unseen, ...listing('ONLY')], 2_200);
     expect(step('copies', hidden)).toMatchObject({ state: 'unknown', hidden: true });
     expect(states(hidden)).toMatchObject({ stop: 'done', remove: 'locked' });
-    const closed = seen([...unheard, { kind: 'access', at: at(2_100), account, access: 'none' }], 2_200);
+    const closed = seen([...unseen, { kind: 'access', at: at(2_100), account, access: 'none' }], 2_200);
     expect(states(closed)).toMatchObject({ copies: 'unknown', remove: 'locked' });
-    expect(states(seen([...unheard, ...listing()], 2_200))).toMatchObject({ copies: 'done', remove: 'open' });
+    expect(states(seen([...unseen, ...listing()], 2_200))).toMatchObject({ copies: 'done', remove: 'open' });
   });
 
   it('does not finish while the meta group lists the server by peer ID only', () => {
@@ -125,7 +125,7 @@ describe('the decommission checklist', () => {
     const filling = out.changeStream('THREE', { positions: { n3: 5 }, rows: { n3: peerRow('n3', { lag: 9 }) } });
     expect(step('whole', gone(empty, filling))).toMatchObject({
       state: 'busy',
-      hindrances: [{ kind: 'notWhole', streams: [{ name: 'THREE' }] }],
+      blockers: [{ kind: 'notWhole', streams: [{ name: 'THREE' }] }],
     });
   });
 
@@ -135,13 +135,13 @@ describe('the decommission checklist', () => {
   });
 
   it('does not start while something else is broken', () => {
-    const silent = full.kill('n4');
-    const cluster = seen([...full.poll(0), ...silent.rounds(2000, 3), ...silent.poll(8100)], 8300);
+    const unresponsive = full.kill('n4');
+    const cluster = seen([...full.poll(0), ...unresponsive.rounds(2000, 3), ...unresponsive.poll(8100)], 8300);
     const ready = step('ready', cluster);
     expect(ready.state).toBe('blocked');
-    expect(ready.hindrances.map(({ kind }) => kind)).toEqual(['silent', 'notWhole']);
+    expect(ready.blockers.map(({ kind }) => kind)).toEqual(['silent', 'notWhole']);
     expect(states(cluster)).toMatchObject({ leaders: 'locked', copies: 'locked' });
-    expect(step('ready', seen(full.withMetaLeader(null).poll(0))).hindrances).toEqual([{ kind: 'noMetaLeader' }]);
+    expect(step('ready', seen(full.withMetaLeader(null).poll(0))).blockers).toEqual([{ kind: 'noMetaLeader' }]);
   });
 
   it('marks no step as done while the connection or server state is unknown', () => {

@@ -65,7 +65,7 @@ function stepsAfterRemoval(
   const state: ChecklistStepState = cluster.link === 'live' && isRemoved(name, meta) ? 'done' : 'unknown';
   const presence = { kind: 'neverHeard' } as const;
   return [
-    { id: 'ready', state, hindrances: [] },
+    { id: 'ready', state, blockers: [] },
     { id: 'leaders', state, streams: 0, staying: 0, leadsMeta: false },
     { id: 'copies', state, verdict: { kind: 'notKnown' }, moving: 0, staying: 0 },
     { id: 'meta', state },
@@ -86,10 +86,10 @@ interface DecommissionFacts {
 /** Counts as done once the server has been stopped or removed. */
 function readyStep({ cluster, server, meta, rows }: DecommissionFacts): ChecklistStep {
   if (!isInService(server.presence) || isRemoved(server.name, meta))
-    return { id: 'ready', state: 'done', hindrances: [] };
+    return { id: 'ready', state: 'done', blockers: [] };
   const moving = new Set(rows.filter(isMoving).map(({ stream }) => stream.key));
   const blockers = blockersOf(cluster, server.domain, { complete: false, moving });
-  return { id: 'ready', state: blockers.length === 0 ? 'done' : 'blocked', hindrances: blockers };
+  return { id: 'ready', state: blockers.length === 0 ? 'done' : 'blocked', blockers };
 }
 
 /** Uses the server's own report while it responds; otherwise its last report and those of the leaders. */
@@ -142,10 +142,10 @@ function removeState(server: ServerModel, meta: MetaGroup | undefined): Checklis
 }
 
 function healthyStep(cluster: EvacuationCluster, name: ServerName, meta: MetaGroup | undefined): ChecklistStep {
-  if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', hindrances: [] };
-  if (meta === undefined || !isRemoved(name, meta)) return { id: 'whole', state: 'open', hindrances: [] };
+  if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', blockers: [] };
+  if (meta === undefined || !isRemoved(name, meta)) return { id: 'whole', state: 'open', blockers: [] };
   const blockers = blockersOf(cluster, meta.domain, { complete: true });
-  return { id: 'whole', state: blockers.length === 0 ? 'done' : 'busy', hindrances: blockers };
+  return { id: 'whole', state: blockers.length === 0 ? 'done' : 'busy', blockers };
 }
 
 function isMoving({ phase }: EvacuationRow): boolean {

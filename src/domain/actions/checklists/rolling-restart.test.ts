@@ -100,7 +100,7 @@ describe('a rolling restart', () => {
     const trailing = listOf(evacuationClusterOf(replay.model));
     expect(step('whole', trailing)).toMatchObject({
       state: 'blocked',
-      hindrances: [{ kind: 'silent', servers: ['n1'] }],
+      blockers: [{ kind: 'silent', servers: ['n1'] }],
     });
   });
 
@@ -109,7 +109,7 @@ describe('a rolling restart', () => {
     const whole = (...words: readonly Observation[]) => step('whole', listOf(seen([...three.poll(0), ...words])));
     expect(whole(sick('n2'), three.healthOf('n10', 60))).toMatchObject({
       state: 'busy',
-      hindrances: [{ kind: 'unhealthy', servers: ['n2'], reason: 'stream write error' }],
+      blockers: [{ kind: 'unhealthy', servers: ['n2'], reason: 'stream write error' }],
       selfReported: { healthy: 1, unreported: [], asOf: at(50) },
     });
     // Restarting the current server may be what fixes it.

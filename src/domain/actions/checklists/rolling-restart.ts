@@ -102,8 +102,8 @@ const persistentBlockers: readonly Blocker['kind'][] = ['silent', 'leaving', 'gh
 
 /** Before the next server stops, all servers must be up and all replicas in sync. */
 function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: ServerModel | null): ChecklistStep {
-  if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', hindrances: [] };
-  if (current !== null && isDown(current)) return { id: 'whole', state: 'done', hindrances: [] };
+  if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', blockers: [] };
+  if (current !== null && isDown(current)) return { id: 'whole', state: 'done', blockers: [] };
   // Ignore the health of the server being restarted: the restart may fix it.
   const staying = cluster.servers.filter(
     (server) => server.domain === domain && server.name !== current?.name && isInService(server.presence),
@@ -111,7 +111,7 @@ function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: Se
   const blockers = [...blockersOf(cluster, domain, { complete: true }), ...unhealthyAmong(staying)];
   const isBroken = blockers.some(({ kind }) => persistentBlockers.includes(kind));
   const state: ChecklistStepState = blockers.length === 0 ? 'done' : isBroken ? 'blocked' : 'busy';
-  return { id: 'whole', state, hindrances: blockers, selfReported: selfReportedHealthOf(staying) };
+  return { id: 'whole', state, blockers, selfReported: selfReportedHealthOf(staying) };
 }
 
 /** Never shown as done: once the server has restarted, it is no longer the current one. */

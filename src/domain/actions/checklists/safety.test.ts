@@ -13,7 +13,7 @@ import { newestStart, rollingRestart } from './rolling-restart';
 const hub = domainName('');
 const always = () => true;
 /** Enough runs to reach every step. */
-const many = { numRuns: 300 };
+const runs = { numRuns: 300 };
 const seen = ({ polls }: PolledScenario, upTo = polls.length) =>
   evacuationClusterOf(modelOf([live(), ...polls.slice(0, upTo).flat()], (upTo - 1) * 2000 + 200));
 const isOpen = (steps: readonly ChecklistStep[], id: ChecklistStep['id']) =>
@@ -23,7 +23,7 @@ const isOpen = (steps: readonly ChecklistStep[], id: ChecklistStep['id']) =>
 const turns = { restart: 0, stop: 0, remove: 0 };
 
 describe('for any cluster history', () => {
-  test.prop([histories], many)(
+  test.prop([histories], runs)(
     'a rolling restart offers to stop a server only while all others are up and everything is in sync',
     (history) => {
       const since = newestStart(seen(history, 1), hub);
@@ -41,7 +41,7 @@ describe('for any cluster history', () => {
     },
   );
 
-  test.prop([histories], many)(
+  test.prop([histories], runs)(
     'a decommissioned server is stopped only when empty and removed only when down',
     (history) => {
       const { cluster: one } = history;

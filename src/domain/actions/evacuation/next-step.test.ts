@@ -73,12 +73,12 @@ describe('the next step of an evacuation', () => {
 
 describe('an alarm', () => {
   const known = evacuationOf(five);
-  const silent = (missed: number) =>
+  const unresponsive = (missed: number) =>
     changed(known.cluster, { n4: { presence: { kind: 'silent', since: 0 as never, missed, announced: null } } });
 
   it('is raised when a server misses two polls; after one, no move starts', () => {
-    expect(within(known, silent(2))).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n4' } });
-    expect(within(known, silent(1))).toEqual({ kind: 'wait' });
+    expect(within(known, unresponsive(2))).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n4' } });
+    expect(within(known, unresponsive(1))).toEqual({ kind: 'wait' });
   });
 
   it('is raised for a meta group peer with an unknown name', () => {
@@ -155,8 +155,8 @@ function settle({ cluster, moving }: Servers, began: readonly (readonly [string,
 }
 
 function without(cluster: TestCluster, name: string, to: string) {
-  const members = membersOf(cluster, name).filter((server) => server !== 'n1');
-  return { on: members, leader: members.find((server) => server !== to) ?? to };
+  const peers = membersOf(cluster, name).filter((server) => server !== 'n1');
+  return { on: peers, leader: peers.find((server) => server !== to) ?? to };
 }
 
 function membersOf(cluster: TestCluster, name: string): readonly string[] {

@@ -102,18 +102,16 @@ export function isUnderReplicated({ group, replicas, configuredReplicas }: Strea
 /** Checks that `gone` has left the group and that all configured replicas exist, respond and are in sync. */
 export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName): Verification {
   if (!stream) return { kind: 'open', reason: 'timeout' };
-  const members = peersOf(stream);
+  const peers = peersOf(stream);
   const allInSync =
-    stream.configuredReplicas !== null &&
-    members.length === stream.configuredReplicas &&
-    stream.replicas.every(isInSync);
-  if (!members.includes(gone) && !isChanging(stream) && allInSync) {
-    const result: VerifiedResult = { kind: 'copies', members };
+    stream.configuredReplicas !== null && peers.length === stream.configuredReplicas && stream.replicas.every(isInSync);
+  if (!peers.includes(gone) && !isChanging(stream) && allInSync) {
+    const result: VerifiedResult = { kind: 'copies', members: peers };
     return { kind: 'done', result };
   }
   // Up to 2.10 a move can end without a leader; it is then cancelled.
   if (isChanging(stream) && leaderOf(stream) === null) return { kind: 'open', reason: 'leaderless' };
-  return { kind: 'open', reason: isChanging(stream) || !members.includes(gone) ? 'running' : 'timeout' };
+  return { kind: 'open', reason: isChanging(stream) || !peers.includes(gone) ? 'running' : 'timeout' };
 }
 
 /** The replica is in service and has everything that its leader has. The `current` flag does not guarantee that. */

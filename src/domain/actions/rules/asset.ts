@@ -57,8 +57,8 @@ export function isSystemMade(key: StreamKey): boolean {
 }
 
 /** Serialises the non-null properties as a JSON object, with exact numbers. */
-export function jsonBody(members: Readonly<Record<string, string | number | bigint | boolean | null>>): string {
-  const written = Object.entries(members).flatMap(([name, value]) =>
+export function jsonBody(peers: Readonly<Record<string, string | number | bigint | boolean | null>>): string {
+  const written = Object.entries(peers).flatMap(([name, value]) =>
     value === null ? [] : [`"${name}":${typeof value === 'string' ? JSON.stringify(value) : String(value)}`],
   );
   return `{${written.join(',')}}`;

@@ -147,7 +147,7 @@ const facts = {
   ...{ reportedAt: serverMs(1000), deliverPolicy: 'all', startSequence: 0, isPush: false, internal: false },
   ...{ priorityPolicy: 'pinned_client', priorityGroups: [{ name: 'a', client: 'one', since: serverMs(5) }] },
 } as const;
-const told: PreflightResult = { kind: 'consumer', facts };
+const reported: PreflightResult = { kind: 'consumer', facts };
 const client = { kind: 'client', own: false, client: null } as const;
 
 type Gate = readonly [since: string, below: string, command: Command, looked: PreflightResult];
@@ -171,20 +171,19 @@ const gates: readonly Gate[] = [
   ],
   ['2.10.0', '2.9.25', { kind: 'clientClose', server: serverName('n1'), cid: 3 }, client],
   ['2.10.0', '2.9.25', { kind: 'clientNudge', server: serverName('n1'), cid: 3 }, client],
-  ['2.11.0', '2.10.29', { kind: 'consumerPause', consumer, until: serverMs(2000) }, told],
-  ['2.11.0', '2.10.29', { kind: 'consumerUnpin', consumer, group: 'a' }, told],
-  ['2.14.0', '2.13.9', { kind: 'consumerReset', consumer, sequence: null }, told],
+  ['2.11.0', '2.10.29', { kind: 'consumerPause', consumer, until: serverMs(2000) }, reported],
+  ['2.11.0', '2.10.29', { kind: 'consumerUnpin', consumer, group: 'a' }, reported],
+  ['2.14.0', '2.13.9', { kind: 'consumerReset', consumer, sequence: null }, reported],
 ];
 
-describe.each(gates)('a request supported from %s on', (since, below, command, looked) => {
+describe.each(gates)('a request supported from %s on', (since, below, command, preflight) => {
   const five = namesOf(5).reduce(
     (all, name) => all.changeServer(name, { tags: name === 'n5' ? [] : ['a'], version: since }),
     aCluster()
       .withServers(...namesOf(5))
       .withStream('S', namesOf(3), { config: true }),
   );
-  const judge = (cluster: TestCluster) =>
-    permit(modelOf([live(), ...cluster.poll(0)], 200), command, { preflight: looked });
+  const judge = (cluster: TestCluster) => permit(modelOf([live(), ...cluster.poll(0)], 200), command, { preflight });
   const tooOld = refused('versionTooOld');
 
   it(`${command.kind} is sent where all of them do, and not where one is older`, () => {
@@ -207,20 +206,19 @@ const every = (
     ],
     [{ kind: 'streamDelete', stream }, noPreflightResult],
     [{ kind: 'serverEvacuate', domain, server: serverName('n4') }, noPreflightResult],
-    [{ kind: 'consumerDelete', consumer }, told],
-    [{ kind: 'consumerPause', consumer, until: serverMs(2000) }, told],
-    [{ kind: 'consumerReset', consumer, sequence: null }, told],
-    [{ kind: 'consumerUnpin', consumer, group: 'a' }, told],
+    [{ kind: 'consumerDelete', consumer }, reported],
+    [{ kind: 'consumerPause', consumer, until: serverMs(2000) }, reported],
+    [{ kind: 'consumerReset', consumer, sequence: null }, reported],
+    [{ kind: 'consumerUnpin', consumer, group: 'a' }, reported],
   ] satisfies readonly (readonly [Command, PreflightResult])[]
-).map(([command, looked]) => ({ command, looked }));
+).map(([command, preflight]) => ({ command, looked: preflight }));
 
-describe.each(every)('$command.kind', ({ command, looked }) => {
+describe.each(every)('$command.kind', ({ command, looked: preflight }) => {
   const cluster = aCluster()
     .withServers(...namesOf(5))
     .withStream('S', namesOf(3), { config: true });
   const polled = [live(), ...cluster.poll(0)];
-  const change = (more: Partial<PermitContext>) =>
-    permit(modelOf(polled, 200), command, { preflight: looked, ...more });
+  const change = (more: Partial<PermitContext>) => permit(modelOf(polled, 200), command, { preflight, ...more });
 
   it('is permitted while the data is fresh enough, to the millisecond', () => {
     const ends = [...modelOf(polled, 200).rounds.values()].map(({ endedAt }) => endedAt);
@@ -233,7 +231,7 @@ describe.each(every)('$command.kind', ({ command, looked }) => {
     'is refused while the connection is %s, and always for read-only users',
     (link) => {
       const off = modelOf([...polled, { kind: 'link', at: at(150), link }], 200);
-      expect(permit(off, command, { preflight: looked })).toEqual(refused('linkNotLive'));
+      expect(permit(off, command, { preflight })).toEqual(refused('linkNotLive'));
       expect(change({ readOnly: true })).toEqual(refused('readOnly'));
     },
   );

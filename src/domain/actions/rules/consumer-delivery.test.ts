@@ -46,15 +46,15 @@ const facts: ConsumerFacts = {
   ],
   internal: false,
 };
-const told = (change: Partial<ConsumerFacts> = {}): PreflightResult => ({
+const reported = (change: Partial<ConsumerFacts> = {}): PreflightResult => ({
   kind: 'consumer',
   facts: { ...facts, ...change },
 });
-const plan = (command: AssetCommand, looked: PreflightResult = told(), on = model) =>
-  planCommand(on, command, { ...context, preflight: looked });
+const plan = (command: AssetCommand, preflight: PreflightResult = reported(), on = model) =>
+  planCommand(on, command, { ...context, preflight });
 const refused = (reason: string) => ({ kind: 'refused', reason });
-const verdict = (command: AssetCommand, looked: PreflightResult, before = told()) =>
-  verdictOf(model, plan(command, before), looked);
+const verdict = (command: AssetCommand, preflight: PreflightResult, before = reported()) =>
+  verdictOf(model, plan(command, before), preflight);
 const gone: PreflightResult = { kind: 'consumerGone' };
 
 describe('deleting a consumer', () => {
@@ -76,15 +76,15 @@ describe('deleting a consumer', () => {
       effect: { ackPending: null },
     });
     expect(plan(command, gone).permit).toEqual(refused('consumerGone'));
-    expect(plan(command, told({ internal: true })).permit).toEqual(refused('systemMade'));
+    expect(plan(command, reported({ internal: true })).permit).toEqual(refused('systemMade'));
   });
 
   it('is done when the consumer is gone, even if a client has recreated it', () => {
     expect(verdict(command, gone)).toEqual({ kind: 'done', result: { kind: 'consumerDeleted', isBack: false } });
-    expect(verdict(command, told({ created: 'later' }))).toMatchObject({ kind: 'done', result: { isBack: true } });
-    expect(verdict(command, told()).kind).toBe('open');
+    expect(verdict(command, reported({ created: 'later' }))).toMatchObject({ kind: 'done', result: { isBack: true } });
+    expect(verdict(command, reported()).kind).toBe('open');
     // A consumer that was never read cannot be distinguished from a new one.
-    expect(verdict(command, told(), { kind: 'nothing' }).kind).toBe('open');
+    expect(verdict(command, reported(), { kind: 'nothing' }).kind).toBe('open');
   });
 });
 
@@ -99,7 +99,7 @@ describe('a pause', () => {
       effect: { kind: 'consumerPauses', left: until - 1_000, pausedUntil: null },
       cli: "nats consumer pause S C '2040-01-02 03:04:06' --force",
     });
-    expect(plan(resume, told({ paused: true, pauseUntil: until }))).toMatchObject({
+    expect(plan(resume, reported({ paused: true, pauseUntil: until }))).toMatchObject({
       permit: { kind: 'allowed' },
       request: { body: '{}' },
       effect: { pausedUntil: until },
@@ -108,20 +108,20 @@ describe('a pause', () => {
   });
 
   it('is refused on servers that would not respond, for a past time, and when nothing would change', () => {
-    expect(plan(command, told(), old).permit).toEqual(refused('versionTooOld'));
+    expect(plan(command, reported(), old).permit).toEqual(refused('versionTooOld'));
     expect(plan({ ...command, until: serverMs(999) }).permit).toEqual(refused('untilPassed'));
     expect(plan(resume).permit).toEqual(refused('unchanged'));
-    expect(plan(command, told({ paused: true, pauseUntil: until })).permit).toEqual(refused('unchanged'));
+    expect(plan(command, reported({ paused: true, pauseUntil: until })).permit).toEqual(refused('unchanged'));
     expect(plan(command, { kind: 'nothing' }).permit).toEqual(refused('consumerUnread'));
   });
 
   it('is done when the consumer leader reports it', () => {
-    expect(verdict(command, told({ paused: true, pauseUntil: until }))).toMatchObject({
+    expect(verdict(command, reported({ paused: true, pauseUntil: until }))).toMatchObject({
       result: { kind: 'paused', until },
     });
-    expect(verdict(command, told({ paused: true, pauseUntil: serverMs(5) })).kind).toBe('open');
-    expect(verdict(command, told({ pauseUntil: until, created: 'later' })).kind).toBe('open');
-    expect(verdict(resume, told(), told({ paused: true })).kind).toBe('done');
+    expect(verdict(command, reported({ paused: true, pauseUntil: serverMs(5) })).kind).toBe('open');
+    expect(verdict(command, reported({ pauseUntil: until, created: 'later' })).kind).toBe('open');
+    expect(verdict(resume, reported(), reported({ paused: true })).kind).toBe('done');
   });
 });
 
@@ -133,10 +133,10 @@ describe('a reset', () => {
     expect(plan({ ...command, sequence: 50 })).toMatchObject({ request: { body: '{"seq":50}' }, effect: { to: 50 } });
     expect(plan({ ...command, sequence: 500 }).permit).toEqual(refused('sequenceBeyond'));
     expect(plan({ ...command, sequence: 0 }).permit).toEqual(refused('sequenceInvalid'));
-    expect(plan({ ...command, sequence: 5 }, told({ deliverPolicy: 'new' })).permit).toEqual(
+    expect(plan({ ...command, sequence: 5 }, reported({ deliverPolicy: 'new' })).permit).toEqual(
       refused('resetNotAllowed'),
     );
-    const from = told({ deliverPolicy: 'by_start_sequence', startSequence: 20 });
+    const from = reported({ deliverPolicy: 'by_start_sequence', startSequence: 20 });
     expect(plan({ ...command, sequence: 19 }, from).permit).toEqual(refused('resetNotAllowed'));
     expect(plan({ ...command, sequence: 20 }, from).permit).toEqual({ kind: 'allowed' });
     // Not earlier than the first message after its start time.
@@ -145,29 +145,31 @@ describe('a reset', () => {
     expect(plan({ ...command, sequence: 19 }, since(20)).permit).toEqual(refused('resetNotAllowed'));
     expect(plan({ ...command, sequence: 20 }, since(20)).permit).toEqual({ kind: 'allowed' });
     expect(plan({ ...command, sequence: 20 }, since(null)).permit).toEqual(refused('resetNotAllowed'));
-    expect(plan(command, told({ ackPending: 0 })).permit).toEqual(refused('unchanged'));
-    expect(plan(command, told(), old).permit).toEqual(refused('versionTooOld'));
+    expect(plan(command, reported({ ackPending: 0 })).permit).toEqual(refused('unchanged'));
+    expect(plan(command, reported(), old).permit).toEqual(refused('versionTooOld'));
   });
 
   it('is verified when delivery counts restart or go back, not when they advance', () => {
     const spot = (consumerSeq: number, streamSeq: number) => ({ consumerSeq, streamSeq });
-    expect(verdict(command, told({ delivered: spot(0, 4) }))).toMatchObject({ result: { kind: 'reset', next: 5 } });
-    expect(verdict(command, told({ delivered: spot(40, 9) })).kind).toBe('done');
-    expect(verdict(command, told({ delivered: spot(13, 11) })).kind).toBe('open');
-    const fresh = told({ delivered: spot(0, 0), ackFloor: spot(0, 0) });
+    expect(verdict(command, reported({ delivered: spot(0, 4) }))).toMatchObject({ result: { kind: 'reset', next: 5 } });
+    expect(verdict(command, reported({ delivered: spot(40, 9) })).kind).toBe('done');
+    expect(verdict(command, reported({ delivered: spot(13, 11) })).kind).toBe('open');
+    const fresh = reported({ delivered: spot(0, 0), ackFloor: spot(0, 0) });
     expect(
-      verdict({ ...command, sequence: 50 }, told({ delivered: spot(0, 49), ackFloor: spot(0, 49) }), fresh).kind,
+      verdict({ ...command, sequence: 50 }, reported({ delivered: spot(0, 49), ackFloor: spot(0, 49) }), fresh).kind,
     ).toBe('done');
     expect(verdict({ ...command, sequence: 50 }, fresh, fresh).kind).toBe('open');
   });
 
   it('is verified when older deliveries were stored over it, with nothing outstanding or acknowledged', () => {
     const never = { ackFloor: { consumerSeq: 0, streamSeq: 0 } };
-    const before = told({ ...never, ackPending: 4 });
-    expect(verdict(command, told({ ...never, ackPending: 0 }), before).kind).toBe('done');
-    expect(verdict(command, told({ ...never, ackPending: 3 }), before).kind).toBe('open');
-    expect(verdict(command, told({ ackFloor: facts.delivered, ackPending: 0 }), before).kind).toBe('open');
-    expect(verdict(command, told({ ...never, ackPending: 0 }), told({ ...never, ackPending: 0 })).kind).toBe('open');
+    const before = reported({ ...never, ackPending: 4 });
+    expect(verdict(command, reported({ ...never, ackPending: 0 }), before).kind).toBe('done');
+    expect(verdict(command, reported({ ...never, ackPending: 3 }), before).kind).toBe('open');
+    expect(verdict(command, reported({ ackFloor: facts.delivered, ackPending: 0 }), before).kind).toBe('open');
+    expect(verdict(command, reported({ ...never, ackPending: 0 }), reported({ ...never, ackPending: 0 })).kind).toBe(
+      'open',
+    );
   });
 });
 
@@ -178,11 +180,11 @@ describe('unpinning a client', () => {
     expect(plan(command)).toMatchObject({ basis: { asked: 'then\none' }, request: { body: '{"group":"a"}' } });
     expect(plan({ ...command, group: 'b' }).permit).toEqual(refused('notPinned'));
     expect(plan({ ...command, group: 'c' }).permit).toEqual(refused('notPinned'));
-    expect(plan(command, told({ priorityPolicy: 'overflow' })).permit).toEqual(refused('notPinned'));
+    expect(plan(command, reported({ priorityPolicy: 'overflow' })).permit).toEqual(refused('notPinned'));
   });
 
   it('is done when a different client or none is pinned', () => {
-    const pinned = (client: string | null) => told({ priorityGroups: [{ name: 'a', client, since: null }] });
+    const pinned = (client: string | null) => reported({ priorityGroups: [{ name: 'a', client, since: null }] });
     expect(verdict(command, pinned('two'))).toMatchObject({ result: { kind: 'unpinned', client: 'two' } });
     expect(verdict(command, pinned(null))).toMatchObject({ result: { client: null } });
     expect(verdict(command, pinned('one')).kind).toBe('open');

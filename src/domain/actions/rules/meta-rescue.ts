@@ -88,11 +88,11 @@ function leaderlessFor(meta: MetaGroup | undefined, { now }: PermitContext): Dur
 
 /** The peers that are in service, and the other named peers. */
 function split(meta: MetaGroup | undefined): readonly [readonly ServerName[], readonly ServerName[]] {
-  const answering: ServerName[] = [];
+  const responding: ServerName[] = [];
   const others: ServerName[] = [];
   for (const { server, presence } of meta?.peers ?? [])
-    if (server !== null) (isInService(presence) ? answering : others).push(server);
-  return [answering.sort(), others.sort()];
+    if (server !== null) (isInService(presence) ? responding : others).push(server);
+  return [responding.sort(), others.sort()];
 }
 
 /** Leaf nodes with their own domain are addressed through that domain. */

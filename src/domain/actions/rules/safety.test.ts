@@ -22,9 +22,9 @@ const majority = (of: number) => Math.floor(of / 2) + 1;
 function judge({ polls }: PolledScenario) {
   const ms = (polls.length - 1) * 2000 + 200;
   const model = modelOf([live(), ...polls.flat()], ms);
-  return (command: Command, looked: PreflightResult = noPreflightResult): boolean => {
+  return (command: Command, preflight: PreflightResult = noPreflightResult): boolean => {
     const apiPrefix = (account: string) => [account, '$JS', 'API'];
-    const context = { readOnly: false, now: at(ms), maxAge: defaultMaxAge, apiPrefix, preflight: looked };
+    const context = { readOnly: false, now: at(ms), maxAge: defaultMaxAge, apiPrefix, preflight };
     return planCommand(model, command, context).permit.kind === 'allowed';
   };
 }
@@ -43,9 +43,9 @@ function allowed(kind: string, is: boolean): boolean {
 
 describe('for any cluster history', () => {
   /** Enough runs for each command to be permitted at least once. */
-  const many = { numRuns: 150 };
+  const runs = { numRuns: 150 };
 
-  test.prop([histories], many)('a replica is removed only if it is dead and no stream data is lost', (history) => {
+  test.prop([histories], runs)('a replica is removed only if it is dead and no stream data is lost', (history) => {
     const may = judge(history);
     const { cluster: one } = history;
     for (const stream of one.streams)
@@ -61,7 +61,7 @@ describe('for any cluster history', () => {
       }
   });
 
-  test.prop([histories], many)('a replica is moved only if it is running, has a leader and has a target', (history) => {
+  test.prop([histories], runs)('a replica is moved only if it is running, has a leader and has a target', (history) => {
     const may = judge(history);
     const { cluster: one } = history;
     for (const stream of one.streams)
@@ -75,7 +75,7 @@ describe('for any cluster history', () => {
       }
   });
 
-  test.prop([histories], many)(
+  test.prop([histories], runs)(
     'a stream leader steps down only if another can be elected and serve immediately',
     (history) => {
       const may = judge(history);
@@ -96,7 +96,7 @@ describe('for any cluster history', () => {
     },
   );
 
-  test.prop([histories], many)(
+  test.prop([histories], runs)(
     'a stream scales down only to in-sync replicas, and up only if servers are available',
     (history) => {
       const may = judge(history);
@@ -104,8 +104,8 @@ describe('for any cluster history', () => {
       for (const stream of one.streams)
         for (const replicas of [0, 1, 2, 3, 4, 5, 6]) {
           const command = { kind: 'streamScale', stream: keyOf(stream), replicas } as const;
-          const looked = { kind: 'streamConfig', replicas: stream.replicas, rest: '{"name":"S"}' } as const;
-          if (!allowed(command.kind, may(command, looked))) continue;
+          const preflight = { kind: 'streamConfig', replicas: stream.replicas, rest: '{"name":"S"}' } as const;
+          if (!allowed(command.kind, may(command, preflight))) continue;
           const kept = replicas === 1 ? [leaderOf(one, stream) ?? ''] : stream.on;
           expect(leaderOf(one, stream)).not.toBeNull();
           expect(kept.every((name) => isReplicaInSync(one, stream, name))).toBe(true);
@@ -116,7 +116,7 @@ describe('for any cluster history', () => {
     },
   );
 
-  test.prop([histories], many)(
+  test.prop([histories], runs)(
     'a server is removed only if it is dead, can be spared, and takes no stream with it',
     (history) => {
       const may = judge(history);
@@ -139,7 +139,7 @@ describe('for any cluster history', () => {
     },
   );
 
-  test.prop([histories], many)('a meta leader steps down only if another can be elected', (history) => {
+  test.prop([histories], runs)('a meta leader steps down only if another can be elected', (history) => {
     const { cluster: one } = history;
     const command = { kind: 'metaStepDown', domain, preferred: null } as const;
     if (!allowed(command.kind, judge(history)(command))) return;
@@ -148,7 +148,7 @@ describe('for any cluster history', () => {
     expect(upOf(one, names).length).toBeGreaterThanOrEqual(majority(names.length));
   });
 
-  test.prop([histories], many)(
+  test.prop([histories], runs)(
     'a server is evacuated only if everything is in sync and each of its replicas has a target',
     (history) => {
       const may = judge(history);

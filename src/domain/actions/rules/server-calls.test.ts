@@ -37,7 +37,7 @@ const loaded = (ms: number, digest: string | null): PreflightResult => ({
 });
 const plan = (
   command: Command,
-  looked: PreflightResult,
+  preflight: PreflightResult,
   cluster: TestCluster = three,
   change: Partial<PermitContext> = {},
 ) =>
@@ -46,7 +46,7 @@ const plan = (
     now: at(200),
     maxAge: defaultMaxAge,
     apiPrefix: () => null,
-    preflight: looked,
+    preflight,
     ...change,
   });
 const model = modelOf([live(), ...three.poll(0)], 200);
@@ -84,8 +84,8 @@ describe('an action on a client connection', () => {
     expect(verdictOf(model, begun, found(started(2)))).toMatchObject({ kind: 'done' });
     expect(verdictOf(model, begun, found(started(1)))).toEqual({ kind: 'open', reason: 'timeout' });
     expect(verdictOf(model, begun, { kind: 'nothing' })).toEqual({ kind: 'open', reason: 'timeout' });
-    const told = plan(nudge, found(started(1)));
-    expect(verdictOf(model, told, found(started(1)))).toEqual({ kind: 'open', reason: 'stillConnected' });
+    const reported = plan(nudge, found(started(1)));
+    expect(verdictOf(model, reported, found(started(1)))).toEqual({ kind: 'open', reason: 'stillConnected' });
   });
 });
 
@@ -97,7 +97,7 @@ describe('a configuration reload', () => {
       effect: { kind: 'configReloads', digest: 'a' },
       request: { subject: ['$SYS', 'REQ', 'SERVER', 'n2-run1', 'RELOAD'], body: '' },
     });
-    const result = (looked: PreflightResult, before = begun) => verdictOf(model, before, looked);
+    const result = (preflight: PreflightResult, before = begun) => verdictOf(model, before, preflight);
     expect(result(loaded(1, 'a'))).toEqual({ kind: 'open', reason: 'timeout' });
     expect(result(loaded(2, 'a'))).toEqual({ kind: 'done', result: { kind: 'reloaded', changed: false } });
     expect(result(loaded(2, 'b'))).toEqual({ kind: 'done', result: { kind: 'reloaded', changed: true } });

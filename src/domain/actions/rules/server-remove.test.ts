@@ -53,8 +53,8 @@ describe('removing a server', () => {
 
   it('is refused for an unresponsive server that the meta leader has contact with, since it is running', () => {
     const left = servers(5).kill('n5').withMetaRow('n5', { active: 300, current: true });
-    const heard = [...servers(5).poll(0), ...left.rounds(2000, 3), ...left.poll(8000)];
-    const model = modelOf([live(), ...heard], 8200);
+    const seen = [...servers(5).poll(0), ...left.rounds(2000, 3), ...left.poll(8000)];
+    const model = modelOf([live(), ...seen], 8200);
     const now = { ...context, now: at(8200) };
     expect(planCommand(model, remove('n5'), now).permit).toEqual(refused('heardElsewhere'));
     const lost = left.withMetaRow('n5', { active: 8000, current: false });
@@ -125,10 +125,10 @@ describe('removing a server', () => {
   });
 
   describe('with a leaderless replicated stream', () => {
-    const members = ['n5', 'n6', 'n7'];
+    const peers = ['n5', 'n6', 'n7'];
     const lost = [{ account: 'APP', name: 'S' }];
     const removal = (positions: Readonly<Record<string, number>>) => {
-      const seven = servers(7).withStream('S', members, { lastSeq: 1000, config: true, positions });
+      const seven = servers(7).withStream('S', peers, { lastSeq: 1000, config: true, positions });
       return plan(after(seven, 'n5', 'n6'), remove('n5'));
     };
 
@@ -151,7 +151,7 @@ describe('removing a server', () => {
     });
 
     it('gives it a new replica while it still lists one on a previously removed server', () => {
-      const seven = servers(7).withStream('S', members, { config: true, positions: { n6: 900 } });
+      const seven = servers(7).withStream('S', peers, { config: true, positions: { n6: 900 } });
       const left = seven.withMembers(['n1', 'n2', 'n3', 'n4', 'n5', 'n7']).kill('n5', 'n6');
       expect(plan([...after(seven, 'n5', 'n6'), ...left.poll(150)], remove('n5'))).toMatchObject({
         permit: { kind: 'allowed' },
@@ -160,10 +160,10 @@ describe('removing a server', () => {
     });
 
     it("counts it as lost if a dead replica's position is unknown", () => {
-      const left = servers(7).withStream('S', members, { leader: null, config: true }).kill('n5', 'n6');
+      const left = servers(7).withStream('S', peers, { leader: null, config: true }).kill('n5', 'n6');
       const lostRows = left.withMetaRow('n5', { active: 8000, current: false });
-      const unheard = plan([...lostRows.rounds(0, 2), ...lostRows.poll(100)], remove('n5'));
-      expect(unheard).toMatchObject({ permit: refused('streamsLost'), effect: { lost } });
+      const unseen = plan([...lostRows.rounds(0, 2), ...lostRows.poll(100)], remove('n5'));
+      expect(unseen).toMatchObject({ permit: refused('streamsLost'), effect: { lost } });
     });
   });
 
@@ -184,8 +184,8 @@ describe('removing a server', () => {
     const known = servers(5).withStream('S', ['n1', 'n2', 'n5'], { account: key });
     const access: Observation = { kind: 'access', at: at(90), account: accountId(key), access: 'prefix' };
     const names: Observation = { kind: 'names', at: at(95), account: accountId(key), names: [streamName('S')] };
-    const unheard = known.kill('n5').withMetaRow('n5', { active: 8000, current: false });
-    const opened = [...unheard.rounds(0, 2), ...unheard.poll(80), access, names];
+    const unseen = known.kill('n5').withMetaRow('n5', { active: 8000, current: false });
+    const opened = [...unseen.rounds(0, 2), ...unseen.poll(80), access, names];
     const giving = (...accounts: string[]) => remove('n5', { streams: 0, accounts });
 
     it('is refused until the possible loss of streams in unloaded accounts is accepted', () => {
@@ -246,7 +246,12 @@ describe('removing a server', () => {
       return [...left.rounds(0, 2), ...left.poll(100)];
     };
     const account = accountId('APP');
-    const access = (told: 'prefix' | 'none'): Observation => ({ kind: 'access', at: at(110), account, access: told });
+    const access = (reported: 'prefix' | 'none'): Observation => ({
+      kind: 'access',
+      at: at(110),
+      account,
+      access: reported,
+    });
     const names = (...all: string[]): Observation => ({
       kind: 'names',
       at: at(120),
@@ -299,8 +304,8 @@ describe('removing a server', () => {
 
   it('is refused for a never-seen server that the meta leader has contact with, since it is running', () => {
     const left = servers(5).kill('n5').withMetaRow('n5', { active: 300, current: true });
-    const unheard = [...left.rounds(0, 2), ...left.poll(100)];
-    expect(plan(unheard, remove('n5')).permit).toEqual(refused('heardElsewhere'));
+    const unseen = [...left.rounds(0, 2), ...left.poll(100)];
+    expect(plan(unseen, remove('n5')).permit).toEqual(refused('heardElsewhere'));
     const lost = left.withMetaRow('n5', { active: 8000, current: false });
     expect(plan([...lost.rounds(0, 2), ...lost.poll(100)], remove('n5')).permit).toEqual({ kind: 'allowed' });
   });

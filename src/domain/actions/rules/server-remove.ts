@@ -56,7 +56,7 @@ function refusal(
   model: ClusterModel,
   meta: MetaGroup | undefined,
   { target, domain, givenUp }: ServerRemove,
-  effect: ServerGoes,
+  effect: ServerRemoval,
   context: PermitContext,
 ): RefusalReason | null {
   const common = commonRefusal(model, context);
@@ -76,9 +76,9 @@ function refusal(
   return effect.unknownAccounts.every((name) => givenUp.accounts.includes(name)) ? null : 'streamsUnknown';
 }
 
-type ServerGoes = Extract<Effect, { kind: 'serverGoes' }>;
+type ServerRemoval = Extract<Effect, { kind: 'serverGoes' }>;
 
-function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { target, domain }: ServerRemove): ServerGoes {
+function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { target, domain }: ServerRemove): ServerRemoval {
   const identity = (meta && peerOf(meta, target)) ?? identityOf(target);
   const before = { of: meta?.quorum.of ?? 0, need: meta?.quorum.need ?? 0 };
   return {

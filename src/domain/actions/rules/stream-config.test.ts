@@ -45,8 +45,8 @@ const consumerHeld = (change: Partial<ConfigComparison> = {}): PreflightResult =
   comparison: { ...held, ...change },
   facts: null,
 });
-const plan = (command: AssetCommand, looked: PreflightResult) =>
-  planCommand(model, command, { ...context, preflight: looked });
+const plan = (command: AssetCommand, preflight: PreflightResult) =>
+  planCommand(model, command, { ...context, preflight });
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 const create = { kind: 'streamCreate', account, domain, config: '{"name":"N"}' } as const;

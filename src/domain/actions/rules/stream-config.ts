@@ -66,9 +66,9 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
     const stream = model.streams.get(key);
     if (stream?.group.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
     const { replicas } = preflight.comparison;
-    const members = peersOf(stream);
+    const peers = peersOf(stream);
     const copied =
-      stream.configuredReplicas === replicas && members.length === replicas && stream.replicas.length === replicas;
+      stream.configuredReplicas === replicas && peers.length === replicas && stream.replicas.length === replicas;
     if (!copied || isChanging(stream) || !stream.replicas.every(isInSync)) return { kind: 'open', reason: 'running' };
     return verdict;
   },

@@ -44,8 +44,8 @@ const purge = (change: Partial<Purge> = {}): Purge => ({
   keep: null,
   ...change,
 });
-const planned = (command: AssetCommand, looked: PreflightResult) =>
-  planCommand(model, command, { ...context, preflight: looked });
+const planned = (command: AssetCommand, preflight: PreflightResult) =>
+  planCommand(model, command, { ...context, preflight });
 const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('a purge', () => {

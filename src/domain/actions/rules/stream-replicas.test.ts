@@ -54,8 +54,8 @@ describe('removing a dead replica', () => {
 
   it('is refused for an unresponsive replica that its leader has contact with, since it is running', () => {
     const left = five.kill('n3');
-    const heard = modelOf([...five.poll(0), ...left.rounds(2000, 3), ...left.poll(8000)], 8200);
-    expect(planCommand(heard, remove('n3'), { ...context, now: at(8200) }).permit).toEqual(refused('heardElsewhere'));
+    const seen = modelOf([...five.poll(0), ...left.rounds(2000, 3), ...left.poll(8000)], 8200);
+    expect(planCommand(seen, remove('n3'), { ...context, now: at(8200) }).permit).toEqual(refused('heardElsewhere'));
   });
 
   it('is refused for an R1 stream, whether the page opened before or after the server died', () => {
@@ -248,9 +248,9 @@ describe('a replica change', () => {
   const then = (cluster: TestCluster) => verdictOf(modelOf([...five.poll(0), ...cluster.poll(300)], 500), moved);
 
   it('is done when the configured number of replicas is in sync and the old one is gone', () => {
-    const members = ['n2', 'n3', 'n4'];
-    const done = five.changeStream('S', { on: members, leader: 'n2' });
-    expect(then(done)).toEqual({ kind: 'done', result: { kind: 'copies', members } });
+    const peers = ['n2', 'n3', 'n4'];
+    const done = five.changeStream('S', { on: peers, leader: 'n2' });
+    expect(then(done)).toEqual({ kind: 'done', result: { kind: 'copies', members: peers } });
   });
 
   it('is still running while the new replica lacks messages, whatever the leader reports', () => {

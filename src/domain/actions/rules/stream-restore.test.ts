@@ -42,7 +42,7 @@ const content: StreamContent = {
   },
   ...{ sealed: false, denyDelete: false, denyPurge: false },
 };
-const looked = (change: Partial<ConfigComparison> = {}, found: StreamContent | null = null): PreflightResult => ({
+const preflight = (change: Partial<ConfigComparison> = {}, found: StreamContent | null = null): PreflightResult => ({
   kind: 'streamAgainst',
   comparison: { ...held, ...change },
   content: found,
@@ -67,7 +67,7 @@ describe('restoring a stream', () => {
       stream: streamKey(domain, account, streamName('N')),
       config: command.config,
     });
-    expect(plan(looked())).toMatchObject({
+    expect(plan(preflight())).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n1', asked: '' },
       effect: { kind: 'streamComes', replicas: 3 },
@@ -78,22 +78,25 @@ describe('restoring a stream', () => {
       cli: 'nats backup restore stream ./N-backup --replicas=3',
       olderCli: 'nats stream restore ./N-backup --replicas=3',
     });
-    expect(JSON.parse(plan(looked()).request?.body ?? '')).toEqual({ config: { name: 'N' }, state: { messages: 10 } });
+    expect(JSON.parse(plan(preflight()).request?.body ?? '')).toEqual({
+      config: { name: 'N' },
+      state: { messages: 10 },
+    });
     expect(changesPeers(command)).toBe(false);
   });
 
   it('has no nats CLI equivalent under a different name', () => {
     const other = { ...command, original: 'OTHER' };
-    expect(planCommand(model, other, { ...context, preflight: looked() }).cli).toBe('');
+    expect(planCommand(model, other, { ...context, preflight: preflight() }).cli).toBe('');
   });
 
   it('replaces nothing and is refused whenever creating a stream would be', () => {
-    expect(plan(looked(there, content)).permit).toEqual({ kind: 'refused', reason: 'nameInUse' });
-    expect(plan(looked({ problems: [{ rule: 'subjectsOverlapStream', field: 'subjects' }] })).permit).toEqual({
+    expect(plan(preflight(there, content)).permit).toEqual({ kind: 'refused', reason: 'nameInUse' });
+    expect(plan(preflight({ problems: [{ rule: 'subjectsOverlapStream', field: 'subjects' }] })).permit).toEqual({
       kind: 'refused',
       reason: 'configInvalid',
     });
-    expect(plan(looked(), { readOnly: true }).permit).toEqual({ kind: 'refused', reason: 'readOnly' });
+    expect(plan(preflight(), { readOnly: true }).permit).toEqual({ kind: 'refused', reason: 'readOnly' });
     expect(plan({ kind: 'nothing' })).toMatchObject({ permit: { reason: 'configUnread' }, request: null });
   });
 
@@ -103,7 +106,7 @@ describe('restoring a stream', () => {
       planCommand(modelOf(cluster.withServer(young, { version, started: 0 }).poll(ms), ms + 200), command, {
         ...context,
         now: at(ms + 200),
-        preflight: looked(),
+        preflight: preflight(),
       }).permit;
     for (const ms of [1_000, 20_000, 40_000])
       expect(asked('n3', '2.15.1', ms)).toEqual({ kind: 'refused', reason: 'serverYoung' });
@@ -113,23 +116,23 @@ describe('restoring a stream', () => {
   });
 
   it('keeps a sealed stream sealed', () => {
-    const sealed = looked({ problems: [{ rule: 'sealedAtCreation', field: 'sealed' }] });
+    const sealed = preflight({ problems: [{ rule: 'sealedAtCreation', field: 'sealed' }] });
     expect(plan(sealed)).toMatchObject({ permit: { kind: 'allowed' }, effect: { problems: [] } });
   });
 
   it("is done when the stream exists as requested with the backup's full contents", () => {
-    const before = plan(looked());
-    expect(verdictOf(model, before, looked())).toEqual({ kind: 'open', reason: 'timeout' });
-    expect(verdictOf(model, before, looked(there))).toEqual({ kind: 'open', reason: 'timeout' });
-    expect(verdictOf(model, before, looked(there, { ...content, messages: 9 }))).toEqual({
+    const before = plan(preflight());
+    expect(verdictOf(model, before, preflight())).toEqual({ kind: 'open', reason: 'timeout' });
+    expect(verdictOf(model, before, preflight(there))).toEqual({ kind: 'open', reason: 'timeout' });
+    expect(verdictOf(model, before, preflight(there, { ...content, messages: 9 }))).toEqual({
       kind: 'open',
       reason: 'holdsLess',
     });
-    expect(verdictOf(model, before, looked(there, content))).toEqual({
+    expect(verdictOf(model, before, preflight(there, content))).toEqual({
       kind: 'done',
       result: { kind: 'restored', messages: 10 },
     });
-    expect(verdictOf(model, before, looked({ ...there, differing: ['max_age'] }, content))).toMatchObject({
+    expect(verdictOf(model, before, preflight({ ...there, differing: ['max_age'] }, content))).toMatchObject({
       reason: 'fieldsDropped',
       fields: ['max_age'],
     });

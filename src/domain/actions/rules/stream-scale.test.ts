@@ -121,8 +121,8 @@ describe('changing the replica count', () => {
   it('is done when all replicas are in sync and nothing else in the configuration has changed', () => {
     const before = plan(single, 3, { preflight: read(1) });
     expect(before.permit).toEqual({ kind: 'allowed' });
-    const verdict = (cluster: TestCluster, looked: PreflightResult) =>
-      verdictOf(modelOf([...single.poll(0), ...cluster.poll(300)], 500), before, looked);
+    const verdict = (cluster: TestCluster, preflight: PreflightResult) =>
+      verdictOf(modelOf([...single.poll(0), ...cluster.poll(300)], 500), before, preflight);
     expect(verdict(three, read(3))).toEqual({ kind: 'done', result: { kind: 'copies', members: ['n1', 'n2', 'n3'] } });
     expect(verdict(three, read(3, '{"max_age":0,"name":"S"}'))).toEqual({ kind: 'open', reason: 'otherChange' });
     expect(verdict(single, read(1))).toEqual({ kind: 'open', reason: 'timeout' });

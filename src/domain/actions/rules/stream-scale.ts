@@ -52,9 +52,8 @@ export const streamScale: Action<Scale> = {
   verdict: (model, { basis }, { stream: key, replicas }, preflight): Verification => {
     const stream = model.streams.get(key);
     if (!stream) return { kind: 'open', reason: 'timeout' };
-    const members = peersOf(stream);
-    const copied =
-      members.length === replicas && stream.replicas.length === replicas && stream.replicas.every(isInSync);
+    const peers = peersOf(stream);
+    const copied = peers.length === replicas && stream.replicas.length === replicas && stream.replicas.every(isInSync);
     if (stream.group.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
     if (preflight.kind !== 'streamConfig' || preflight.replicas !== replicas)
       return { kind: 'open', reason: 'timeout' };
@@ -62,7 +61,7 @@ export const streamScale: Action<Scale> = {
       return { kind: 'open', reason: 'running' };
     // Compare everything but the replica count, which is meant to differ.
     return basis.asked === undefined || basis.asked.endsWith(restOf(preflight.rest))
-      ? { kind: 'done', result: { kind: 'copies', members } }
+      ? { kind: 'done', result: { kind: 'copies', members: peers } }
       : { kind: 'open', reason: 'otherChange' };
   },
 };

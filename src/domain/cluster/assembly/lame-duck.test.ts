@@ -91,7 +91,7 @@ describe('a server in lame duck mode that keeps responding', () => {
       {
         id: 'whole',
         state: 'blocked',
-        hindrances: [{ kind: 'leaving', servers: ['n3'] }, { kind: 'noSpareVote' }, {}],
+        blockers: [{ kind: 'leaving', servers: ['n3'] }, { kind: 'noSpareVote' }, {}],
       },
     ]);
   });
