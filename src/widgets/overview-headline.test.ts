@@ -26,7 +26,7 @@ const losses = (...entries: readonly (readonly [string, number])[]) =>
 
 const quiet: Summary = {
   mark: 'ok',
-  silent: [],
+  unresponsive: [],
   leaving: [],
   unnamedPeers: [],
   unknownServers: [],
@@ -47,7 +47,7 @@ const quiet: Summary = {
   readingConsumers: null,
   nextLoss: [],
   metaNextLoss: [],
-  resilience: { answering: 5, survives: 1, metas: [], single: 8, zones: [], metasNotKnown: 0 },
+  resilience: { responding: 5, survives: 1, metas: [], single: 8, zones: [], metasNotKnown: 0 },
   unseenAccounts: [],
 };
 
@@ -60,7 +60,7 @@ const group = (leadership: Leadership, have: number | null = 5, domain = '') => 
 });
 
 /** The mark that goes with these counts, unless a test sets its own. */
-function markOf({ unreachable, noQuorum, silent: gone }: Summary): Summary['mark'] {
+function markOf({ unreachable, noQuorum, unresponsive: gone }: Summary): Summary['mark'] {
   return unreachable + noQuorum > 0 ? 'crit' : gone.length > 0 ? 'warn' : 'ok';
 }
 
@@ -111,7 +111,7 @@ describe('the overview headline', () => {
     [
       'says where all copies of a stream are that cannot be reached',
       {
-        silent: silent(['n3', 14_000]),
+        unresponsive: silent(['n3', 14_000]),
         unreachable: 3,
         stranded: 3,
         surviveOne: 10,
@@ -122,17 +122,23 @@ describe('the overview headline', () => {
     ],
     [
       'does not call it the only copy when several servers are silent',
-      { silent: silent(['n3', 14_000], ['n4', 3_000]), unreachable: 1, stranded: 1, surviveOne: 10, ...noSingles },
+      {
+        unresponsive: silent(['n3', 14_000], ['n4', 3_000]),
+        unreachable: 1,
+        stranded: 1,
+        surviveOne: 10,
+        ...noSingles,
+      },
       `Critical. n3 and n4 have not responded for up to 14 s. 1 stream is unavailable: it has no replica on a responding server. | ${ten}`,
     ],
     [
       'does not say where, when a copy was on a server that is no longer known',
-      { silent: silent(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
+      { unresponsive: silent(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
       `Critical. n3 has not responded for 14 s. 3 streams are unavailable. | ${ten}`,
     ],
     [
       'gives no age to a server that was never heard',
-      { silent: silent(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
+      { unresponsive: silent(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
       `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since this page connected. | ${ten}`,
     ],
     [
@@ -142,7 +148,7 @@ describe('the overview headline', () => {
     ],
     [
       'names the servers that would each stop something',
-      { silent: silent(['n3', 14_000]), surviveOne: 10, nextLoss: losses(['n2', 7], ['n4', 4]), ...noSingles },
+      { unresponsive: silent(['n3', 14_000]), surviveOne: 10, nextLoss: losses(['n2', 7], ['n4', 4]), ...noSingles },
       `Degraded. n3 has not responded for 14 s. | ${ten} Losing one more server would stop replicated streams (n2: 7, n4: 4).`,
     ],
     [
@@ -152,7 +158,7 @@ describe('the overview headline', () => {
     ],
     [
       'says all that is wrong before what could be',
-      { silent: silent(['n3', 14_000]), unreachable: 3, stranded: 3, noQuorum: 4, surviveOne: 10, ...noSingles },
+      { unresponsive: silent(['n3', 14_000]), unreachable: 3, stranded: 3, noQuorum: 4, surviveOne: 10, ...noSingles },
       `Critical. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. 4 streams have lost quorum; writes fail. | ${ten}`,
     ],
     [
@@ -172,7 +178,7 @@ describe('the overview headline', () => {
     ],
     [
       'says which accounts hide streams, by their names',
-      { silent: silent(['n3', 14_000]), surviveOne: 10, unseenAccounts: [accountId('ACC123')], ...noSingles },
+      { unresponsive: silent(['n3', 14_000]), surviveOne: 10, unseenAccounts: [accountId('ACC123')], ...noSingles },
       `Degraded. n3 has not responded for 14 s. | ${ten} Streams of ORDERS on servers that are not responding are not visible.`,
     ],
     [
@@ -197,12 +203,12 @@ describe('the overview headline', () => {
     ],
     [
       'names as many servers as a sentence can hold',
-      { silent: silent(...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => [name, 9_000] as const)), ...noSingles },
+      { unresponsive: silent(...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => [name, 9_000] as const)), ...noSingles },
       `Degraded. a, b, c and d (+2) have not responded for up to 9 s. | ${stillGood}`,
     ],
     [
       'shows a hostile name as it is',
-      { silent: silent(['a\u202Eb', 2_000]), ...noSingles },
+      { unresponsive: silent(['a\u202Eb', 2_000]), ...noSingles },
       `Degraded. a\\u202eb has not responded for 2 s. | ${stillGood}`,
     ],
   ];
@@ -211,7 +217,7 @@ describe('the overview headline', () => {
   });
 
   it('makes no claims while the cluster state is unknown', () => {
-    const worst = { ...quiet, silent: silent(['n3', 1]), noQuorum: 7 };
+    const worst = { ...quiet, unresponsive: silent(['n3', 1]), noQuorum: 7 };
     expect(said(worst, { stale: 'link' })).toMatch(/^Disconnected from the cluster\. Its current state is unknown/);
     expect(said(worst, { stale: 'engine' })).toMatch(/^The background worker is not responding\. .* state is unknown/);
     expect(said({ ...quiet, servers: 0, streams: 0 })).toBe('No server has responded yet.');
@@ -278,7 +284,9 @@ describe('the meta group in the headline', () => {
 const few = fc.nat({ max: 3 });
 const names = fc.uniqueArray(fc.constantFrom('n1', 'n2', 'n3', 'n4', 'n5'), { maxLength: 5 });
 const anySummary = fc.record({
-  silent: names.chain((list) => fc.tuple(...list.map((name) => fc.tuple(fc.constant(name), fc.option(fc.nat()))))),
+  unresponsive: names.chain((list) =>
+    fc.tuple(...list.map((name) => fc.tuple(fc.constant(name), fc.option(fc.nat())))),
+  ),
   uncertain: few,
   lost: few,
   survive: few,
@@ -294,7 +302,7 @@ property.prop([anySummary])(
   'whatever is counted, no sentence says zero, claims more than is known, or leaves a gap',
   (any) => {
     const summary = {
-      silent: silent(...any.silent),
+      unresponsive: silent(...any.unresponsive),
       uncertain: any.uncertain,
       surviveOne: any.survive,
       replicated: any.uncertain + any.survive + any.lost,
@@ -310,8 +318,8 @@ property.prop([anySummary])(
     const text = said(summary);
     expect(text).not.toMatch(/\b0 (of|stream|replicated)|\{\{|undefined|NaN|sentence\./);
     if (any.uncertain + any.lost > 0) expect(text).not.toMatch(/(All \d+|\| 1) replicated streams? tolerate/);
-    if (summary.silent.length !== 1) expect(text).not.toContain('only replica is on');
-    if (summary.silent.length > 0) expect(text).not.toContain('any one server');
+    if (summary.unresponsive.length !== 1) expect(text).not.toContain('only replica is on');
+    if (summary.unresponsive.length > 0) expect(text).not.toContain('any one server');
     for (const [count, words] of [
       [any.unreachable, 'unavailable'],
       [any.noQuorum, 'lost quorum'],

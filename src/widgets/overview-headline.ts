@@ -78,8 +78,8 @@ function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly strin
 const maxHeadSentences = 3;
 
 function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadlineInput): readonly string[] {
-  const fell = summary.silent.filter(({ since }) => since !== null);
-  const unheard = summary.silent.flatMap(({ server, since }) => (since === null ? [server] : []));
+  const fell = summary.unresponsive.filter(({ since }) => since !== null);
+  const unheard = summary.unresponsive.flatMap(({ server, since }) => (since === null ? [server] : []));
   const never = [...unheard, ...summary.unnamedPeers];
   const { leaving } = summary;
   const longest = fell[0]?.since ?? now;
@@ -96,15 +96,15 @@ function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadline
 }
 
 function isAnyLost({
-  silent,
+  unresponsive: silent,
   unnamedPeers: strangers,
   leaving,
-}: Pick<Summary, 'silent' | 'unnamedPeers' | 'leaving'>): boolean {
+}: Pick<Summary, 'unresponsive' | 'unnamedPeers' | 'leaving'>): boolean {
   return silent.length + strangers.length + leaving.length > 0;
 }
 
 function stopped(t: Translate, summary: Summary): readonly string[] {
-  const { unreachable, noQuorum, leaderless, silent } = summary;
+  const { unreachable, noQuorum, leaderless, unresponsive: silent } = summary;
   const server = literal(silent[0]?.server ?? '');
   return [
     ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable, server })]),
@@ -117,7 +117,7 @@ function stopped(t: Translate, summary: Summary): readonly string[] {
  * A server never holds two replicas of a stream. So if only one server is not responding, a stream with all replicas
  * there has just one.
  */
-function whereUnreachable({ unreachable, stranded, silent }: Summary): 'onlyThere' | 'allThere' | 'gone' {
+function whereUnreachable({ unreachable, stranded, unresponsive: silent }: Summary): 'onlyThere' | 'allThere' | 'gone' {
   if (stranded < unreachable || silent.length === 0) return 'gone';
   return silent.length === 1 ? 'onlyThere' : 'allThere';
 }
@@ -194,7 +194,9 @@ function unseen(t: Translate, { summary, accounts }: OverviewHeadlineInput): rea
   if (summary.unseenAccounts.length === 0) return [];
   const names = summary.unseenAccounts.map((id) => accounts.find((account) => account.id === id)?.name ?? id);
   const key =
-    summary.silent.length + summary.unnamedPeers.length > 0 ? 'overview:sentence.unseen' : 'overview:sentence.unsure';
+    summary.unresponsive.length + summary.unnamedPeers.length > 0
+      ? 'overview:sentence.unseen'
+      : 'overview:sentence.unsure';
   return [t(key, { accounts: listed(names) })];
 }
 

@@ -31,12 +31,12 @@ export function PartialChip({ cluster, of }: PartialChipProps) {
   const round = cluster?.link === 'live' ? latest(cluster.rounds, of) : null;
   if (round === null || round.interrupted) return null;
   const unread = [...new Set(round.undecodable.map(({ server }) => server ?? '?'))];
-  if (round.silent.length + unread.length === 0) return null;
+  if (round.unresponsive.length + unread.length === 0) return null;
   const have = round.answered.filter((name) => !unread.includes(name)).length;
   const tooltipLines = [
-    ...(round.silent.length === 0
+    ...(round.unresponsive.length === 0
       ? []
-      : [t('model:partial.silent', { time: formatClock(round.endedAt), names: listed(round.silent) })]),
+      : [t('model:partial.silent', { time: formatClock(round.endedAt), names: listed(round.unresponsive) })]),
     ...(unread.length === 0 ? [] : [t('model:partial.unread', { names: listed(unread) })]),
     t('model:partial.rest'),
   ];

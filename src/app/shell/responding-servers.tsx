@@ -23,10 +23,10 @@ export function RespondingServers() {
   const round = latest(cluster?.rounds ?? []);
   if (round === null) return null;
   const unread = recentUndecodable(cluster?.rounds ?? [], round.endedAt);
-  const all = round.silent.length === 0 && round.answered.length >= round.expected;
+  const all = round.unresponsive.length === 0 && round.answered.length >= round.expected;
   const unknown = staleness !== null || round.interrupted;
   const tone = unknown ? 'unknown' : all && unread.length === 0 ? 'ok' : 'warn';
-  const names = formatList(round.silent.map(literal), 'comma');
+  const names = formatList(round.unresponsive.map(literal), 'comma');
   const tooltipLines = [
     all ? t('shell:allResponded') : t('shell:notResponding', { names }),
     ...unread.slice(0, maxUndecodableShown).map((reply) => t('shell:unreadReply', undecodableParams(reply))),

@@ -108,7 +108,7 @@ function Outcome({
   readonly streamsKnown: boolean;
 }) {
   const { t } = useTranslation();
-  const { silent, notKnown } = consequence;
+  const { unresponsive: silent, notKnown } = consequence;
   const valuesOf = (names: readonly ServerName[]) => ({ count: names.length, servers: formatList(names.map(literal)) });
   return (
     <div

@@ -21,7 +21,7 @@ const emptyBodyKeys = { none: 'noneBody', soon: 'soonBody', partly: 'partlyBody'
 /** A problem is listed only after two polls. Until then, the empty state must not suggest that all is well. */
 function noProblems({ link, summary }: ClusterRow): keyof typeof emptyBodyKeys {
   if (link !== 'live') return 'unknown';
-  if (summary.silent.length > 0 || summary.mark === 'crit') return 'soon';
+  if (summary.unresponsive.length > 0 || summary.mark === 'crit') return 'soon';
   return summary.mark === 'unknown' || summary.readingConsumers !== null ? 'partly' : 'none';
 }
 

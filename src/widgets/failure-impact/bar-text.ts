@@ -17,7 +17,7 @@ export function describeImpactBar(
   chosen: number,
   streamsKnown: boolean,
 ): readonly string[] {
-  const { metas, streams, silent, notKnown } = consequence;
+  const { metas, streams, unresponsive: silent, notKnown } = consequence;
   const stops = metas.some(({ fate }) => fate === 'stops');
   const moves = streams.moves.length + metas.filter((meta) => meta.moves !== null).length;
   return [

@@ -15,7 +15,7 @@ const healthy: Known = {
   uncertain: 0,
   nextLoss: [],
   metaNextLoss: [],
-  resilience: { answering: 5, survives: 1, metas: [], single: 0, zones: [], metasNotKnown: 0 },
+  resilience: { responding: 5, survives: 1, metas: [], single: 0, zones: [], metasNotKnown: 0 },
 };
 const said = (change: Partial<Known>, resilience: Partial<Known['resilience']> = {}) =>
   describeFaultTolerance(t, { ...healthy, ...change, resilience: { ...healthy.resilience, ...resilience } }).join('; ');
@@ -30,7 +30,7 @@ describe("the cluster's fault tolerance summary", () => {
   it('excludes R1 streams from what it promises', () => {
     expect(said({}, { single: 4 })).toBe('Fault tolerance: any 1 of 5 servers (excluding 4 R1 streams)');
     const zones = [{ kind: 'az', of: 3, stopping: [] }];
-    expect(said({}, { answering: 4, single: 1, zones })).toBe(
+    expect(said({}, { responding: 4, single: 1, zones })).toBe(
       'Fault tolerance: any 1 of the 4 remaining servers (excluding 1 R1 stream); Tolerates losing any one zone (az)',
     );
   });
@@ -54,11 +54,11 @@ describe("the cluster's fault tolerance summary", () => {
   });
 
   it('counts only further failures while a server is not responding', () => {
-    expect(said({}, { answering: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
+    expect(said({}, { responding: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
   });
 
   it('notes unknown quorums, and is empty while no server responds', () => {
     expect(said({ uncertain: 2 })).toContain('Groups with unknown quorum are not counted');
-    expect(said({}, { answering: 0, survives: 0 })).toBe('');
+    expect(said({}, { responding: 0, survives: 0 })).toBe('');
   });
 });

@@ -11,7 +11,7 @@ const maxNamesShown = 4;
 
 /** The cluster's fault tolerance as separate statements: servers, the meta group, each kind of zone, and what is unknown. */
 export function describeFaultTolerance(t: Translate, summary: FaultToleranceInput): readonly string[] {
-  const { answering, survives, metas, zones, metasNotKnown } = summary.resilience;
+  const { responding: answering, survives, metas, zones, metasNotKnown } = summary.resilience;
   if (answering === 0) return [];
   if (survives >= answering) return [t('what-if:survive.nothing')];
   // Mention the meta group only if there is just one and it tolerates more than the cluster as a whole.
@@ -28,7 +28,7 @@ function describeServerTolerance(
   t: Translate,
   { resilience, servers, nextLoss, metaNextLoss }: FaultToleranceInput,
 ): string {
-  const { answering: of, survives, single } = resilience;
+  const { responding: of, survives, single } = resilience;
   if (survives === 0) {
     const fatal = [...new Set([...nextLoss.map(({ server }) => server), ...metaNextLoss])];
     return t('what-if:survive.critical', { count: fatal.length, servers: listed(fatal) });

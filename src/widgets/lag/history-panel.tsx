@@ -115,7 +115,7 @@ function Drawing(props: HistoryPanelProps) {
       rows: chartRows(samples, now),
       lines: drawn.map(({ line }) => line),
       strips: drawn.filter(({ gaps }) => gaps.length > 0),
-      top: axisMax(Math.max(...readings.map(({ most: highest }) => highest ?? 0))),
+      top: axisMax(Math.max(...readings.map(({ peak: highest }) => highest ?? 0))),
       window,
     };
   }, [series, labelOf, servers, since, now, span]);

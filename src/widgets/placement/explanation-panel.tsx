@@ -85,7 +85,7 @@ function TitleLink({ href, name }: { readonly href: string; readonly name: strin
 }
 
 function statusItems(t: Translate, cell: PlacementCell | null): readonly KeyValue[] {
-  const replica = cell?.copy ?? null;
+  const replica = cell?.replica ?? null;
   if (replica === null) return [];
   return [
     { label: t('placement:contact'), value: <ContactIndicator lamp={replica.contact} presence={replica.presence} /> },

@@ -106,7 +106,7 @@ const AriaRow = memo(function TwinRow(props: AriaRowProps) {
             data-server={name}
             data-state={cell?.state ?? 'empty'}
             data-messages-behind={messagesBehind(cell)}
-            data-as-of={cell?.copy?.asOf ?? undefined}
+            data-as-of={cell?.replica?.asOf ?? undefined}
           >
             <CellLabel server={name} cell={cell} />
           </span>
@@ -122,7 +122,7 @@ const AriaRow = memo(function TwinRow(props: AriaRowProps) {
 });
 
 function messagesBehind(cell: PlacementCell | undefined): string | undefined {
-  const store = cell?.copy?.store;
+  const store = cell?.replica?.store;
   return store?.kind === 'behind' ? String(store.messages) : undefined;
 }
 

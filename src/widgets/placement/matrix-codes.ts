@@ -69,7 +69,7 @@ export class CellCodes {
   }
 }
 
-function shareOf({ copy }: PlacementCell): number {
+function shareOf({ replica: copy }: PlacementCell): number {
   return copy?.store.kind === 'behind' ? Math.round((copy.store.catchUp?.share ?? 0) * 255) : 0;
 }
 

@@ -67,7 +67,7 @@ function Cells({ totals, measure, width }: FootCellsProps) {
         style={{ width }}
         className={clsx(
           'flex shrink-0 items-center px-1.5 whitespace-nowrap',
-          off ? 'text-warn-ink' : one.answering ? 'text-text-2' : 'text-text-3',
+          off ? 'text-warn-ink' : one.responding ? 'text-text-2' : 'text-text-3',
         )}
       >
         {fits ? (
@@ -78,7 +78,7 @@ function Cells({ totals, measure, width }: FootCellsProps) {
         ) : (
           <span className="flex h-full w-full items-end py-0.5">
             <span
-              className={clsx('w-full', off ? 'bg-warn' : one.answering ? 'bg-ramp-3' : 'bg-line-strong')}
+              className={clsx('w-full', off ? 'bg-warn' : one.responding ? 'bg-ramp-3' : 'bg-line-strong')}
               style={{ height: `${Math.round(((measured(one, measure) ?? 0) / maxValue) * 100)}%` }}
             />
           </span>

@@ -55,7 +55,7 @@ function rowIn(state: CellState): PlacementRow {
   const [cell] = row?.cells ?? [];
   const [column] = columns;
   if (row === undefined || cell === undefined || column === undefined) throw new Error('no row');
-  const only: PlacementCell = { ...cell, server: column.name, state, copy: null };
+  const only: PlacementCell = { ...cell, server: column.name, state, replica: null };
   return { ...row, cells: [only] };
 }
 

@@ -140,7 +140,7 @@ function drawCells(
 
 /** A lagging replica shows its lag, a healthy follower nothing, and any other replica its state. */
 function cellText(cell: PlacementCell, words: MatrixLabels): string {
-  const store = cell.copy?.store;
+  const store = cell.replica?.store;
   if ((cell.state === 'catchingUp' || cell.state === 'behind') && store?.kind === 'behind')
     return joinValueAndUnit(formatCountParts(store.messages));
   return words.cell(cell);

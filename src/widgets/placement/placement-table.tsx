@@ -132,7 +132,7 @@ function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) 
   const { t } = useTranslation();
   return (
     <span className="flex min-w-0 gap-3">
-      {cells.map(({ server, state, copy }) => (
+      {cells.map(({ server, state, replica: copy }) => (
         <span key={server} className="inline-flex min-w-4 items-center gap-1">
           <Mark tone={copy?.mark ?? 'busy'} size={10} />
           <Name text={server} className="truncate" />

@@ -35,12 +35,12 @@ export const ShareBars = memo(function ShareBars({ totals, measure, hrefOf }: Sh
             data-skew={skew?.kind ?? ''}
             className="grid h-7 grid-cols-[minmax(3rem,6rem)_minmax(0,1fr)_minmax(2.5rem,auto)] items-center gap-3"
           >
-            <a href={hrefOf(one.column)} className={clsx('truncate hover:underline', !one.answering && 'text-text-3')}>
+            <a href={hrefOf(one.column)} className={clsx('truncate hover:underline', !one.responding && 'text-text-3')}>
               <Name text={one.column.name} />
             </a>
             <span aria-hidden className="relative h-2.5 bg-raised">
               <span
-                className={clsx('absolute inset-y-0 left-0', one.answering ? 'bg-ramp-4' : 'hatched')}
+                className={clsx('absolute inset-y-0 left-0', one.responding ? 'bg-ramp-4' : 'hatched')}
                 style={{ width: `${((value ?? 0) / maxValue) * 100}%` }}
               />
               {skew !== null && (
@@ -51,7 +51,7 @@ export const ShareBars = memo(function ShareBars({ totals, measure, hrefOf }: Sh
               )}
             </span>
             <span
-              className={clsx('text-right', off ? 'text-warn-ink' : one.answering ? 'text-text-2' : 'text-text-3')}
+              className={clsx('text-right', off ? 'text-warn-ink' : one.responding ? 'text-text-2' : 'text-text-3')}
               title={off ? t(`placement:skew.${skew.kind}`, { fair: shareText(measure, skew.fair) }) : undefined}
             >
               {totalText(one, measure)}

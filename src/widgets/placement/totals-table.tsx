@@ -37,7 +37,7 @@ export function TotalsTable({ totals, hrefOf, empty }: TotalsTableProps) {
       columns={columns}
       rowKey={(row) => row.totals.column.name}
       rowHref={(row) => hrefOf(row.totals.column)}
-      rowTone={(row) => (row.totals.answering ? 'normal' : 'silent')}
+      rowTone={(row) => (row.totals.responding ? 'normal' : 'silent')}
       rowData={({ totals: { column, copies, leaders } }) => ({
         'data-testid': 'placement-totals',
         'data-server': column.name,

@@ -82,14 +82,20 @@ describe('the stream list of an account', () => {
   });
 
   it('is complete again once the account lists its streams after the outage began', () => {
-    const silent = [...three.poll(0), ...dead(2_000), access(1, 'prefix')];
-    expect(streams([...silent, names(2_050, 'S')], 2_100)).toBe('complete');
-    expect(streams([...silent, names(10, 'S')], 2_100)).toBe('unknown');
+    const unresponsive = [...three.poll(0), ...dead(2_000), access(1, 'prefix')];
+    expect(streams([...unresponsive, names(2_050, 'S')], 2_100)).toBe('complete');
+    expect(streams([...unresponsive, names(10, 'S')], 2_100)).toBe('unknown');
   });
 
   it('is not completed by a listing from an account that has since lost access', () => {
-    const silent = [...three.poll(0), ...dead(2_000), access(1, 'prefix'), names(2_050, 'S'), access(2_060, 'none')];
-    expect(streams(silent, 2_100)).toBe('unknown');
+    const unresponsive = [
+      ...three.poll(0),
+      ...dead(2_000),
+      access(1, 'prefix'),
+      names(2_050, 'S'),
+      access(2_060, 'none'),
+    ];
+    expect(streams(unresponsive, 2_100)).toBe('unknown');
   });
 
   it('needs a listing from after the latest of several outages', () => {

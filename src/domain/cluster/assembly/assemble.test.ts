@@ -41,8 +41,8 @@ describe('a healthy cluster', () => {
   });
 
   it("takes follower indicators from the leader, never from other followers' unreliable data", () => {
-    const copies = stream(healthy, 'ORDERS')?.replicas;
-    expect(copies?.map(({ contact, log, store }) => [contact.kind, log.kind, store.kind])).toEqual([
+    const replicas = stream(healthy, 'ORDERS')?.replicas;
+    expect(replicas?.map(({ contact, log, store }) => [contact.kind, log.kind, store.kind])).toEqual([
       ['self', 'leader', 'leader'],
       ['fresh', 'even', 'complete'],
       ['fresh', 'even', 'complete'],
@@ -61,7 +61,7 @@ describe('a healthy cluster', () => {
       streams: 2,
       surviveOne: 1,
       replicated: 1,
-      silent: [],
+      unresponsive: [],
     });
   });
 });

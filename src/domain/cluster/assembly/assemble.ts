@@ -35,10 +35,10 @@ export function assemble(
   const records = metaRecords(seen);
   const metaFacts = [...records.values()].flat().map(({ meta }) => meta);
   const peerNames = peerNamesOf(metaFacts, () => [...seen.snapshots.keys(), ...holdersIn(inventory)]);
-  const members = membershipViews(records, peerNames);
+  const peers = membershipViews(records, peerNames);
   const named = withMetaPeers(seen, {
-    named: namedPeers(members),
-    removed: removedServers(seen, members),
+    named: namedPeers(peers),
+    removed: removedServers(seen, peers),
     domainsWithUnnamedPeers: new Set(
       [...records].flatMap(([domain, own]) => (hasUnnamedPeer(own, peerNames) ? [domain] : [])),
     ),
@@ -47,7 +47,7 @@ export function assemble(
   const metas = keepMapIdentity(previous?.metas, metasOf(named, peerNames, previous));
   const context = { ...named, partitioned: partitionedServers(metas) };
   const before = previous ? blocksOf.get(previous) : undefined;
-  const blocks = assembleBlocks(context, inventory, members, before);
+  const blocks = assembleBlocks(context, inventory, peers, before);
   const streams = streamsOf(blocks, before, previous?.streams);
   const rows = [...blocks.values()].map((block) => block.rows);
   const tally = tallyOf(rows);
@@ -94,9 +94,9 @@ function membershipViews(records: ReadonlyMap<DomainName, readonly MetaRecord[]>
   );
 }
 
-function namedPeers(members: Views): ReadonlyMap<ServerName, DomainName> {
+function namedPeers(peers: Views): ReadonlyMap<ServerName, DomainName> {
   return new Map(
-    [...members].flatMap(([domain, { names }]) => [...(names ?? [])].map((name) => [name, domain] as const)),
+    [...peers].flatMap(([domain, { names }]) => [...(names ?? [])].map((name) => [name, domain] as const)),
   );
 }
 
@@ -104,11 +104,11 @@ function namedPeers(members: Views): ReadonlyMap<ServerName, DomainName> {
  * JetStream servers that were removed from the cluster: not responding, and absent from a leader's peer list received
  * after they were last seen. A dead server that is still a peer (a ghost peer) is listed, and stays.
  */
-function removedServers({ facts, snapshots }: AssemblyContext, members: Views): ReadonlySet<ServerName> {
+function removedServers({ facts, snapshots }: AssemblyContext, peers: Views): ReadonlySet<ServerName> {
   const removed = new Set<ServerName>();
-  for (const { name, domain, answering, facts: server } of snapshots.values()) {
-    const view = members.get(domain);
-    if (answering || !server?.info?.jetstream || !view?.names || view.at === null) continue;
+  for (const { name, domain, responding, facts: server } of snapshots.values()) {
+    const view = peers.get(domain);
+    if (responding || !server?.info?.jetstream || !view?.names || view.at === null) continue;
     const seen = lastSeenAt(server);
     if (!view.names.has(name) && (seen === null || view.at > seen) && facts.servers.has(name)) removed.add(name);
   }

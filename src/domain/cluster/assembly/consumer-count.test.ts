@@ -4,10 +4,10 @@ import { modelOf, Replay, streamIn } from '../../../testing/replay';
 import type { JszReply } from '../../replies/jsz';
 import type { Observation } from '../../replies/observation';
 
-const members = ['n1', 'n2', 'n3'];
+const peers = ['n1', 'n2', 'n3'];
 const three = aCluster()
-  .withServers(...members)
-  .withStream('S', members);
+  .withServers(...peers)
+  .withStream('S', peers);
 type Lives = Readonly<Record<string, readonly string[]>>;
 
 /** A poll in which each replica counts its local consumers. With `named`, it also lists them. */
@@ -73,10 +73,10 @@ describe('the consumers of a stream', () => {
   });
 
   it('are incomplete while a peer has never been seen', () => {
-    const heard = poll(2_000, measured, true).filter(
+    const seen = poll(2_000, measured, true).filter(
       (observation) => observation.kind !== 'placement' || observation.reply.server.name !== 'n3',
     );
-    expect(consumers(heard)).toEqual({ count: 3, complete: false });
+    expect(consumers(seen)).toEqual({ count: 3, complete: false });
   });
 
   it('include those on a server that has stopped responding', () => {

@@ -6,7 +6,7 @@ import type { ReportedConsumer } from '../../replies/jsz';
 import type { Observation } from '../../replies/observation';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
-const members = ['n1', 'n2', 'n3'];
+const peers = ['n1', 'n2', 'n3'];
 
 /** One poll with the consumer as each running server sees it. */
 function poll(ms: number, up: readonly string[], leader: string): readonly Observation[] {
@@ -16,14 +16,14 @@ function poll(ms: number, up: readonly string[], leader: string): readonly Obser
       group: {
         cluster: null,
         leader: serverName(leader),
-        replicas: members.filter((m) => m !== name).map((m) => (name === leader ? peerRow(m) : noiseRow(m))),
+        replicas: peers.filter((m) => m !== name).map((m) => (name === leader ? peerRow(m) : noiseRow(m))),
         raftGroup: 'C-R3F-x',
         leaderSince: null,
         desired: null,
       },
     });
-  const down = members.filter((name) => !up.includes(name));
-  const cluster = (name: string) => three.withStream('S', members, { consumers: [seenBy(name)] }).kill(...down);
+  const down = peers.filter((name) => !up.includes(name));
+  const cluster = (name: string) => three.withStream('S', peers, { consumers: [seenBy(name)] }).kill(...down);
   return [...three.kill(...down).liveness(ms), ...up.flatMap((name) => [cluster(name).placementOf(name, ms + 20)])];
 }
 
@@ -31,7 +31,7 @@ const only = (observations: readonly Observation[], ms: number) => [...modelOf(o
 
 describe('a consumer', () => {
   it('takes its positions from its own leader, which may differ from the stream leader', () => {
-    expect(only(poll(0, members, 'n2'), 100)).toMatchObject({
+    expect(only(poll(0, peers, 'n2'), 100)).toMatchObject({
       name: 'C',
       pending: 10,
       mark: 'ok',
@@ -46,7 +46,7 @@ describe('a consumer', () => {
   });
 
   it('has no unprocessed count without a responding leader, because followers report 0', () => {
-    const after = only([...poll(0, members, 'n2'), ...poll(2_000, ['n1', 'n3'], 'n2')], 2_100);
+    const after = only([...poll(0, peers, 'n2'), ...poll(2_000, ['n1', 'n3'], 'n2')], 2_100);
     expect(after).toMatchObject({
       pending: null,
       mark: 'busy',
@@ -55,30 +55,30 @@ describe('a consumer', () => {
   });
 
   it('without a quorum is critical', () => {
-    const after = only([...poll(0, members, 'n2'), ...poll(2_000, ['n2'], 'n2')], 2_100);
+    const after = only([...poll(0, peers, 'n2'), ...poll(2_000, ['n2'], 'n2')], 2_100);
     expect(after).toMatchObject({ mark: 'crit', group: { quorum: { have: 1, need: 2, of: 3 } } });
   });
 
   it('is kept through polls that did not request consumers', () => {
-    const bare = three.withStream('S', members, { consumerCount: 1 }).poll(2_000);
-    expect(only([...poll(0, members, 'n2'), ...bare], 2_100)).toMatchObject({ name: 'C', asOf: at(20) });
+    const bare = three.withStream('S', peers, { consumerCount: 1 }).poll(2_000);
+    expect(only([...poll(0, peers, 'n2'), ...bare], 2_100)).toMatchObject({ name: 'C', asOf: at(20) });
   });
 
   it('is removed when its replicas count no consumers, in any order of responses', () => {
-    const none = three.withStream('S', members).poll(2_000);
-    expect(only([...poll(0, members, 'n2'), ...none], 2_100)).toBeUndefined();
-    expect(only([...none, ...poll(0, members, 'n2')], 2_100)).toBeUndefined();
+    const none = three.withStream('S', peers).poll(2_000);
+    expect(only([...poll(0, peers, 'n2'), ...none], 2_100)).toBeUndefined();
+    expect(only([...none, ...poll(0, peers, 'n2')], 2_100)).toBeUndefined();
     const replay = new Replay();
-    replay.then(100, poll(0, members, 'n2'));
+    replay.then(100, poll(0, peers, 'n2'));
     replay.then(2_100, none);
     expect([...replay.model.consumers.values()]).toEqual([]);
-    replay.then(4_100, poll(4_000, members, 'n2'));
+    replay.then(4_100, poll(4_000, peers, 'n2'));
     expect([...replay.model.consumers.values()]).toMatchObject([{ name: 'C' }]);
   });
 });
 
 describe('a consumer with its own replica count', () => {
-  const wide = three.withStream('S', members, { config: true });
+  const wide = three.withStream('S', peers, { config: true });
   const single = (on: string, change: Partial<ReportedConsumer> = {}) =>
     aConsumer('ONE', {
       group: {
@@ -94,7 +94,7 @@ describe('a consumer with its own replica count', () => {
   const placed = (ms: number, on: string, cluster = wide, detail = single(on)): readonly Observation[] => [
     ...cluster.liveness(ms),
     ...cluster.statsz(ms + 10),
-    ...members
+    ...peers
       .filter((name) => cluster.server(name).up)
       .map((name) => cluster.changeStream('S', { consumers: name === on ? [detail] : [] }).placementOf(name, ms + 20)),
   ];
@@ -136,7 +136,7 @@ describe('a consumer with its own replica count', () => {
 describe('unchanged consumers', () => {
   const watch = () => {
     const replay = new Replay();
-    replay.then(100, poll(0, members, 'n2'));
+    replay.then(100, poll(0, peers, 'n2'));
     return replay;
   };
   const rows = (replay: Replay) => [...replay.model.consumers.values()];
@@ -151,14 +151,14 @@ describe('unchanged consumers', () => {
   it('keep the same rows after an identical poll', () => {
     const replay = watch();
     const before = rows(replay);
-    replay.then(2_100, poll(2_000, members, 'n2'));
+    replay.then(2_100, poll(2_000, peers, 'n2'));
     expect(rows(replay)[0]).toBe(before[0]);
   });
 
   it('keep the same rows after a streams-only poll, even if the stream was written to', () => {
     const replay = watch();
     const before = rows(replay);
-    replay.then(2_100, three.withStream('S', members, { lastSeq: 150, consumerCount: 1 }).poll(2_000));
+    replay.then(2_100, three.withStream('S', peers, { lastSeq: 150, consumerCount: 1 }).poll(2_000));
     expect(replay.stream('S')?.state?.lastSeq).toBe(150);
     expect(rows(replay)[0]).toBe(before[0]);
   });

@@ -155,7 +155,7 @@ function consumerRow(
   // `replicas: 0` inherits the stream's count.
   const configured = reportedConfig ? reportedConfig.replicas || stream.configuredReplicas : null;
   const claims = records.filter(({ snapshot, detail }) => claimsLeadership(snapshot.name, detail.group, configured));
-  const claim = strongestClaim(claims.filter(({ snapshot }) => snapshot.answering).map(claimOf));
+  const claim = strongestClaim(claims.filter(({ snapshot }) => snapshot.responding).map(claimOf));
   const leader = records.find(({ snapshot }) => snapshot.name === claim?.server) ?? null;
   const source = leader ?? newest(records);
   const config = source.detail.config ?? reportedConfig;
@@ -165,7 +165,7 @@ function consumerRow(
   const mayHaveHiddenLeader = claim === null && hasPartitionedPeer(context, peers.names);
   const leadership = leadershipOf({
     claim,
-    known: context.live && !mayHaveHiddenLeader && records.some(({ snapshot }) => snapshot.answering),
+    known: context.live && !mayHaveHiddenLeader && records.some(({ snapshot }) => snapshot.responding),
     quorum: votes,
     reportedLeader: records.find(({ detail }) => detail.group?.leader)?.detail.group?.leader ?? null,
     lostAt: (last) => lastSeenOf(context, last) ?? newest(records).at,
@@ -205,12 +205,12 @@ function claimOf({ snapshot, detail, at }: ConsumerRecord) {
 }
 
 function groupRecord({ peerNames }: AssemblyContext, { snapshot, detail }: ConsumerRecord) {
-  return { server: snapshot.name, answering: snapshot.answering, group: withNames(detail.group, peerNames) };
+  return { server: snapshot.name, responding: snapshot.responding, group: withNames(detail.group, peerNames) };
 }
 
 function newest(records: readonly ConsumerRecord[]): ConsumerRecord {
   return records.reduce((best, record) => {
-    if (best.snapshot.answering !== record.snapshot.answering) return record.snapshot.answering ? record : best;
+    if (best.snapshot.responding !== record.snapshot.responding) return record.snapshot.responding ? record : best;
     return record.at > best.at ? record : best;
   });
 }
@@ -218,7 +218,7 @@ function newest(records: readonly ConsumerRecord[]): ConsumerRecord {
 function quorumIn(context: AssemblyContext, peers: GroupPeers, stream: StreamModel): Quorum {
   const known = context.live && stream.group.quorum.have !== null;
   const { names, of } = peers;
-  const have = names.filter((name) => context.snapshots.get(name)?.answering && !rowOf(peers, name)?.pending).length;
+  const have = names.filter((name) => context.snapshots.get(name)?.responding && !rowOf(peers, name)?.pending).length;
   return allowForPartition({ have: known ? Math.min(have, of) : null, need: quorumOf(of), of }, context, names);
 }
 

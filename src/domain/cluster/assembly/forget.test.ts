@@ -29,9 +29,9 @@ const context = (observations: readonly Observation[], ms: number) =>
 const forgotten = (
   observations: readonly Observation[],
   change: Partial<ForgetCandidate> = {},
-  members = noView,
+  peers = noView,
   ms = 10_000,
-) => isForgotten({ ...candidate, ...change }, members, context(observations, ms));
+) => isForgotten({ ...candidate, ...change }, peers, context(observations, ms));
 const names = (ms: number, ...list: readonly string[]): Observation => ({
   kind: 'names',
   at: at(ms),

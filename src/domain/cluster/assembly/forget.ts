@@ -38,8 +38,8 @@ export interface ForgetCandidate {
  * Whether to drop a stream that no responding server reports. Only if it was deleted, its account's stream list omits
  * it, or every last known holder that is still a peer responded twice without it.
  */
-export function isForgotten(stream: ForgetCandidate, members: MembershipView, context: AssemblyContext): boolean {
-  return isDeleted(stream, context) || isUnlisted(stream, context) || isAbsentFromHolders(stream, members, context);
+export function isForgotten(stream: ForgetCandidate, peers: MembershipView, context: AssemblyContext): boolean {
+  return isDeleted(stream, context) || isUnlisted(stream, context) || isAbsentFromHolders(stream, peers, context);
 }
 
 /** A stream created after the deletion is a different one, and is shown from its first report. */
@@ -58,11 +58,11 @@ function isUnlisted({ account, name, lastSeen, namesApply }: ForgetCandidate, { 
   return namesApply && !!names && names.at > lastSeen && !names.value.has(name);
 }
 
-function isAbsentFromHolders(stream: ForgetCandidate, members: MembershipView, context: AssemblyContext): boolean {
+function isAbsentFromHolders(stream: ForgetCandidate, peers: MembershipView, context: AssemblyContext): boolean {
   return (
     context.live &&
     stream.holders.length > 0 &&
-    stream.holders.every((holder) => leftGroup(holder, stream, members) || isAbsentFrom(holder, stream, context))
+    stream.holders.every((holder) => leftGroup(holder, stream, peers) || isAbsentFrom(holder, stream, context))
   );
 }
 
@@ -73,7 +73,7 @@ function leftGroup(holder: ServerName, { lastSeen }: ForgetCandidate, { names, a
 function isAbsentFrom(holder: ServerName, { account, name }: ForgetCandidate, { snapshots }: AssemblyContext): boolean {
   const snapshot = snapshots.get(holder);
   const statsz = snapshot?.facts?.statsz[0];
-  if (!snapshot?.answering || !snapshot.facts || !statsz) return false;
+  if (!snapshot?.responding || !snapshot.facts || !statsz) return false;
   const started = statsz.stamp.time - uptime(statsz.reply.load, statsz.reply.server);
   const answers = latestResponses(snapshot.facts, account, name);
   return (

@@ -47,7 +47,7 @@ describe('a server in lame duck mode that keeps responding', () => {
     expect(replay.model.summary).toMatchObject({
       mark: 'warn',
       leaving: ['n3'],
-      silent: [],
+      unresponsive: [],
       resilience: { survives: 0 },
     });
     expect(replay.model.findings.map(({ id }) => id)).toContain('serverLeaving:n3');

@@ -6,8 +6,8 @@ import type { AssemblyContext } from './server-snapshots';
 /** Whether a responding server has this account but has not reported its streams yet. */
 export function isAccountLoading({ snapshots }: AssemblyContext, account: AccountId): boolean {
   return [...snapshots.values()].some(
-    ({ answering, facts }) =>
-      answering && facts?.listed?.accounts.has(account) === true && currentListing(facts, account) === null,
+    ({ responding, facts }) =>
+      responding && facts?.listed?.accounts.has(account) === true && currentListing(facts, account) === null,
   );
 }
 
@@ -15,8 +15,8 @@ export function isAccountLoading({ snapshots }: AssemblyContext, account: Accoun
 export function loadProgressOf({ snapshots }: AssemblyContext): LoadProgress {
   let read = 0;
   let of = 0;
-  for (const { answering, facts } of snapshots.values()) {
-    if (!answering || facts === null) continue;
+  for (const { responding, facts } of snapshots.values()) {
+    if (!responding || facts === null) continue;
     of += facts.totals?.value.streams ?? 0;
     for (const { latest } of facts.accounts.values()) read += latest.streams.size;
   }

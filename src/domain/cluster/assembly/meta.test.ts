@@ -229,8 +229,8 @@ describe('the peers of the meta group', () => {
 
 describe('meta group data that only JSZ reports', () => {
   const snapshot = { pendingEntries: 5, pendingBytes: 100, lastTime: null, lastDuration: 12 };
-  const told = { pendingRequests: 7, snapshot, rescue: true, quorumNeeded: 2 };
-  const jsz = saying(three, 0, () => told).filter(({ kind }) => kind === 'placement');
+  const reported = { pendingRequests: 7, snapshot, rescue: true, quorumNeeded: 2 };
+  const jsz = saying(three, 0, () => reported).filter(({ kind }) => kind === 'placement');
   const bare = three.statsz(50).map((observation): Observation => {
     if (observation.kind !== 'statsz' || !observation.reply.meta) return observation;
     const meta = { ...observation.reply.meta, pendingRequests: null, snapshot: null, rescue: false };

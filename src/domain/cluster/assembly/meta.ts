@@ -47,7 +47,7 @@ export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNam
       if (name !== null) names.add(name);
     }
   }
-  if (!leader || !leader.snapshot.answering) for (const { server } of records.filter(isResponding)) names.add(server);
+  if (!leader || !leader.snapshot.responding) for (const { server } of records.filter(isResponding)) names.add(server);
   return names;
 }
 
@@ -192,7 +192,7 @@ function claimsItself({ server, meta }: MetaRecord): boolean {
 }
 
 function isResponding({ snapshot }: MetaRecord): boolean {
-  return snapshot.answering;
+  return snapshot.responding;
 }
 
 function latest(records: readonly MetaRecord[]): MetaRecord | null {

@@ -84,10 +84,10 @@ describe('the model', () => {
     const facts = fold([live(), ...three.poll(0)]);
     const first = advanceModel(initialModelState(emptyInventory()), facts, at(100));
     const recalled = advanceModel({ ...first, inventory: configured.picture.inventory }, facts, at(200));
-    const copies = (model: typeof first.model) =>
+    const replicas = (model: typeof first.model) =>
       [...model.streams.values()].map(({ name, configuredReplicas: replicas }) => [name, replicas]);
-    expect(copies(first.model)).toContainEqual(['S', null]);
-    expect(copies(recalled.model)).toContainEqual(['S', 3]);
+    expect(replicas(first.model)).toContainEqual(['S', null]);
+    expect(replicas(recalled.model)).toContainEqual(['S', 3]);
   });
 
   test.prop([history])('is identical in every part when built twice from the same facts', (polls) => {

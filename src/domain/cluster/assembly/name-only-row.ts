@@ -31,7 +31,7 @@ export function nameOnlyRow(context: AssemblyContext, input: NameOnlyInput): Str
   const absent =
     context.domainsWithUnnamedPeers.has(domain) ||
     snapshots.some(({ name: server, presence }) => isLost(context, server, presence));
-  const denied = context.live && snapshots.filter(({ answering }) => answering).every(polledSince(account, namedAt));
+  const denied = context.live && snapshots.filter(({ responding }) => responding).every(polledSince(account, namedAt));
   if (denied && !absent && snapshots.length > 0 && offline === null) return null;
   const isGone = absent && (denied || previous?.health === 'unreachable');
   const unreachable = context.live && (isGone || offline !== null);

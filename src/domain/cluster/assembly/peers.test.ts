@@ -6,9 +6,9 @@ import type { PeerFacts } from '../../replies/raft';
 import type { RememberedStream } from '../inventory/inventory';
 import { groupPeersOf, rowOf, type GroupRecord } from './peers';
 
-const record = (server: string, leader: string | null, rows: readonly PeerFacts[], answering = true): GroupRecord => ({
+const record = (server: string, leader: string | null, rows: readonly PeerFacts[], responding = true): GroupRecord => ({
   server: serverName(server),
-  answering,
+  responding,
   group: {
     cluster: null,
     leader: leader === null ? null : serverName(leader),
@@ -124,8 +124,8 @@ describe('the peers of a group without a leader', () => {
   const names = fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'], { minLength: 1 });
   test.prop([fc.array(fc.tuple(fc.constantFrom('n1', 'n2', 'n3'), names), { minLength: 1, maxLength: 5 })])(
     'do not depend on the order of responses',
-    (said) => {
-      const records = said.map(([server, rows]) => record(server, null, peers(...rows)));
+    (reported) => {
+      const records = reported.map(([server, rows]) => record(server, null, peers(...rows)));
       expect(groupPeersOf([...records].reverse(), null, null, null)).toEqual(groupPeersOf(records, null, null, null));
     },
   );

@@ -16,7 +16,7 @@ export interface GroupPeers {
 
 export interface GroupRecord {
   readonly server: ServerName;
-  readonly answering: boolean;
+  readonly responding: boolean;
   readonly group: GroupFacts | null;
 }
 
@@ -47,7 +47,7 @@ function byLeader(leader: GroupRecord, records: readonly GroupRecord[]): GroupPe
     (row.name === null ? nameless : rows).push(row);
     if (!row.pending) voters += 1;
   }
-  for (const { server, answering } of records) if (answering && !names.includes(server)) names.push(server);
+  for (const { server, responding } of records) if (responding && !names.includes(server)) names.push(server);
   return { names: names.sort(), rows, nameless, of: voters + 1 };
 }
 
@@ -56,8 +56,8 @@ function byOthers(
   configured: number | null,
   remembered: readonly ServerName[],
 ): GroupPeers {
-  const answering = records.filter((record) => record.answering);
-  const believed = answering.length > 0 ? answering : records;
+  const responding = records.filter((record) => record.responding);
+  const believed = responding.length > 0 ? responding : records;
   const rows = believed.flatMap(({ group }) => group?.replicas ?? []);
   const listed = new Set([...believed.map(({ server }) => server), ...rows.flatMap(({ name }) => name ?? [])]);
   const nameless = [...new Set(rows.flatMap(({ name, peer }) => (name === null ? [peer] : [])))].map(unnamedPeerRow);

@@ -63,20 +63,21 @@ describe('the model', () => {
     'never shows an unresponsive server as healthy, whichever responses are lost',
     ([length, observations]) => {
       const model = modelOf(observations, length * 2_000 - 1_500);
-      const isSilent = (name: ServerName | null) =>
+      const isUnresponsive = (name: ServerName | null) =>
         name !== null && model.servers.get(name)?.presence.kind !== 'answering';
       for (const stream of model.streams.values()) {
         const { leadership } = stream.group;
-        expect(leadership.kind === 'led' && isSilent(leadership.by)).toBe(false);
-        for (const copy of stream.replicas.filter(({ server }) => isSilent(server))) {
-          expect(copy.mark).toBe('unknown');
-          expect(['unknown', 'atMost']).toContain(copy.store.kind);
-          expect(copy.log.kind).toBe('unknown');
+        expect(leadership.kind === 'led' && isUnresponsive(leadership.by)).toBe(false);
+        for (const replica of stream.replicas.filter(({ server }) => isUnresponsive(server))) {
+          expect(replica.mark).toBe('unknown');
+          expect(['unknown', 'atMost']).toContain(replica.store.kind);
+          expect(replica.log.kind).toBe('unknown');
         }
-        if (stream.health === 'healthy') expect(stream.replicas.some(({ server }) => isSilent(server))).toBe(false);
+        if (stream.health === 'healthy')
+          expect(stream.replicas.some(({ server }) => isUnresponsive(server))).toBe(false);
       }
       for (const meta of model.metas.values())
-        expect(meta.leadership.kind === 'led' && isSilent(meta.leadership.by)).toBe(false);
+        expect(meta.leadership.kind === 'led' && isUnresponsive(meta.leadership.by)).toBe(false);
     },
   );
 
@@ -89,10 +90,10 @@ describe('the model', () => {
         const model = replay.then(index * 2_000 + 500, poll);
         const deleted = poll.some(({ kind }) => kind === 'advisory');
         for (const [key, row] of before.streams) {
-          const silent = row.replicas.some(
+          const unresponsive = row.replicas.some(
             ({ server }) => server && model.servers.get(server)?.presence.kind === 'silent',
           );
-          if (silent && !deleted) expect(model.streams.has(key)).toBe(true);
+          if (unresponsive && !deleted) expect(model.streams.has(key)).toBe(true);
         }
       });
     },
@@ -104,11 +105,11 @@ describe('quorum and fault tolerance', () => {
     const model = modelOf([...all.poll(0), ...all.kill(...killed).poll(2_000)], 2_100);
     const dead = new Set(killed);
     for (const stream of model.streams.values()) {
-      const members = stream.replicas.flatMap(({ server }) => server ?? []);
-      const alive = members.filter((name) => !dead.has(name));
-      const works = (up: readonly string[]) => up.length >= quorumOf(members.length);
+      const peers = stream.replicas.flatMap(({ server }) => server ?? []);
+      const alive = peers.filter((name) => !dead.has(name));
+      const works = (up: readonly string[]) => up.length >= quorumOf(peers.length);
       if (killed.length === 5 || alive.length === 0) continue;
-      expect(stream.group.quorum).toEqual({ have: alive.length, need: quorumOf(members.length), of: members.length });
+      expect(stream.group.quorum).toEqual({ have: alive.length, need: quorumOf(peers.length), of: peers.length });
       expect(stream.health === 'noQuorum').toBe(!works(alive));
       expect(stream.spare).toBe(spareByHand(alive, works));
     }
@@ -117,8 +118,8 @@ describe('quorum and fault tolerance', () => {
 
   test.prop([cluster])('of a healthy cluster count every stream that survives any single failure', (all) => {
     const model = modelOf(all.poll(0), 100);
-    const replicated = [...model.streams.values()].filter(({ replicas: copies }) => copies.length > 1);
-    const survivors = replicated.filter(({ replicas: copies }) => copies.length - 1 >= quorumOf(copies.length));
+    const replicated = [...model.streams.values()].filter(({ replicas }) => replicas.length > 1);
+    const survivors = replicated.filter(({ replicas }) => replicas.length - 1 >= quorumOf(replicas.length));
     expect(model.summary).toMatchObject({ replicated: replicated.length, surviveOne: survivors.length, noQuorum: 0 });
   });
 });
@@ -157,11 +158,11 @@ function nextLossByHand(model: ClusterModel, dead: ReadonlySet<string>) {
 }
 
 function stopsWithout(name: string, dead: ReadonlySet<string>) {
-  return ({ replicas: copies }: StreamModel) => {
-    const alive = copies.filter(({ server }) => server !== null && !dead.has(server));
-    const need = quorumOf(copies.length);
+  return ({ replicas }: StreamModel) => {
+    const alive = replicas.filter(({ server }) => server !== null && !dead.has(server));
+    const need = quorumOf(replicas.length);
     const after = alive.filter(({ server }) => server !== name);
-    return copies.length > 1 && alive.length >= need && after.length < need;
+    return replicas.length > 1 && alive.length >= need && after.length < need;
   };
 }
 
@@ -173,13 +174,13 @@ function visible(model: ClusterModel) {
 
 function withoutTimes(row: StreamModel) {
   const { leadership, ...group } = row.group;
-  const copies = row.replicas.map((copy) => ({
-    ...copy,
-    asOf: copy.asOf !== null,
-    contact: copy.contact.kind,
-    presence: presenceClass(copy.presence),
+  const replicas = row.replicas.map((replica) => ({
+    ...replica,
+    asOf: replica.asOf !== null,
+    contact: replica.contact.kind,
+    presence: presenceClass(replica.presence),
   }));
   // The time a leader was lost carries over from model to model.
   const lead = leadership.kind === 'led' ? leadership : { kind: leadership.kind };
-  return { ...row, asOf: row.asOf !== null, replicas: copies, group: { ...group, leadership: lead } };
+  return { ...row, asOf: row.asOf !== null, replicas, group: { ...group, leadership: lead } };
 }

@@ -125,6 +125,6 @@ export function countsTowardQuorum(
   record: StreamRecord | null,
   row: PeerFacts | null,
 ): boolean {
-  if (!snapshot?.answering || !snapshot.facts) return false;
+  if (!snapshot?.responding || !snapshot.facts) return false;
   return record !== null || currentListing(snapshot.facts, account) === null || contactStatus(row).kind === 'fresh';
 }

@@ -20,7 +20,7 @@ export function assembleRounds(
       endedAt,
       expected: known.length,
       answered,
-      silent: notResponding,
+      unresponsive: notResponding,
       undecodable,
       interrupted,
     });

@@ -14,10 +14,10 @@ const rowOf = (cluster: TestCluster): StreamModel => {
 };
 const row = rowOf(three);
 const same = (change: Partial<StreamModel>, slack = asOfSlack.least) => sameStream(row, { ...row, ...change }, slack);
-const sameCopy = (change: Partial<StreamModel['replicas'][number]>) =>
+const sameReplica = (change: Partial<StreamModel['replicas'][number]>) =>
   sameReplicas(
     row.replicas,
-    row.replicas.map((copy, index) => (index === 1 ? { ...copy, ...change } : copy)),
+    row.replicas.map((replica, index) => (index === 1 ? { ...replica, ...change } : replica)),
     asOfSlack.least,
   );
 
@@ -53,17 +53,17 @@ describe('a row stays the same', () => {
   });
 
   it("when only a contact's age grew within its class", () => {
-    expect(sameCopy({ contact: { kind: 'fresh', age: 2_000 } })).toBe(true);
-    expect(sameCopy({ contact: { kind: 'late', age: 3_000 } })).toBe(false);
+    expect(sameReplica({ contact: { kind: 'fresh', age: 2_000 } })).toBe(true);
+    expect(sameReplica({ contact: { kind: 'late', age: 3_000 } })).toBe(false);
   });
 
   it('when an unresponsive server misses another poll beyond the second', () => {
-    const silent = (missed: number) => ({ kind: 'silent', since: at(0), missed, announced: null }) as const;
-    const copies = row.replicas.map((copy) => ({ ...copy, presence: silent(2) }));
-    const later = copies.map((copy) => ({ ...copy, presence: silent(3) }));
-    const sooner = copies.map((copy) => ({ ...copy, presence: silent(1) }));
-    expect(sameReplicas(copies, later, 0)).toBe(true);
-    expect(sameReplicas(sooner, copies, 0)).toBe(false);
+    const unresponsive = (missed: number) => ({ kind: 'silent', since: at(0), missed, announced: null }) as const;
+    const replicas = row.replicas.map((replica) => ({ ...replica, presence: unresponsive(2) }));
+    const later = replicas.map((replica) => ({ ...replica, presence: unresponsive(3) }));
+    const sooner = replicas.map((replica) => ({ ...replica, presence: unresponsive(1) }));
+    expect(sameReplicas(replicas, later, 0)).toBe(true);
+    expect(sameReplicas(sooner, replicas, 0)).toBe(false);
   });
 });
 
@@ -94,7 +94,7 @@ describe('a row changes', () => {
     expect(same(change)).toBe(false);
   });
 
-  it.each<[string, Parameters<typeof sameCopy>[0]]>([
+  it.each<[string, Parameters<typeof sameReplica>[0]]>([
     ['server', { server: null }],
     ['peer', { peer: peerId('other') }],
     ['role', { role: 'pending' }],
@@ -106,21 +106,21 @@ describe('a row changes', () => {
     ['store', { store: { kind: 'unknown' } }],
     ['own position', { state: streamState(99) }],
   ])('when the %s of one replica differs', (_, change) => {
-    expect(sameCopy(change)).toBe(false);
+    expect(sameReplica(change)).toBe(false);
   });
 
   it('when a lagging replica advances', () => {
     const behind = (messages: number) => ({ kind: 'behind', messages, catchUp: null }) as const;
-    const copies = row.replicas.map((copy) => ({
-      ...copy,
+    const replicas = row.replicas.map((replica) => ({
+      ...replica,
       store: behind(5),
       log: { kind: 'behind', entries: 1, lasting: false } as const,
     }));
-    expect(sameReplicas(copies, copies, 0)).toBe(true);
+    expect(sameReplicas(replicas, replicas, 0)).toBe(true);
     expect(
       sameReplicas(
-        copies,
-        copies.map((copy) => ({ ...copy, store: behind(4) })),
+        replicas,
+        replicas.map((replica) => ({ ...replica, store: behind(4) })),
         0,
       ),
     ).toBe(false);

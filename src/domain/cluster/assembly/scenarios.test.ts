@@ -56,9 +56,9 @@ describe('a server that is frozen and resumed', () => {
   it("has an upper bound on its replica's lag, as of its last report", () => {
     const written = three.changeStream('ORDERS', { lastSeq: 160 }).kill('n3');
     const model = modelOf([...three.poll(0), ...written.poll(2_000)], 2_100);
-    const copy = streamIn(model, 'ORDERS')?.replicas.find(({ server }) => server === 'n3');
-    expect(copy?.store).toEqual({ kind: 'atMost', messages: 60, asOf: at(20) });
-    expect(copy?.log).toEqual({ kind: 'unknown', lastEntries: null });
+    const replica = streamIn(model, 'ORDERS')?.replicas.find(({ server }) => server === 'n3');
+    expect(replica?.store).toEqual({ kind: 'atMost', messages: 60, asOf: at(20) });
+    expect(replica?.log).toEqual({ kind: 'unknown', lastEntries: null });
   });
 });
 
@@ -250,11 +250,11 @@ describe('a server that was removed', () => {
     replay.then(100, three.poll(0));
     replay.then(2_100, three.kill('n3').poll(2_000));
     expect(replay.model.servers.has(serverName('n3'))).toBe(true);
-    const members = three
+    const peers = three
       .kill('n3')
       .withMembers(['n1', 'n2'])
       .changeStream('ORDERS', { on: ['n1', 'n2'] });
-    replay.then(4_100, members.poll(4_000));
+    replay.then(4_100, peers.poll(4_000));
     expect(replay.model.servers.has(serverName('n3'))).toBe(false);
     expect(replay.model.metas.get(hub)).toMatchObject({ quorum: { have: 2, need: 2, of: 2 }, mark: 'ok' });
   });
@@ -278,8 +278,8 @@ describe('a server that was removed', () => {
 describe('reports from non-leaders', () => {
   it('are ignored, because lag without a leader is meaningless', () => {
     const cluster = three.changeStream('ORDERS', { leader: null });
-    const copies = streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')?.replicas;
-    expect(copies?.map(({ role, log, contact }) => [role, log, contact])).toEqual(
+    const replicas = streamIn(modelOf(cluster.poll(0), 100), 'ORDERS')?.replicas;
+    expect(replicas?.map(({ role, log, contact }) => [role, log, contact])).toEqual(
       Array.from({ length: 3 }, () => ['unknown', { kind: 'unknown', lastEntries: null }, { kind: 'unknown' }]),
     );
   });
@@ -410,37 +410,37 @@ describe('a server that responds to liveness checks but no longer to stream requ
     for (const ms of [0, 2_000]) replay.then(ms + 100, three.poll(ms));
     for (let ms = 4_000; ms <= seconds * 1_000; ms += 2_000) {
       const now = three.changeStream('ORDERS', { lastSeq: lastSeq(ms) });
-      const heard = ['n1', 'n2', 'n3'].filter((name) => name !== hanging).map((name) => now.placementOf(name, ms + 20));
-      replay.then(ms + 100, now.liveness(ms), now.statsz(ms), heard);
+      const seen = ['n1', 'n2', 'n3'].filter((name) => name !== hanging).map((name) => now.placementOf(name, ms + 20));
+      replay.then(ms + 100, now.liveness(ms), now.statsz(ms), seen);
     }
     return replay;
   };
-  const copy = (replay: Replay, name: string) =>
+  const replica = (replay: Replay, name: string) =>
     replay.stream('ORDERS')?.replicas.find(({ server }) => server === name);
 
   it('no longer has its replica shown as in sync', () => {
     const replay = hung('n3', 10, (ms) => 100 + ms);
     expect(presence(replay, 'n3')?.kind).toBe('answering');
-    expect(copy(replay, 'n3')).toMatchObject({
+    expect(replica(replay, 'n3')).toMatchObject({
       mark: 'unknown',
       store: { kind: 'atMost', messages: 10_000, asOf: at(2_020) },
     });
-    expect(copy(replay, 'n2')).toMatchObject({ mark: 'ok', store: { kind: 'complete' } });
+    expect(replica(replay, 'n2')).toMatchObject({ mark: 'ok', store: { kind: 'complete' } });
     expect(replay.stream('ORDERS')?.health).toBe('unknown');
   });
 
   it('is not shown as in sync even without new messages, until it responds again', () => {
     const replay = hung('n3', 10, () => 100);
-    expect(copy(replay, 'n3')).toMatchObject({ mark: 'unknown', store: { kind: 'unknown' } });
+    expect(replica(replay, 'n3')).toMatchObject({ mark: 'unknown', store: { kind: 'unknown' } });
     replay.then(12_100, three.poll(12_000));
-    expect(copy(replay, 'n3')).toMatchObject({ mark: 'ok', store: { kind: 'complete' } });
+    expect(replica(replay, 'n3')).toMatchObject({ mark: 'ok', store: { kind: 'complete' } });
     expect(replay.stream('ORDERS')?.health).toBe('healthy');
   });
 
   it('is not used as the reference for lag if it is the leader', () => {
     const replay = hung('n1', 10, (ms) => 100 + ms);
     for (const name of ['n2', 'n3'])
-      expect(copy(replay, name)).toMatchObject({ mark: 'unknown', store: { kind: 'unknown' } });
+      expect(replica(replay, name)).toMatchObject({ mark: 'unknown', store: { kind: 'unknown' } });
   });
 });
 
@@ -642,7 +642,7 @@ describe("a broken route between the page's server and another", () => {
     .withStream('ONLY', ['n2'])
     .withStream('BARE', ['n2', 'n5']);
 
-  const heard = { active: 300, current: true };
+  const seen = { active: 300, current: true };
   /** n2 keeps running, leading and storing, but its responses do not reach the page. */
   const cut = (others: typeof three) => {
     const replay = new Replay();
@@ -652,11 +652,11 @@ describe("a broken route between the page's server and another", () => {
   };
 
   it('makes the state unknown rather than removing a leader or quorum', () => {
-    const stream = cut(cluster.withMetaRow('n2', heard));
+    const stream = cut(cluster.withMetaRow('n2', seen));
     expect(stream('LED')).toMatchObject({ health: 'unknown', group: { leadership: { kind: 'unknown', last: 'n2' } } });
     expect(stream('ONLY')).toMatchObject({ health: 'unknown', mark: 'unknown' });
     expect(stream('FOLLOWED')).toMatchObject({ group: { leadership: { kind: 'led', by: 'n3' }, quorum: { have: 3 } } });
-    expect(cut(cluster.withMetaRow('n2', heard).kill('n5'))('BARE')?.group.quorum).toMatchObject({ have: null });
+    expect(cut(cluster.withMetaRow('n2', seen).kill('n5'))('BARE')?.group.quorum).toMatchObject({ have: null });
   });
 
   it('is distinguished from a dead server, which its leader has no contact with', () => {

@@ -23,10 +23,10 @@ it("is the server's latest health report, dated from when it first reported that
 });
 
 it('is unknown if the server has not reported, is not responding, has restarted, or has no recent report', () => {
-  const told = [...three.poll(0), sick(three, 50)];
+  const reported = [...three.poll(0), sick(three, 50)];
   const seen = (...later: readonly (readonly [number, TestCluster])[]) => {
     const replay = new Replay();
-    replay.then(100, told);
+    replay.then(100, reported);
     for (const [ms, cluster] of later) replay.then(ms + 100, cluster.poll(ms));
     return healthIn(replay);
   };

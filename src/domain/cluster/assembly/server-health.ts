@@ -10,12 +10,12 @@ const maxErrors = 50;
 
 /** The self-reported health of a responding server's current run. `before`: the previous value. */
 export function serverHealthOf(
-  { facts, answering }: ServerSnapshot,
+  { facts, responding }: ServerSnapshot,
   before: ServerHealth | null,
   now: LocalMs,
 ): ServerHealth | null {
   const report = facts?.health;
-  if (!report || !answering || report.stamp.id !== facts.info?.id || now - report.stamp.at > maxReportAge) return null;
+  if (!report || !responding || report.stamp.id !== facts.info?.id || now - report.stamp.at > maxReportAge) return null;
   const { status, errors } = report.value;
   if (status === 'unknown') return null;
   const ok = status === 'ok';

@@ -23,7 +23,7 @@ export interface ServerSnapshot {
   /** `null`: the server is only mentioned by others. */
   readonly facts: ServerFacts | null;
   readonly presence: Presence;
-  readonly answering: boolean;
+  readonly responding: boolean;
   readonly lastSeen: LocalMs | null;
   /** Equal signatures mean no change for any row that shows this server. */
   readonly signature: string;
@@ -133,7 +133,7 @@ function neverSeenIn(context: AssemblyContext): Presence {
 
 function neverSeenSnapshot(name: ServerName, domain: DomainName, context: AssemblyContext): ServerSnapshot {
   const presence = neverSeenIn(context);
-  return { name, domain, facts: null, presence, answering: false, lastSeen: null, signature: presence.kind };
+  return { name, domain, facts: null, presence, responding: false, lastSeen: null, signature: presence.kind };
 }
 
 function snapshot(server: ServerFacts, presence: Presence): ServerSnapshot {
@@ -142,7 +142,7 @@ function snapshot(server: ServerFacts, presence: Presence): ServerSnapshot {
     domain: domainOf(server),
     facts: server,
     presence,
-    answering: isResponding(presence),
+    responding: isResponding(presence),
     lastSeen: lastSeenAt(server),
     signature: presenceClass(presence),
   };

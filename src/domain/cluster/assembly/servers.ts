@@ -82,11 +82,11 @@ function alarmsOf(facts: ServerFacts | null, alarms: Alarms): Pick<ServerModel, 
  * The counts are unknown if the server's stream report is missing or undecodable. If it is not responding, uses what
  * other servers report.
  */
-function replicaCountsOf({ facts, answering }: ServerSnapshot, own: ServerTally | undefined) {
+function replicaCountsOf({ facts, responding }: ServerSnapshot, own: ServerTally | undefined) {
   const isRead =
     facts !== null && (facts.full.length > 0 || facts.accounts.size > 0 || facts.info?.jetstream === false);
   if (!isRead) {
-    const fromOthers = answering ? undefined : own;
+    const fromOthers = responding ? undefined : own;
     return {
       leads: null,
       replicaCount: fromOthers?.replicaCount ?? null,
@@ -94,7 +94,7 @@ function replicaCountsOf({ facts, answering }: ServerSnapshot, own: ServerTally 
     };
   }
   const { leads = 0, replicaCount = 0, singleReplicaCount = 0 } = own ?? {};
-  return { leads: answering ? leads : null, replicaCount, singleReplicaCount };
+  return { leads: responding ? leads : null, replicaCount, singleReplicaCount };
 }
 
 /** Measured between the last two STATSZ of the same run. */

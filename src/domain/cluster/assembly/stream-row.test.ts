@@ -17,10 +17,10 @@ import type { Observation } from '../../replies/observation';
 import type { StreamModel } from '../model/cluster-model';
 import { conditionMark } from '../model/health';
 
-const members = ['n1', 'n2', 'n3'];
+const peers = ['n1', 'n2', 'n3'];
 const three = aCluster()
-  .withServers(...members)
-  .withStream('S', members);
+  .withServers(...peers)
+  .withStream('S', peers);
 const five = three.withServers('n4', 'n5').withStream('S', ['n1', 'n2', 'n3', 'n4', 'n5']);
 
 function row(observations: readonly Observation[], ms = 100): StreamModel {
@@ -29,13 +29,13 @@ function row(observations: readonly Observation[], ms = 100): StreamModel {
   return found;
 }
 const then = (cluster: TestCluster, changed: TestCluster) => row([...cluster.poll(0), ...changed.poll(2_000)], 2_100);
-const copyOf = (stream: StreamModel, name: string) => stream.replicas.find(({ server }) => server === name);
+const replicaOf = (stream: StreamModel, name: string) => stream.replicas.find(({ server }) => server === name);
 
 /** A poll with extra details in the servers' stream reports. */
 function telling(
   cluster: TestCluster,
   ms: number,
-  change: (server: string, told: ReportedStream) => Partial<ReportedStream>,
+  change: (server: string, reported: ReportedStream) => Partial<ReportedStream>,
 ) {
   return cluster.poll(ms).map((observation): Observation => {
     if (observation.kind !== 'placement') return observation;
@@ -116,7 +116,7 @@ describe('the health of a stream', () => {
   it('is degraded with fewer voting peers than configured, except during a reconfiguration', () => {
     const short = three.changeStream('S', { on: ['n1', 'n2'], replicas: 3, config: true });
     expect(row(short.poll(0))).toMatchObject({ health: 'reduced', group: { desired: null } });
-    const desired = { replicas: members.map(serverName), status: 'catchup', description: 'of n3' };
+    const desired = { replicas: peers.map(serverName), status: 'catchup', description: 'of n3' };
     const moving = telling(short, 0, (name, { group }) =>
       group && name === 'n1' ? { group: { ...group, desired } } : {},
     );
@@ -228,8 +228,8 @@ describe('the state of a stream', () => {
 
   it('takes the mirror and sources from the same record', () => {
     const mirror = { name: 'ORIGIN', lag: 5, active: 100, error: null };
-    const told = row(telling(three, 0, (name) => (name === 'n1' ? { mirror, sources: [mirror] } : {})));
-    expect(told).toMatchObject({ mirror, sources: [mirror] });
+    const reported = row(telling(three, 0, (name) => (name === 'n1' ? { mirror, sources: [mirror] } : {})));
+    expect(reported).toMatchObject({ mirror, sources: [mirror] });
     const byFollower = row(telling(three, 0, (name) => (name === 'n2' ? { mirror } : {})));
     expect(byFollower).toMatchObject({ mirror: null, sources: [] });
   });
@@ -259,9 +259,9 @@ describe('the configuration of a stream', () => {
   });
 
   it('has the restore time as creation time, even while the replica that received the backup leads and reports the original time', () => {
-    const told = (server: string) => ({ created: serverMs(server === 'n1' ? 100 : 900) });
-    const led = row(telling(three, 0, told));
-    const handedOver = row(telling(three.changeStream('S', { leader: 'n2' }), 0, told));
+    const reported = (server: string) => ({ created: serverMs(server === 'n1' ? 100 : 900) });
+    const led = row(telling(three, 0, reported));
+    const handedOver = row(telling(three.changeStream('S', { leader: 'n2' }), 0, reported));
     expect([led.created, handedOver.created]).toEqual([900, 900]);
   });
 
@@ -287,26 +287,26 @@ describe('the replicas of a stream', () => {
   it('get their indicators from the leader, its peer rows and their own reports', () => {
     const rows = { n2: { lag: 4, current: false }, n3: { active: 5_000 } };
     const stream = row(three.changeStream('S', { rows, positions: { n2: 60 } }).poll(0));
-    expect(copyOf(stream, 'n1')).toMatchObject({
+    expect(replicaOf(stream, 'n1')).toMatchObject({
       role: 'leader',
       contact: { kind: 'self' },
       log: { kind: 'leader' },
       store: { kind: 'leader' },
       mark: 'ok',
     });
-    expect(copyOf(stream, 'n2')).toMatchObject({
+    expect(replicaOf(stream, 'n2')).toMatchObject({
       role: 'follower',
       contact: { kind: 'fresh' },
       log: { kind: 'behind', entries: 4 },
       store: { kind: 'behind', messages: 40 },
       mark: 'busy',
     });
-    expect(copyOf(stream, 'n3')).toMatchObject({ contact: { kind: 'late' }, mark: 'busy' });
+    expect(replicaOf(stream, 'n3')).toMatchObject({ contact: { kind: 'late' }, mark: 'busy' });
   });
 
   it('without a leader have their own position, no indicators, and wait for an election', () => {
     const stream = row(three.changeStream('S', { leader: null, positions: { n2: 60 } }).poll(0));
-    expect(copyOf(stream, 'n2')).toMatchObject({
+    expect(replicaOf(stream, 'n2')).toMatchObject({
       role: 'unknown',
       contact: { kind: 'unknown' },
       log: { kind: 'unknown' },
@@ -318,7 +318,7 @@ describe('the replicas of a stream', () => {
 
   it('reported only by the leader are unknown until their own server reports', () => {
     const stream = row([live(), ...three.liveness(0), ...three.statsz(10), three.placementOf('n1', 20)]);
-    expect(copyOf(stream, 'n2')).toMatchObject({
+    expect(replicaOf(stream, 'n2')).toMatchObject({
       role: 'follower',
       contact: { kind: 'fresh' },
       store: { kind: 'unknown' },
@@ -349,7 +349,7 @@ describe('the replicas of a stream', () => {
 
   it('on an unresponsive server lag by at most what was written since', () => {
     const written = three.changeStream('S', { lastSeq: 130 });
-    expect(copyOf(then(three, written.kill('n2')), 'n2')).toMatchObject({
+    expect(replicaOf(then(three, written.kill('n2')), 'n2')).toMatchObject({
       presence: { kind: 'silent' },
       store: { kind: 'atMost', messages: 30, asOf: at(20) },
       state: streamState(100),

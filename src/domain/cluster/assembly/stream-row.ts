@@ -37,7 +37,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
   const groupOf = (record: StreamRecord) => groupRecord(context, record);
   const peers = groupPeersOf(records.map(groupOf), leader && groupOf(leader), configured, remembered);
   const replicas = replicasOf(context, records, peers, leader);
-  const reported = records.some(({ snapshot }) => snapshot.answering);
+  const reported = records.some(({ snapshot }) => snapshot.responding);
   const votes = quorumIn(context, account, records, peers, replicas);
   const quorum = withoutLameDucks(votes, replicas);
   const known = context.live && reported && !(leader === null && mayHaveHiddenLeader(context, account, replicas));
@@ -116,7 +116,7 @@ function sourceOf(reported: boolean): StreamProvenance {
 }
 
 function leaderOf(claims: readonly StreamRecord[]): StreamRecord | null {
-  const own = claims.filter(({ snapshot }) => snapshot.answering);
+  const own = claims.filter(({ snapshot }) => snapshot.responding);
   if (own.length < 2) return own[0] ?? null;
   const strongest = strongestClaim(own.map(claimOf));
   return own.find(({ snapshot }) => snapshot.name === strongest?.server) ?? null;
@@ -127,7 +127,7 @@ function claimOf({ snapshot, detail, stamp }: StreamRecord) {
 }
 
 function groupRecord({ peerNames }: AssemblyContext, { snapshot, detail }: StreamRecord) {
-  return { server: snapshot.name, answering: snapshot.answering, group: withNames(detail.group, peerNames) };
+  return { server: snapshot.name, responding: snapshot.responding, group: withNames(detail.group, peerNames) };
 }
 
 /** The newest configuration for this incarnation of the stream, from any replica. */
@@ -145,7 +145,7 @@ export function configOf(records: readonly StreamRecord[]): ReportedStreamConfig
 function furthestAhead(records: readonly StreamRecord[]): StreamRecord | null {
   return records.reduce<StreamRecord | null>((best, record) => {
     if (!best) return record;
-    if (best.snapshot.answering !== record.snapshot.answering) return record.snapshot.answering ? record : best;
+    if (best.snapshot.responding !== record.snapshot.responding) return record.snapshot.responding ? record : best;
     const order = compare(record.detail.state.lastSeq, best.detail.state.lastSeq) || record.stamp.at - best.stamp.at;
     return order > 0 ? record : best;
   }, null);
@@ -207,7 +207,7 @@ function mayHaveHiddenLeader(context: AssemblyContext, account: AccountId, repli
   if (hasPartitionedPeer(context, servers)) return true;
   return replicas.some(({ server, role }) => {
     const snapshot = server === null || role === 'pending' ? undefined : context.snapshots.get(server);
-    return !!snapshot?.answering && (snapshot.facts === null || currentListing(snapshot.facts, account) === null);
+    return !!snapshot?.responding && (snapshot.facts === null || currentListing(snapshot.facts, account) === null);
   });
 }
 

@@ -9,7 +9,7 @@ import { assemble, blocksIn } from './assemble';
 
 const app = accountId('APP');
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
-const many = three.withStream('T', ['n2']).withStream('O', ['n3'], { account: 'OTHER' });
+const numerous = three.withStream('T', ['n2']).withStream('O', ['n3'], { account: 'OTHER' });
 const names = (ms: number, ...list: readonly string[]): Observation => ({
   kind: 'names',
   at: at(ms),
@@ -35,9 +35,9 @@ const block = (replay: Replay, key: string) => blocksIn(replay.model).get(key);
 describe('the streams of one account', () => {
   it('are reused as a block when nothing was reported about them', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     const [app, other] = [block(replay, '\nAPP'), block(replay, '\nOTHER')];
-    replay.then(2_100, many.liveness(2_000), many.statsz(2_010));
+    replay.then(2_100, numerous.liveness(2_000), numerous.statsz(2_010));
     expect([block(replay, '\nAPP'), block(replay, '\nOTHER')]).toEqual([app, other]);
     expect(block(replay, '\nAPP')).toBe(app);
     expect(block(replay, '\nOTHER')).toBe(other);
@@ -45,9 +45,9 @@ describe('the streams of one account', () => {
 
   it('are the only ones rebuilt when a server reports on just that account', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     const [app, other] = [block(replay, '\nAPP'), block(replay, '\nOTHER')];
-    replay.then(1_100, [many.changeStream('T', { lastSeq: 101 }).accountPlacementOf('n2', 'APP', 1_000)]);
+    replay.then(1_100, [numerous.changeStream('T', { lastSeq: 101 }).accountPlacementOf('n2', 'APP', 1_000)]);
     expect(block(replay, '\nOTHER')).toBe(other);
     expect(block(replay, '\nAPP')).not.toBe(app);
     expect(replay.stream('T')?.state?.lastSeq).toBe(101);
@@ -55,27 +55,27 @@ describe('the streams of one account', () => {
 
   it('are rebuilt when a server stops or starts responding', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     const other = block(replay, '\nOTHER');
-    replay.then(2_100, many.kill('n1').liveness(2_000));
+    replay.then(2_100, numerous.kill('n1').liveness(2_000));
     expect(block(replay, '\nOTHER')).not.toBe(other);
   });
 
   it('keep the same row map when a poll brings nothing new', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     const { streams } = replay.model;
-    replay.then(2_100, many.poll(2_000));
+    replay.then(2_100, numerous.poll(2_000));
     expect(replay.model.streams).toBe(streams);
-    replay.then(4_100, many.changeStream('T', { lastSeq: 101 }).poll(4_000));
+    replay.then(4_100, numerous.changeStream('T', { lastSeq: 101 }).poll(4_000));
     expect(replay.model.streams).not.toBe(streams);
     expect(replay.stream('S')).toBe(streams.get(streamKey(domainName(''), app, streamName('S'))));
   });
 
   it('are not reused while one is only remembered, since time may resolve its unknown state', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
-    replay.then(2_100, many.kill('n2').poll(2_000));
+    replay.then(100, numerous.poll(0));
+    replay.then(2_100, numerous.kill('n2').poll(2_000));
     const before = block(replay, '\nAPP');
     replay.then(2_200);
     expect(block(replay, '\nAPP')).not.toBe(before);
@@ -83,7 +83,7 @@ describe('the streams of one account', () => {
   });
 
   it("are the same with and without the previous model's cache", () => {
-    const observations = [live(), ...many.poll(0), ...many.changeStream('S', { lastSeq: 200 }).poll(2_000)];
+    const observations = [live(), ...numerous.poll(0), ...numerous.changeStream('S', { lastSeq: 200 }).poll(2_000)];
     const first = assemble(fold(observations.slice(0, 9)), emptyInventory(), null, at(100));
     const saved = assemble(fold(observations), emptyInventory(), first, at(2_100));
     const fresh = assemble(fold(observations), emptyInventory(), null, at(2_100));
@@ -113,32 +113,32 @@ describe('a stream of the same name', () => {
 describe('a stream that no server reports', () => {
   const after = (cluster: TestCluster, ...more: readonly Observation[]) => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     replay.then(2_100, cluster.poll(2_000), more);
     return replay;
   };
-  const silent = many.kill('n2');
+  const unresponsive = numerous.kill('n2');
 
   it('is removed by a deletion after it was last seen, but not by an older one', () => {
-    expect(after(silent, deleted('T', 50)).stream('T')).toBeUndefined();
-    expect(after(silent, deleted('T', 10)).stream('T')).toMatchObject({ health: 'unreachable' });
-    expect(after(silent, deleted('U', 50)).stream('T')).toMatchObject({ health: 'unreachable' });
+    expect(after(unresponsive, deleted('T', 50)).stream('T')).toBeUndefined();
+    expect(after(unresponsive, deleted('T', 10)).stream('T')).toMatchObject({ health: 'unreachable' });
+    expect(after(unresponsive, deleted('U', 50)).stream('T')).toMatchObject({ health: 'unreachable' });
   });
 
   it("is removed when its account's stream list omits it", () => {
-    expect(after(silent, names(2_050, 'S')).stream('T')).toBeUndefined();
-    expect(after(silent, names(2_050, 'S', 'T')).stream('T')).toMatchObject({ health: 'unreachable' });
-    expect(after(silent, names(10, 'S')).stream('T')).toMatchObject({ health: 'unreachable' });
+    expect(after(unresponsive, names(2_050, 'S')).stream('T')).toBeUndefined();
+    expect(after(unresponsive, names(2_050, 'S', 'T')).stream('T')).toMatchObject({ health: 'unreachable' });
+    expect(after(unresponsive, names(10, 'S')).stream('T')).toMatchObject({ health: 'unreachable' });
   });
 
   it("is not removed by another account's list", () => {
     const other: Observation = { kind: 'names', at: at(2_050), account: accountId('OTHER'), names: [] };
-    expect(after(silent, other).stream('T')).toMatchObject({ health: 'unreachable' });
+    expect(after(unresponsive, other).stream('T')).toMatchObject({ health: 'unreachable' });
   });
 
   it('is removed on deletion, before its responding servers report it gone', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     replay.then(200, [deleted('T', 150)]);
     expect(replay.stream('T')).toBeUndefined();
     expect(replay.stream('S')).toBeDefined();
@@ -146,23 +146,23 @@ describe('a stream that no server reports', () => {
 
   it('is shown from its first report when recreated', () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     replay.then(200, [deleted('T', 150)]);
-    replay.then(2_100, many.changeStream('T', { created: 1_000 }).poll(2_000));
+    replay.then(2_100, numerous.changeStream('T', { created: 1_000 }).poll(2_000));
     expect(replay.stream('T')).toMatchObject({ source: 'reported', health: 'healthy', created: 1_000 });
   });
 });
 
 describe('a deleted stream that a follower still reports', () => {
-  const without = many.withoutStream('S');
+  const without = numerous.withoutStream('S');
   const crossed = () => {
     const replay = new Replay();
-    replay.then(100, many.poll(0));
+    replay.then(100, numerous.poll(0));
     replay.then(200, [deleted('S', 150, 150)]);
     replay.then(300, [
       without.accountPlacementOf('n1', 'APP', 250),
       without.accountPlacementOf('n2', 'APP', 250),
-      many.accountPlacementOf('n3', 'APP', 250),
+      numerous.accountPlacementOf('n3', 'APP', 250),
     ]);
     return replay;
   };
@@ -179,20 +179,20 @@ describe('a deleted stream that a follower still reports', () => {
 
   it('does not hide a new stream of the same name', () => {
     const replay = crossed();
-    replay.then(500, many.changeStream('S', { created: 350 }).poll(400));
+    replay.then(500, numerous.changeStream('S', { created: 350 }).poll(400));
     expect(replay.stream('S')).toMatchObject({ health: 'healthy', created: 350 });
   });
 
   it('is shown if servers keep reporting it', () => {
     const replay = crossed();
-    replay.then(4_100, many.poll(4_000));
+    replay.then(4_100, numerous.poll(4_000));
     expect(replay.stream('S')).toMatchObject({ source: 'reported', created: 0 });
   });
 });
 
 describe('a stream that its servers do not run', () => {
   const reason = 'unsupported - config error: unknown field "allow_msg_counter"';
-  const told = (ms: number, ...offline: readonly string[]): readonly Observation[] => [
+  const reported = (ms: number, ...offline: readonly string[]): readonly Observation[] => [
     names(ms, 'S', 'CNT'),
     {
       kind: 'offline',
@@ -205,13 +205,13 @@ describe('a stream that its servers do not run', () => {
   it('is unavailable, with the reason they give', () => {
     const seen = (...observations: readonly Observation[]) =>
       streamIn(modelOf([...three.poll(0), ...observations], 100), 'CNT');
-    expect(seen(...told(10, 'CNT'))).toMatchObject({
+    expect(seen(...reported(10, 'CNT'))).toMatchObject({
       source: 'named',
       health: 'unreachable',
       mark: 'crit',
       offline: reason,
     });
-    expect(seen(...told(10))).toBeUndefined();
+    expect(seen(...reported(10))).toBeUndefined();
   });
 
   it('stays unavailable when a standalone server lists it as empty, until its contents are reported', () => {
@@ -222,7 +222,7 @@ describe('a stream that its servers do not run', () => {
         .poll(ms)
         .map((one) => (one.kind === 'placement' ? withoutCluster(one) : one));
     const replay = new Replay();
-    replay.then(100, listed(0, 0), told(50, 'CNT'));
+    replay.then(100, listed(0, 0), reported(50, 'CNT'));
     expect(replay.stream('CNT')).toMatchObject({ offline: reason, mark: 'crit' });
     replay.then(2_100, listed(2_000, 0));
     expect(replay.stream('CNT')).toMatchObject({ offline: reason });
@@ -336,12 +336,12 @@ describe('a name list for an account that exists in two domains', () => {
     .withServer('e2', { domain: 'EDGE' })
     .withStream('AT_HUB', ['h1', 'h2'])
     .withStream('AT_EDGE', ['e1', 'e2']);
-  const told = (domain: string, ...list: readonly string[]) => [
+  const reported = (domain: string, ...list: readonly string[]) => [
     { ...names(10, ...list), domain: domainName(domain) } as Observation,
   ];
 
   it('applies to its own domain, however the domain names sort', () => {
-    const model = modelOf([...both.kill('h2').poll(0), ...told('hub', 'AT_HUB', 'HIDDEN')], 100);
+    const model = modelOf([...both.kill('h2').poll(0), ...reported('hub', 'AT_HUB', 'HIDDEN')], 100);
     expect(streamIn(model, 'HIDDEN', 'hub')).toMatchObject({ source: 'named', health: 'unreachable' });
     expect(streamIn(model, 'HIDDEN', 'EDGE')).toBeUndefined();
   });
@@ -440,14 +440,14 @@ describe('the polls of a model', () => {
       endedAt: at(2_005),
       expected: 3,
       answered: ['n1', 'n3'],
-      silent: ['n2'],
+      unresponsive: ['n2'],
     });
     expect([...polled.keys()]).toEqual([...polled.keys()].sort());
   });
 
   it('say nothing about any server when interrupted', () => {
     const cut = rounds([...three.poll(0), ...three.liveness(2_000, { answered: [], interrupted: true })], 2_100);
-    expect(cut.get('liveness')).toMatchObject({ interrupted: true, silent: [], answered: [] });
+    expect(cut.get('liveness')).toMatchObject({ interrupted: true, unresponsive: [], answered: [] });
   });
 
   it('list responses that could not be decoded', () => {

@@ -57,7 +57,7 @@ const nothing: ReadonlyMap<StreamName, RememberedStream> = new Map();
 export function assembleBlocks(
   context: AssemblyContext,
   inventory: Inventory,
-  members: ReadonlyMap<DomainName, MembershipView>,
+  peers: ReadonlyMap<DomainName, MembershipView>,
   previous: ReadonlyMap<BlockKey, StreamBlock> | undefined,
 ): ReadonlyMap<BlockKey, StreamBlock> {
   const snapshots = [...context.snapshots.values()].map(({ name, signature }) => `${name} ${signature}`);
@@ -65,7 +65,7 @@ export function assembleBlocks(
   const blocks = new Map<BlockKey, StreamBlock>();
   for (const [key, input] of blockInputs(context, inventory)) {
     const before = previous?.get(key);
-    const membership = members.get(input.domain) ?? { names: null, at: null };
+    const membership = peers.get(input.domain) ?? { names: null, at: null };
     const inputs = inputsOf(context, input, signature);
     const same = before?.settled && sameInputs(before, inputs, input.remembered);
     blocks.set(key, same ? before : block(context, input, membership, inputs, before));
@@ -188,9 +188,9 @@ function block(
 
 /** Whether a responding server missed a whole poll of the account. The missing reply can change a row. */
 function isAnyServerLate(sources: readonly ServerListing[]): boolean {
-  const answering = sources.filter(({ snapshot }) => snapshot.answering);
+  const responding = sources.filter(({ snapshot }) => snapshot.responding);
   return isAnyLate(
-    answering.map(({ listing, own }) => {
+    responding.map(({ listing, own }) => {
       const { time, before } = alignedTimes(listing.stamp, own.previous?.stamp ?? null);
       return { time, before: before === null ? null : { time: before } };
     }),

@@ -41,18 +41,18 @@ describe('the impact of the next failure', () => {
   test.prop([anyScenario])('is what actually stops when that server fails', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
-    const told = new Map(model.summary.nextLoss.map(({ server, stops }) => [server, stops]));
+    const reported = new Map(model.summary.nextLoss.map(({ server, stops }) => [server, stops]));
     for (const name of up) {
       const stopped = countLost(model, without(name), (row) => isReplicated(row) && works(row), works);
-      expect([name, told.get(name) ?? 0]).toEqual([name, stopped]);
+      expect([name, reported.get(name) ?? 0]).toEqual([name, stopped]);
     }
-    for (const name of told.keys()) expect(up).toContain(name);
+    for (const name of reported.keys()) expect(up).toContain(name);
   });
 
   test.prop([anyScenario])('on R1 streams is the number that no server holds afterwards', (history) => {
     const { model, up, without } = endOf(history);
     fc.pre(up.length > 1);
-    const told = new Map(model.summary.single.map(({ server, streams }) => [server, streams]));
+    const reported = new Map(model.summary.single.map(({ server, streams }) => [server, streams]));
     for (const name of up) {
       const gone = countLost(
         model,
@@ -60,7 +60,7 @@ describe('the impact of the next failure', () => {
         (row) => !isReplicated(row) && row.source === 'reported',
         ({ source }) => source === 'reported',
       );
-      expect([name, told.get(name) ?? 0]).toEqual([name, gone]);
+      expect([name, reported.get(name) ?? 0]).toEqual([name, gone]);
     }
   });
 
@@ -115,10 +115,10 @@ describe('the headline counts', () => {
 
   test.prop([anyScenario])('list each server once, as responding, not responding or unknown', (history) => {
     const { servers, summary } = endOf(history).model;
-    const answering = [...servers.values()].filter(({ presence }) => presence.kind === 'answering');
+    const responding = [...servers.values()].filter(({ presence }) => presence.kind === 'answering');
     const named = [
-      ...answering.map(({ name }) => name),
-      ...summary.silent.map(({ server }) => server),
+      ...responding.map(({ name }) => name),
+      ...summary.unresponsive.map(({ server }) => server),
       ...summary.unknownServers,
     ];
     expect([...named].sort()).toEqual([...servers.keys()].sort());
@@ -150,7 +150,7 @@ describe('the summary', () => {
     replay.then(100, four.kill('n4').poll(0));
     replay.then(2_100, four.kill('n4', 'n3').poll(2_000));
     replay.then(4_100, four.kill('n4', 'n3', 'n2').poll(4_000));
-    expect(replay.model.summary.silent).toEqual([
+    expect(replay.model.summary.unresponsive).toEqual([
       { server: 'n4', since: null },
       { server: 'n3', since: at(20) },
       { server: 'n2', since: at(2_020) },
@@ -172,7 +172,7 @@ describe('the summary', () => {
 
   it('warns about an unresponsive server even if it stores nothing', () => {
     const other = three.withServer('edge', { jetstream: false }).withMetaLeader('n1');
-    expect(after(other, 'edge')).toMatchObject({ mark: 'warn', silent: [{ server: 'edge' }], noQuorum: 0 });
+    expect(after(other, 'edge')).toMatchObject({ mark: 'warn', unresponsive: [{ server: 'edge' }], noQuorum: 0 });
   });
 
   it('is unknown without a live connection or without servers, whatever the rows say', () => {
@@ -196,8 +196,14 @@ describe('the summary', () => {
     const names: Observation = { kind: 'names', at: at(10), account: accountId('APP'), names: [streamName('HIDDEN')] };
     const access: Observation = { kind: 'access', at: at(5), account: accountId('APP'), access: 'prefix' };
     const five = three.withServers('n4', 'n5').killAndForget('n5');
-    const told = summaryOf([...five.poll(0), access, names]);
-    expect(told).toMatchObject({ mark: 'crit', silent: [], unnamedPeers: [peerOf('n5')], unreachable: 1, stranded: 0 });
+    const reported = summaryOf([...five.poll(0), access, names]);
+    expect(reported).toMatchObject({
+      mark: 'crit',
+      unresponsive: [],
+      unnamedPeers: [peerOf('n5')],
+      unreachable: 1,
+      stranded: 0,
+    });
   });
 
   it('lists accounts that may have missing streams, and none while every server responds', () => {

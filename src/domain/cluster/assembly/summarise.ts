@@ -17,7 +17,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
   const { consumers, unreadConsumers } = tally;
   return {
     mark: markOf(parts, tally),
-    silent: notRespondingServers(parts),
+    unresponsive: notRespondingServers(parts),
     unnamedPeers: unnamedPeersIn(parts),
     leaving: [...parts.servers.values()].flatMap(({ name, presence }) => (isInLameDuck(presence) ? [name] : [])),
     unknownServers: [...parts.servers.values()].flatMap(({ name, presence }) =>
@@ -65,7 +65,7 @@ function unnamedPeersIn({ metas, link }: SummaryInput): readonly PeerId[] {
   );
 }
 
-function notRespondingServers({ servers }: SummaryInput): Summary['silent'] {
+function notRespondingServers({ servers }: SummaryInput): Summary['unresponsive'] {
   return [...servers.values()]
     .filter(({ presence }) => isNotResponding(presence))
     .map(({ name, presence }) => ({ server: name, since: presence.kind === 'silent' ? presence.since : null }))

@@ -82,15 +82,19 @@ describe('a finding', () => {
     'opens only after enough bad polls and closes only after enough good ones',
     (rounds) => {
       const seen = phases(rounds);
-      const told = rounds.map((round, index) => ({ round, phase: seen[index] ?? '-', before: seen[index - 1] ?? '-' }));
-      const known = told.filter(({ round }) => round !== 'unknown');
+      const reported = rounds.map((round, index) => ({
+        round,
+        phase: seen[index] ?? '-',
+        before: seen[index - 1] ?? '-',
+      }));
+      const known = reported.filter(({ round }) => round !== 'unknown');
       known.forEach(({ phase, before }, index) => {
         const last = (count: number) =>
           known.slice(Math.max(0, index + 1 - count), index + 1).map(({ round }) => round);
         if (phase === 'open' && before === '-') expect(last(raiseAfter)).toEqual(['bad', 'bad']);
         if (phase === '-' && before !== '-') expect(last(clearAfter)).toEqual(['good', 'good', 'good']);
       });
-      for (const { round, phase, before } of told) if (round === 'unknown') expect(phase).toBe(before);
+      for (const { round, phase, before } of reported) if (round === 'unknown') expect(phase).toBe(before);
     },
   );
 });

@@ -42,8 +42,8 @@ describe('advisories', () => {
   });
 
   it('drop the oldest beyond the limit, even if it arrives last', () => {
-    const many = Array.from({ length: maxAdvisories }, (_, index) => elected(index + 1));
-    const facts = fold([...many, elected(0)]);
+    const numerous = Array.from({ length: maxAdvisories }, (_, index) => elected(index + 1));
+    const facts = fold([...numerous, elected(0)]);
     expect(facts.advisories).toHaveLength(maxAdvisories);
     expect(facts.advisories.at(-1)?.at).toBe(at(1));
   });

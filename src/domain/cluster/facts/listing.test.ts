@@ -107,12 +107,12 @@ describe('retained stream data', () => {
   });
 
   it('is the newest of each kind, in any order', () => {
-    const told = [
+    const reported = [
       [1, account(stream('ORDERS', { config: config(1), consumers: [aConsumer('A')] }))],
       [2, account(stream('ORDERS', { config: config(3) }))],
       [3, account(stream('ORDERS', { consumers: [aConsumer('B')] }))],
     ] as const;
-    for (const replies of [told, [...told].reverse()]) {
+    for (const replies of [reported, [...reported].reverse()]) {
       const own = inserted(...replies).kept.get(orders);
       expect([own?.config?.value.replicas, own?.consumers?.value.map(({ name }) => name)]).toEqual([3, ['B']]);
     }
@@ -162,9 +162,9 @@ describe("a server's current view of an account", () => {
   });
 
   it('is its latest listing, or no replicas once a later full response omits the account', () => {
-    const told = accounts([2, account(stream('ORDERS'))]);
-    expect(currentListing(server({ accounts: told, full: full(2, 1) }), app)?.streams.size).toBe(1);
-    expect(currentListing(server({ accounts: told, full: full(3, 2) }), app)).toMatchObject({
+    const reported = accounts([2, account(stream('ORDERS'))]);
+    expect(currentListing(server({ accounts: reported, full: full(2, 1) }), app)?.streams.size).toBe(1);
+    expect(currentListing(server({ accounts: reported, full: full(3, 2) }), app)).toMatchObject({
       stamp: { time: 3 },
       streams: new Map(),
     });
@@ -172,7 +172,7 @@ describe("a server's current view of an account", () => {
 
   it('gives the latest two responses and whether each listed the stream', () => {
     const named = (it: ServerFacts) =>
-      latestResponses(it, app, orders).map(({ stamp: { time }, named: told }) => [time, told]);
+      latestResponses(it, app, orders).map(({ stamp: { time }, named: reported }) => [time, reported]);
     const both = accounts([1, account(stream('ORDERS'))], [2, account(stream('OTHER'))]);
     expect(named(server({}))).toEqual([]);
     expect(named(server({ accounts: both }))).toEqual([
@@ -190,8 +190,8 @@ describe("a server's current view of an account", () => {
   });
 
   it('counts a response once, even if it is both full and for the account', () => {
-    const told = accounts([2, account(stream('ORDERS'))]);
-    const answers = latestResponses(server({ accounts: told, full: full(2) }), app, orders);
+    const reported = accounts([2, account(stream('ORDERS'))]);
+    const answers = latestResponses(server({ accounts: reported, full: full(2) }), app, orders);
     expect(answers.map(({ named }) => named)).toEqual([true]);
   });
 });

@@ -47,9 +47,9 @@ describe('facts', () => {
 
   it('remember when the connection was last down, in any order of observations', () => {
     const down = (ms: number): Observation => ({ kind: 'link', at: at(ms), link: 'reconnecting' });
-    const told = [live(1), down(5), down(7), live(9)];
-    expect(fold(told).link).toEqual({ state: 'live', at: at(9), downAt: at(7) });
-    expect(fold([...told].reverse()).link).toEqual(fold(told).link);
+    const reported = [live(1), down(5), down(7), live(9)];
+    expect(fold(reported).link).toEqual({ state: 'live', at: at(9), downAt: at(7) });
+    expect(fold([...reported].reverse()).link).toEqual(fold(reported).link);
   });
 
   it('keep only the newest polls, each once', () => {
@@ -133,8 +133,8 @@ describe('advisories', () => {
       at(2),
       at(1),
     ]);
-    const many = Array.from({ length: maxAdvisories + 10 }, (_, index) => advisory(`id-${index}`, index));
-    const facts = fold(many);
+    const numerous = Array.from({ length: maxAdvisories + 10 }, (_, index) => advisory(`id-${index}`, index));
+    const facts = fold(numerous);
     expect(facts.advisories).toHaveLength(maxAdvisories);
     expect(facts.advisories[0]?.advisory.id).toBe(`id-${maxAdvisories + 9}`);
   });

@@ -34,8 +34,8 @@ describe('Raft group reports', () => {
   test.prop([
     fc.array(fc.record({ ms: fc.nat(50), stream: fc.nat(20) }), { maxLength: 60 }),
     fc.infiniteStream(fc.nat()),
-  ])('do not depend on order or repetition, and are capped', (said, chance) => {
-    const words = said.map(({ ms, stream }) => word('n1', ms, `S${String(stream)}`));
+  ])('do not depend on order or repetition, and are capped', (reported, chance) => {
+    const words = reported.map(({ ms, stream }) => word('n1', ms, `S${String(stream)}`));
     const shuffled = words
       .concat(words.slice(0, 3))
       .map((observation) => ({ observation, rank: chance.next().value as number }))

@@ -28,9 +28,9 @@ function stoppedBy(cluster: FailureImpactCluster, lost: readonly ServerName[]) {
 
 /** Minimal sets of up to three servers that stop something, found by trying them all. */
 function bruteForce(cluster: FailureImpactCluster) {
-  const answering = cluster.servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name);
+  const responding = cluster.servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name);
   const minimal: (readonly ServerName[])[] = [];
-  for (const set of subsetsUpTo(answering, 3).toSorted((a, b) => a.length - b.length)) {
+  for (const set of subsetsUpTo(responding, 3).toSorted((a, b) => a.length - b.length)) {
     if (minimal.some((known) => known.every((name) => set.includes(name)))) continue;
     const { streams, metas } = stoppedBy(cluster, set);
     if (streams.length + metas.length > 0) minimal.push(set);
@@ -56,8 +56,8 @@ function expectBruteForce(cluster: FailureImpactCluster) {
 /** All servers respond at first, so the streams of dead ones are remembered. */
 function settled(cluster: TestCluster, whole: TestCluster): FailureImpactCluster {
   const first = fold([live(), ...whole.poll(0)]);
-  const picture = advanceModel(initialModelState(emptyInventory()), first, at(500));
-  return rowsOf(advanceModel(picture, fold(cluster.poll(2_000), first), at(2_500)).model);
+  const modelState = advanceModel(initialModelState(emptyInventory()), first, at(500));
+  return rowsOf(advanceModel(modelState, fold(cluster.poll(2_000), first), at(2_500)).model);
 }
 
 describe('the smallest sets that stop something', () => {
@@ -82,12 +82,12 @@ describe('the smallest sets that stop something', () => {
 
   test.prop([anyLargeCluster, fc.integer({ min: 1, max: 6 })])(
     'are a prefix of the full list, however few are requested',
-    (cluster, most) => {
+    (cluster, maximum) => {
       const rows = rowsOf(modelOf(cluster.poll(0), 500));
       const everything = smallestStoppingSets(rows, all).sets;
-      const few = smallestStoppingSets(rows, most);
-      expect(few.sets).toEqual(everything.slice(0, most));
-      expect(few.more).toBe(everything.length > most);
+      const few = smallestStoppingSets(rows, maximum);
+      expect(few.sets).toEqual(everything.slice(0, maximum));
+      expect(few.more).toBe(everything.length > maximum);
     },
   );
 
@@ -107,7 +107,8 @@ function revived(cluster: TestCluster): TestCluster {
 
 describe('a stopping set', () => {
   const five = aCluster().withServers('n1', 'n2', 'n3', 'n4', 'n5');
-  const sets = (cluster: TestCluster, most = 3) => smallestStoppingSets(rowsOf(modelOf(cluster.poll(0), 100)), most);
+  const sets = (cluster: TestCluster, maximum = 3) =>
+    smallestStoppingSets(rowsOf(modelOf(cluster.poll(0), 100)), maximum);
 
   it('lists what it stops, with R1 streams separate', () => {
     const cluster = five

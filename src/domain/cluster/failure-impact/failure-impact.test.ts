@@ -27,7 +27,7 @@ describe('the failure impact', () => {
       for (const lost of subsetsUpTo(cluster.up, 3)) {
         if (lost.length === cluster.up.length) continue;
         const after = advanceModel(replay.picture, fold(cluster.kill(...lost).poll(ms), facts), at(ms + 500)).model;
-        const told = failureImpactOf(before, lost);
+        const report = failureImpactOf(before, lost);
         const stopped = before.streams.filter((row) => {
           const next = after.streams.get(row.key);
           return works(row) && !(next && works(next));
@@ -37,9 +37,9 @@ describe('the failure impact', () => {
         );
         expect({
           lost,
-          stops: names(told.streams.stops),
-          unreachable: names(told.streams.unreachable),
-          metas: told.metas.map(({ after: { have } }) => have),
+          stops: names(report.streams.stops),
+          unreachable: names(report.streams.unreachable),
+          metas: report.metas.map(({ after: { have } }) => have),
         }).toEqual({
           lost,
           stops: names(stopped),
@@ -101,26 +101,26 @@ describe('without some servers', () => {
   });
 
   it('a stream that only its account lists, on unknown servers, stays unknown', () => {
-    const said: Observation[] = [
+    const reported: Observation[] = [
       { kind: 'access', at: at(5), account: accountId('APP'), access: 'prefix' },
       { kind: 'names', at: at(60), account: accountId('APP'), names: [streamName('HIDDEN')] },
     ];
-    expect(names(ask(five.kill('n5'), ['n1'], said).streams.notKnown)).toEqual(['HIDDEN']);
+    expect(names(ask(five.kill('n5'), ['n1'], reported).streams.notKnown)).toEqual(['HIDDEN']);
   });
 
   it('every stream, meta group and server is unknown while the connection is down', () => {
     const off: Observation = { kind: 'link', at: at(50), link: 'stale' };
-    const told = ask(five.withStream('A', ['n1', 'n2', 'n3']), ['n1'], [off]);
-    expect(told).toMatchObject({ lost: [], notKnown: ['n1'], metas: [{ fate: 'notKnown' }], streams: { keep: 0 } });
-    expect(names(told.streams.notKnown)).toEqual(['A']);
+    const report = ask(five.withStream('A', ['n1', 'n2', 'n3']), ['n1'], [off]);
+    expect(report).toMatchObject({ lost: [], notKnown: ['n1'], metas: [{ fate: 'notKnown' }], streams: { keep: 0 } });
+    expect(names(report.streams.notKnown)).toEqual(['A']);
   });
 
   it('an unresponsive server counts as already lost, and an unrecognized one as unknown', () => {
     const replay = new Replay();
     replay.then(100, five.poll(0));
     const model = replay.then(2_100, five.kill('n5').poll(2_000));
-    const told = failureImpactOf(rowsOf(model), servers('n5', 'n1', 'zz', 'n1'));
-    expect(told).toMatchObject({ lost: ['n1'], silent: ['n5'], notKnown: ['zz'], remaining: 3 });
+    const report = failureImpactOf(rowsOf(model), servers('n5', 'n1', 'zz', 'n1'));
+    expect(report).toMatchObject({ lost: ['n1'], unresponsive: ['n5'], notKnown: ['zz'], remaining: 3 });
   });
 
   it('their connections move to the others, and the total is unknown if any count is', () => {
@@ -144,8 +144,8 @@ describe('without some servers', () => {
     const consumers = [aConsumer('there', { group: group('n1') })];
     const cluster = five.withStream('A', ['n1', 'n2', 'n3'], { consumers });
     const fates = (...lost: readonly string[]) => {
-      const told = ask(cluster, lost).consumers;
-      return told && { stops: names(told.stops), withStream: names(told.withStream), keep: told.keep };
+      const report = ask(cluster, lost).consumers;
+      return report && { stops: names(report.stops), withStream: names(report.withStream), keep: report.keep };
     };
     expect(fates('n1')).toEqual({ stops: ['there'], withStream: [], keep: 0 });
     expect(fates('n2')).toEqual({ stops: [], withStream: [], keep: 1 });

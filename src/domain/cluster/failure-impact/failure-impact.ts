@@ -19,7 +19,7 @@ export interface FailureImpact {
   /** Selected servers that respond now and so would be lost. The others are already down or unknown. */
   readonly lost: readonly ServerName[];
   /** Selected servers that are already not responding; their failure changes nothing. */
-  readonly silent: readonly ServerName[];
+  readonly unresponsive: readonly ServerName[];
   /** Selected servers whose presence or identity is unknown. */
   readonly notKnown: readonly ServerName[];
   readonly metas: readonly MetaImpact[];
@@ -73,7 +73,7 @@ export function failureImpactOf(cluster: FailureImpactCluster, chosen: Iterable<
   const streams = impactsOf(cluster.streams, ofStreams, gone);
   return {
     lost,
-    silent: inState('silent', 'neverHeard'),
+    unresponsive: inState('silent', 'neverHeard'),
     notKnown: inState('unknown', undefined),
     metas: cluster.metas.map((meta) => metaWithout(meta, servers, gone)),
     streams,
@@ -159,8 +159,8 @@ function impactsOf<Row extends Pick<StreamModel, 'group' | 'replicas'>>(
       continue;
     }
     impacts[works ? 'stops' : 'without'].push(row);
-    const answering = row.replicas.filter(isReachable);
-    if (answering.length > 0 && answering.every(({ server }) => server !== null && gone.has(server)))
+    const responding = row.replicas.filter(isReachable);
+    if (responding.length > 0 && responding.every(({ server }) => server !== null && gone.has(server)))
       impacts.unreachable.push(row);
   }
   return { ...impacts, keep };

@@ -32,22 +32,22 @@ export function fingerprintOf(
   { servers, streams, now }: Pick<ClusterModel, 'servers' | 'streams' | 'now'>,
   { since, first }: ConnectionEpoch,
 ): ClusterFingerprint {
-  const members = deploymentServers(servers.values());
-  const answering = members.filter(({ presence }) => presence.kind === 'answering');
+  const peers = deploymentServers(servers.values());
+  const responding = peers.filter(({ presence }) => presence.kind === 'answering');
   const isSinceConnect = (at: LocalMs | null) => at !== null && at >= since;
   // Liveness polls record server names, not ids.
-  const seen = answering.filter(({ loadAt, totalsAt }) => isSinceConnect(loadAt) || isSinceConnect(totalsAt));
+  const seen = responding.filter(({ loadAt, totalsAt }) => isSinceConnect(loadAt) || isSinceConnect(totalsAt));
   return {
     at: now,
-    clusters: deploymentClusters(members),
+    clusters: deploymentClusters(peers),
     runs: new Map(
       seen.flatMap(({ id, upSince, loadAt }) => (id === null ? [] : [[id, isSinceConnect(loadAt) ? upSince : null]])),
     ),
-    domain: members[0]?.domain ?? null,
+    domain: peers[0]?.domain ?? null,
     streams,
     since,
     streamsReported:
-      now - since > maxReportWait || (first && answering.length > 0 && answering.every(hasReportedAllStreams)),
+      now - since > maxReportWait || (first && responding.length > 0 && responding.every(hasReportedAllStreams)),
   };
 }
 

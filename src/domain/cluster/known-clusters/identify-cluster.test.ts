@@ -70,22 +70,22 @@ describe('a previously seen cluster', () => {
 
   it('is new if it was empty and all servers restarted, unless we were connected to it', () => {
     const empty = aCluster().withServers('n1', 'n2', 'n3');
-    const anew = sight(restarted(empty));
-    expect(recognised(known, anew, empty)).toEqual({ kind: 'new' });
-    expect(recognised(known, anew, empty, known.store)).toEqual({ kind: 'known', cluster: known });
-    expect(recognised(known, anew, first, known.store)).toEqual({ kind: 'new' });
+    const fresh = sight(restarted(empty));
+    expect(recognised(known, fresh, empty)).toEqual({ kind: 'new' });
+    expect(recognised(known, fresh, empty, known.store)).toEqual({ kind: 'known', cluster: known });
+    expect(recognised(known, fresh, first, known.store)).toEqual({ kind: 'new' });
   });
 
   it('is undecided while the reported or remembered streams are not available yet', () => {
-    const untold = fingerprintOf(modelOf([...second.liveness(0), ...second.statsz(10)], 100), login);
-    expect(recognised(known, untold)).toEqual({ kind: 'open', unread: [] });
+    const unreported = fingerprintOf(modelOf([...second.liveness(0), ...second.statsz(10)], 100), login);
+    expect(recognised(known, unreported)).toEqual({ kind: 'open', unread: [] });
     const unread = { inventories: new Map<string, Inventory>(), followed: null };
     expect(identifyCluster([known], sight(second), unread)).toEqual({ kind: 'open', unread: [known.store] });
   });
 
   it('stays undecided for at most a minute', () => {
-    const silent = fingerprintOf(modelOf([...second.liveness(60_000), ...second.statsz(60_010)], 60_100), login);
-    expect(recognised(known, silent)).toEqual({ kind: 'new' });
+    const unresponsive = fingerprintOf(modelOf([...second.liveness(60_000), ...second.statsz(60_010)], 60_100), login);
+    expect(recognised(known, unresponsive)).toEqual({ kind: 'new' });
   });
 });
 
@@ -127,8 +127,8 @@ describe('a later connection in the same session', () => {
 
   it('is to the same cluster once its servers or streams are seen again', () => {
     expect(recognised(known, seenOn(first, first.statsz(2_010))).kind).toBe('known');
-    const anew = restarted(first, 1_500).changeStreams(() => ({ lastSeq: 101 }));
-    expect(recognised(known, seenOn(anew, anew.statsz(2_010), anew.placement(2_020))).kind).toBe('known');
+    const fresh = restarted(first, 1_500).changeStreams(() => ({ lastSeq: 101 }));
+    expect(recognised(known, seenOn(fresh, fresh.statsz(2_010), fresh.placement(2_020))).kind).toBe('known');
   });
 });
 

@@ -54,7 +54,7 @@ class Watcher {
 }
 
 /** Arrival time of the placement response for a poll at `ms`. */
-const heard = (ms: number) => ms + 20;
+const seen = (ms: number) => ms + 20;
 
 describe('the lag history', () => {
   it('shows a replica that never lagged as in sync from the first model on, and stores nothing for it', () => {
@@ -73,9 +73,9 @@ describe('the lag history', () => {
     watcher.polls(12_000, 14_000, behind(0));
     expect(watcher.read()).toEqual([
       [100, 0],
-      [heard(6_000), 40],
-      [heard(10_000), 25],
-      [heard(12_000), 0],
+      [seen(6_000), 40],
+      [seen(10_000), 25],
+      [seen(12_000), 0],
     ]);
   });
 
@@ -93,8 +93,8 @@ describe('the lag history', () => {
     watcher.polls(12_000, 12_000, behind(70));
     watcher.polls(14_000, 14_000, behind(0));
     expect(watcher.read().slice(2)).toEqual([
-      [heard(12_000), 70],
-      [heard(14_000), 0],
+      [seen(12_000), 70],
+      [seen(14_000), 0],
     ]);
   });
 
@@ -153,7 +153,7 @@ describe('the lag history', () => {
     watcher.polls(0, 20_000, dark);
     expect(watcher.read()).toEqual([]);
     watcher.polls(22_000, 24_000, cluster());
-    expect(watcher.read()).toEqual([[heard(22_000), 0]]);
+    expect(watcher.read()).toEqual([[seen(22_000), 0]]);
   });
 
   it('treats the first poll of an account as a single moment', () => {
@@ -169,7 +169,7 @@ describe('the lag history', () => {
     watcher.polls(0, 20_000, cluster());
     const more = cluster().withStream('NEW', ['n1', 'n2', 'n3']);
     watcher.polls(22_000, 26_000, more);
-    expect(watcher.read('n3', 'NEW')).toEqual([[heard(22_000), 0]]);
+    expect(watcher.read('n3', 'NEW')).toEqual([[seen(22_000), 0]]);
     expect(watcher.read()).toEqual([[100, 0]]);
   });
 
@@ -196,7 +196,7 @@ describe('the lag history', () => {
     expect(watcher.stream).toBeUndefined();
     expect(watcher.history.use.kept).toBe(0);
     watcher.polls(22_000, 22_000, behind(3).changeStream('S', { created: 21_000 }));
-    expect(watcher.read()).toEqual([[heard(22_000), 3]]);
+    expect(watcher.read()).toEqual([[seen(22_000), 3]]);
   });
 
   it('forgets a replica that was moved away', () => {
@@ -272,7 +272,7 @@ describe('periods when the console had no data', () => {
 });
 
 /** Every replica of every stream that was replicated throughout. R1 streams have no history. */
-function copiesIn(models: readonly ClusterModel[]) {
+function replicasIn(models: readonly ClusterModel[]) {
   const hadSeveral = ({ key }: StreamModel) =>
     models.every(({ streams }) => (streams.get(key)?.replicas.length ?? 2) > 1);
   return [...(models.at(-1)?.streams.values() ?? [])]
@@ -290,16 +290,16 @@ describe('for any cluster history', () => {
       const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
       const last = models.at(-1);
       if (!last) return;
-      for (const { stream, server, store } of copiesIn(models)) {
+      for (const { stream, server, store } of replicasIn(models)) {
         const read = readSeries(watcher.history, stream, server);
         const values = models.map((model) => {
-          const copy = model.streams.get(stream.key)?.replicas.find((other) => other.server === server);
-          return copy ? lagValueOf(copy.store) : gap;
+          const replica = model.streams.get(stream.key)?.replicas.find((other) => other.server === server);
+          return replica ? lagValueOf(replica.store) : gap;
         });
         // A gap may outlast the outage until the server sends a newer report. Nothing else may differ.
-        const said = valueAt(read, last.now) ?? gap;
-        if (said !== gap) expect(said).toBe(lagValueOf(store));
-        if (lagValueOf(store) === gap) expect(said).toBe(gap);
+        const reported = valueAt(read, last.now) ?? gap;
+        if (reported !== gap) expect(reported).toBe(lagValueOf(store));
+        if (lagValueOf(store) === gap) expect(reported).toBe(gap);
         for (const [index, model] of models.entries()) {
           const known = values[index] ?? gap;
           const next = values[index + 1] ?? known;
@@ -318,12 +318,12 @@ describe('for any cluster history', () => {
   test.prop([anyScenario], tries(150))('a replica that is unknown twice in a row has a gap in between', ({ polls }) => {
     const watcher = new Watcher();
     const models = polls.map((poll, index) => watcher.then(index * 2_000 + 100, poll));
-    for (const { stream, server } of copiesIn(models)) {
+    for (const { stream, server } of replicasIn(models)) {
       const read = readSeries(watcher.history, stream, server);
       for (const [index, model] of models.entries()) {
         const pair = [model, models[index + 1]].map((one) => {
-          const copy = one?.streams.get(stream.key)?.replicas.find((other) => other.server === server);
-          return copy && lagValueOf(copy.store) === gap;
+          const replica = one?.streams.get(stream.key)?.replicas.find((other) => other.server === server);
+          return replica && lagValueOf(replica.store) === gap;
         });
         if (pair.every(Boolean)) expect(valueAt(read, model.now + 1_000) ?? gap).toBe(gap);
       }
@@ -339,7 +339,7 @@ describe('for any cluster history', () => {
         history.observe(replay.then(index * 2_000 + 100, poll));
         expect(history.use.bytes).toBeLessThanOrEqual(Math.max(budget, 20 * 60 + 4 * 120));
       }
-      for (const { stream, server } of copiesIn([replay.model])) {
+      for (const { stream, server } of replicasIn([replay.model])) {
         if (history.of(stream.key, server) !== null) continue;
         const read = readSeries(history, stream, server);
         expect([read.kept, read.times.length]).toEqual([false, 0]);

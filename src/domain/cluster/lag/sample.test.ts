@@ -52,9 +52,9 @@ describe('sampled series', () => {
   it('give the maximum and latest value of a series', () => {
     const samples = sampleSeries([series([0, 4], [33, 90], [60, 2]), series([0, 4], [95, gap]), series()], window);
     expect([0, 1, 2].map((index) => peakAndLatest(samples, index))).toEqual([
-      { most: 90, now: 2 },
-      { most: 4, now: null },
-      { most: null, now: null },
+      { peak: 90, now: 2 },
+      { peak: 4, now: null },
+      { peak: null, now: null },
     ]);
   });
 

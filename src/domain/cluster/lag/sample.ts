@@ -87,7 +87,7 @@ export function stepsOf(
 export function peakAndLatest(
   samples: readonly Sample[],
   index: number,
-): { readonly most: number | null; readonly now: number | null } {
+): { readonly peak: number | null; readonly now: number | null } {
   const known = samples.flatMap(({ values }) => values[index] ?? []);
-  return { most: known.length === 0 ? null : Math.max(...known), now: samples.at(-1)?.values[index] ?? null };
+  return { peak: known.length === 0 ? null : Math.max(...known), now: samples.at(-1)?.values[index] ?? null };
 }

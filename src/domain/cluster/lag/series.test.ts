@@ -197,13 +197,13 @@ describe('a series with arbitrary replica changes', () => {
     const walked = walk(of);
     const { oracle, kept } = walked;
     for (const at of probesOf(walked)) {
-      const [said, was] = [valueAt(kept, at) ?? gap, valueAt(oracle, at) ?? gap];
+      const [reported, was] = [valueAt(kept, at) ?? gap, valueAt(oracle, at) ?? gap];
       const minute = Math.floor(at / lagSpans.reduced) * lagSpans.reduced;
       const seen = Array.from(oracle.times).flatMap((time, index) =>
         time >= minute && time < minute + lagSpans.reduced ? [oracle.values[index] ?? gap] : [],
       );
-      expect(said, String(at)).toBeGreaterThanOrEqual(was);
-      expect(said, String(at)).toBeLessThanOrEqual(Math.max(was, ...seen));
+      expect(reported, String(at)).toBeGreaterThanOrEqual(was);
+      expect(reported, String(at)).toBeLessThanOrEqual(Math.max(was, ...seen));
     }
   });
 

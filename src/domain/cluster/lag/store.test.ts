@@ -82,14 +82,14 @@ describe('a series store', () => {
 
 describe('within its memory budget', () => {
   /** 10,000 streams with three replicas each. Every replica has a unique lag. */
-  const worth = (stream: number, copy: number) => 3 * stream + copy + 1;
+  const worth = (stream: number, replica: number) => 3 * stream + replica + 1;
   const keys = Array.from({ length: 10_000 }, (_, index) => keyOf(index));
 
   it('holds all 30,000 replicas that lagged once', () => {
     const store = new SeriesStore(lagBudget);
     for (const [index, key] of keys.entries())
-      for (const [copy, server] of servers.entries()) {
-        note(store, key, server, 0, worth(index, copy));
+      for (const [replica, server] of servers.entries()) {
+        note(store, key, server, 0, worth(index, replica));
         note(store, key, server, 1_000, 0);
       }
     expect(store.use).toMatchObject({ kept: 30_000, dropped: 0 });
@@ -100,8 +100,8 @@ describe('within its memory budget', () => {
     const store = new SeriesStore(lagBudget);
     for (let poll = 0; poll < 60; poll += 1) {
       for (const [index, key] of keys.entries()) {
-        for (const [copy, server] of servers.entries())
-          note(store, key, server, poll * 5_000, worth(index, copy) + (poll % 2) / 2);
+        for (const [replica, server] of servers.entries())
+          note(store, key, server, poll * 5_000, worth(index, replica) + (poll % 2) / 2);
       }
       expect(store.use.bytes).toBeLessThanOrEqual(lagBudget);
     }
@@ -109,7 +109,7 @@ describe('within its memory budget', () => {
     expect(kept + dropped).toBe(30_000);
     expect(kept).toBeGreaterThan(5_000);
     const states = keys.flatMap((key, index) =>
-      servers.map((server, copy) => ({ worth: worth(index, copy), isKept: store.get(key, server) !== null })),
+      servers.map((server, replica) => ({ worth: worth(index, replica), isKept: store.get(key, server) !== null })),
     );
     const worstDropped = Math.max(...states.filter(({ isKept }) => !isKept).map((state) => state.worth));
     const leastKept = Math.min(...states.filter(({ isKept }) => isKept).map((state) => state.worth));

@@ -60,8 +60,8 @@ describe('meta group peers', () => {
   });
 
   it('without a tag come last, and names sort numerically', () => {
-    const many = aCluster().withServers('n1', 'n2', 'n10', 'n9');
-    expect(drawn(arranged(many, { n9: 'az:a' }))).toEqual(['C1: az:a[n9] ♛[n2 n10]']);
+    const numerous = aCluster().withServers('n1', 'n2', 'n10', 'n9');
+    expect(drawn(arranged(numerous, { n9: 'az:a' }))).toEqual(['C1: az:a[n9] ♛[n2 n10]']);
   });
 
   it('are grouped by cluster', () => {

@@ -53,15 +53,15 @@ export function arrangeMetaGroup(
     const row = peer.server === null ? undefined : rows.get(peer.server);
     return { peer, cluster: row?.cluster ?? null, tag: row?.tags.find(isZoneTag) ?? '' };
   });
-  const clusters = grouped(placed, ({ cluster }) => cluster).map(([name, members]) => ({
+  const clusters = grouped(placed, ({ cluster }) => cluster).map(([name, peers]) => ({
     name,
-    zones: grouped(members, ({ tag }) => tag).map(([tag, own]) =>
+    zones: grouped(peers, ({ tag }) => tag).map(([tag, own]) =>
       zoneOf(
         tag,
         own.map(({ peer }) => peer),
       ),
     ),
-    servers: namesOf(members.map(({ peer }) => peer)),
+    servers: namesOf(peers.map(({ peer }) => peer)),
   }));
   return {
     leader: meta.peers.find(({ role }) => role === 'leader') ?? null,

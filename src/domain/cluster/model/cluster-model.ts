@@ -58,7 +58,7 @@ export interface RoundModel {
   /** The number of known servers that were expected to respond. */
   readonly expected: number;
   readonly answered: readonly ServerName[];
-  readonly silent: readonly ServerName[];
+  readonly unresponsive: readonly ServerName[];
   readonly undecodable: readonly Undecodable[];
   readonly interrupted: boolean;
 }

@@ -13,8 +13,8 @@ export function deploymentName(servers: Iterable<Named>): string | null {
 }
 
 /** The distinct cluster names of the servers. */
-export function deploymentClusters(members: readonly Named[]): readonly ClusterName[] {
-  return [...new Set(members.flatMap(({ cluster }) => cluster ?? []))].sort();
+export function deploymentClusters(peers: readonly Named[]): readonly ClusterName[] {
+  return [...new Set(peers.flatMap(({ cluster }) => cluster ?? []))].sort();
 }
 
 /**
@@ -25,9 +25,9 @@ export function deploymentServers<Server extends Named>(servers: Iterable<Server
   const all = [...servers];
   const storing = all.filter(({ jetstream }) => jetstream === true);
   const named = all.filter(({ cluster }) => cluster !== null);
-  const members = [storing, named, all].find((some) => some.length > 0) ?? [];
-  const hub = largestDomain(members);
-  return members.filter(({ domain }) => domain === hub);
+  const peers = [storing, named, all].find((some) => some.length > 0) ?? [];
+  const hub = largestDomain(peers);
+  return peers.filter(({ domain }) => domain === hub);
 }
 
 /** Ties go to the first by name; servers without a domain have the empty name. */

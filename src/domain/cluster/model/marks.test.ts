@@ -5,12 +5,12 @@ import { contactStatus } from '../raft/replica-status';
 import type { HealthMark, Presence } from './cluster-model';
 import { contactOf, followerMark, logFollowerMark, worstMark } from './marks';
 
-const answering: Presence = { kind: 'answering' };
-const silent: Presence = { kind: 'silent', since: at(1_000), missed: 1, announced: null };
-const others: readonly Presence[] = [silent, { kind: 'neverHeard' }, { kind: 'unknown' }];
+const responding: Presence = { kind: 'answering' };
+const unresponsive: Presence = { kind: 'silent', since: at(1_000), missed: 1, announced: null };
+const others: readonly Presence[] = [unresponsive, { kind: 'neverHeard' }, { kind: 'unknown' }];
 
 describe('the mark of a follower', () => {
-  const mark = (change: Partial<PeerFacts>, presence: Presence = answering) => {
+  const mark = (change: Partial<PeerFacts>, presence: Presence = responding) => {
     const row = peerRow('n2', change);
     return followerMark(presence, contactStatus(row), row);
   };
@@ -33,7 +33,7 @@ describe('the mark of a follower', () => {
   it('is busy once the Raft log, if it is the only evidence, lags in two consecutive polls', () => {
     const row = peerRow('n2', { lag: 5, current: false });
     const mark = (lasting: boolean) =>
-      logFollowerMark(answering, contactStatus(row), { kind: 'behind', entries: 5, lasting }, row);
+      logFollowerMark(responding, contactStatus(row), { kind: 'behind', entries: 5, lasting }, row);
     expect([mark(false), mark(true)]).toEqual(['ok', 'busy']);
   });
 
@@ -47,17 +47,17 @@ describe('the contact of a follower', () => {
   const row = peerRow('n2', { active: 300 });
 
   it('is what the leader reports while its server responds', () => {
-    expect(contactOf(answering, row, at(0))).toEqual({ kind: 'fresh', age: 300 });
+    expect(contactOf(responding, row, at(0))).toEqual({ kind: 'fresh', age: 300 });
   });
 
   it('ignores leader reports from before the server stopped responding', () => {
-    expect(contactOf(silent, row, at(500))).toEqual({ kind: 'unknown' });
-    expect(contactOf(silent, row, at(1_000))).toEqual({ kind: 'unknown' });
-    expect(contactOf(silent, row, null)).toEqual({ kind: 'unknown' });
+    expect(contactOf(unresponsive, row, at(500))).toEqual({ kind: 'unknown' });
+    expect(contactOf(unresponsive, row, at(1_000))).toEqual({ kind: 'unknown' });
+    expect(contactOf(unresponsive, row, null)).toEqual({ kind: 'unknown' });
   });
 
   it('uses later leader reports, since the leader may reach a server that we cannot', () => {
-    expect(contactOf(silent, row, at(1_001))).toEqual({ kind: 'fresh', age: 300 });
+    expect(contactOf(unresponsive, row, at(1_001))).toEqual({ kind: 'fresh', age: 300 });
   });
 
   it('is unknown while our own connection provides no data', () => {

@@ -12,7 +12,7 @@ import { isReplicated } from './votes';
 import { zoneKinds } from './zones';
 
 const ask = (cluster: FailureImpactCluster) => resilience({ ...cluster, streams: [cluster.streams] });
-const answeringOf = ({ servers }: FailureImpactCluster) =>
+const respondingOf = ({ servers }: FailureImpactCluster) =>
   servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name);
 
 function stopsSomething(cluster: FailureImpactCluster, lost: readonly ServerName[]): boolean {
@@ -21,12 +21,12 @@ function stopsSomething(cluster: FailureImpactCluster, lost: readonly ServerName
 }
 
 function expectBruteForce(cluster: FailureImpactCluster) {
-  const { survives, answering } = ask(cluster);
-  const names = answeringOf(cluster);
-  expect(answering).toBe(names.length);
+  const { survives, responding } = ask(cluster);
+  const names = respondingOf(cluster);
+  expect(responding).toBe(names.length);
   const sets = subsetsUpTo(names, names.length);
   expect(sets.filter((set) => set.length <= survives && stopsSomething(cluster, set))).toEqual([]);
-  if (survives < answering)
+  if (survives < responding)
     expect(sets.some((set) => set.length === survives + 1 && stopsSomething(cluster, set))).toBe(true);
 }
 
@@ -122,6 +122,6 @@ describe('resilience', () => {
   });
 
   it('tolerates losing every server when nothing can stop', () => {
-    expect(resilience({ servers: [], metas: [], streams: [] })).toMatchObject({ survives: 0, answering: 0 });
+    expect(resilience({ servers: [], metas: [], streams: [] })).toMatchObject({ survives: 0, responding: 0 });
   });
 });

@@ -11,7 +11,7 @@ import { zoneKinds, type Zone } from './zones';
  */
 export interface Resilience {
   /** Servers that respond and are not in lame duck mode. */
-  readonly answering: number;
+  readonly responding: number;
   /** Any this many of them can fail without stopping anything; equals `answering` if there is nothing to stop. */
   readonly survives: number;
   readonly metas: readonly MetaResilience[];
@@ -48,13 +48,13 @@ export function resilience({ servers, metas, streams }: ResilienceInput): Resili
   const groups = streams.flatMap((rows) => failureGroups(rows));
   const replicated = groups.filter(({ single }) => !single);
   const votes = metaFailureGroups(metas, servers);
-  const answering = servers.filter(({ presence }) => isInService(presence)).length;
+  const responding = servers.filter(({ presence }) => isInService(presence)).length;
   const survives = [...replicated, ...votes].reduce(
     (least, { spare, voters }) => (spare < voters.length ? Math.min(least, spare) : least),
-    answering,
+    responding,
   );
   return {
-    answering,
+    responding,
     survives,
     metas: votes.map(({ domain, spare, of }) => ({ domain, survives: spare, of })),
     single: groups.reduce((sum, group) => (group.single ? sum + group.streams.length : sum), 0),

@@ -24,8 +24,8 @@ describe('a server that is not responding to the console', () => {
   });
 
   it('is not seen elsewhere if it announced its shutdown or is responding', () => {
-    const said = { ...presence, announced: 'shutdown' } as const;
-    expect(isSeenByLeader({ presence: said, contact: fresh }, at(9000))).toBe(false);
+    const reported = { ...presence, announced: 'shutdown' } as const;
+    expect(isSeenByLeader({ presence: reported, contact: fresh }, at(9000))).toBe(false);
     expect(isSeenByLeader({ presence: { kind: 'answering' }, contact: fresh }, at(9000))).toBe(false);
   });
 });

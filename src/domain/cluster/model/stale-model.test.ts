@@ -21,11 +21,11 @@ describe('a row that is no longer updated', () => {
     const [before] = [...live.streams.values()];
     const [after] = [...down.streams.values()];
     expect(before).toMatchObject({ mark: 'ok', health: 'healthy' });
-    const unheard = toStaleStream(before!);
-    expect(unheard).toMatchObject({ mark: 'unknown', health: 'unknown', spare: null });
-    expect(unheard.group.leadership).toEqual(after!.group.leadership);
-    expect(unheard.group.quorum.have).toEqual(after!.group.quorum.have);
-    expect(unheard.replicas.map(({ mark, presence, contact }) => ({ mark, presence, contact }))).toEqual(
+    const unseen = toStaleStream(before!);
+    expect(unseen).toMatchObject({ mark: 'unknown', health: 'unknown', spare: null });
+    expect(unseen.group.leadership).toEqual(after!.group.leadership);
+    expect(unseen.group.quorum.have).toEqual(after!.group.quorum.have);
+    expect(unseen.replicas.map(({ mark, presence, contact }) => ({ mark, presence, contact }))).toEqual(
       after!.replicas.map(({ mark, presence, contact }) => ({ mark, presence, contact })),
     );
   });
@@ -67,9 +67,9 @@ describe('a row that is no longer updated', () => {
   it("remembers a replica's last lag in entries without presenting it as current", () => {
     const [stream] = [...pictures().live.streams.values()];
     const late = { ...stream!.replicas[0]!, log: { kind: 'behind', entries: 7, lasting: true } as const };
-    const [copy] = toStaleStream({ ...stream!, replicas: [late] }).replicas;
-    expect(copy).toMatchObject({ log: { kind: 'unknown', lastEntries: 7 }, store: { kind: 'unknown' } });
-    expect(toStaleStream({ ...stream!, replicas: [copy!] }).replicas[0]!.log).toEqual(copy!.log);
+    const [replica] = toStaleStream({ ...stream!, replicas: [late] }).replicas;
+    expect(replica).toMatchObject({ log: { kind: 'unknown', lastEntries: 7 }, store: { kind: 'unknown' } });
+    expect(toStaleStream({ ...stream!, replicas: [replica!] }).replicas[0]!.log).toEqual(replica!.log);
   });
 
   it('for a consumer keeps its positions and drops leader-only data', () => {

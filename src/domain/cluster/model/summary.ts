@@ -7,7 +7,7 @@ import type { Resilience } from './resilience';
 export interface Summary {
   readonly mark: HealthMark;
   /** Servers that are not responding, longest first. */
-  readonly silent: readonly { readonly server: ServerName; readonly since: LocalMs | null }[];
+  readonly unresponsive: readonly { readonly server: ServerName; readonly since: LocalMs | null }[];
   /** Servers in lame duck mode that still respond. */
   readonly leaving: readonly ServerName[];
   /** Meta group peers of unknown name, which are not responding either. */

@@ -41,11 +41,11 @@ describe('mirrors and sources', () => {
   });
 
   it('in another account or domain are not mistaken for a local stream of the same name', () => {
-    const copy = stream('COPY', { mirror: fact('ORDERS', { external: '$JS.hub.API' }) });
+    const replica = stream('COPY', { mirror: fact('ORDERS', { external: '$JS.hub.API' }) });
     const orders = stream('ORDERS');
-    expect(upstreamLinksOf(copy, [copy, orders]).into).toMatchObject([{ stream: null, external: '$JS.hub.API' }]);
+    expect(upstreamLinksOf(replica, [replica, orders]).into).toMatchObject([{ stream: null, external: '$JS.hub.API' }]);
     expect(
-      upstreamLinksOf(orders, [copy, orders, stream('MIRROR', { mirror: fact('ORDERS') }, 'OTHER')]).outOf,
+      upstreamLinksOf(orders, [replica, orders, stream('MIRROR', { mirror: fact('ORDERS') }, 'OTHER')]).outOf,
     ).toEqual([]);
   });
 

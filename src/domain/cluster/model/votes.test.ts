@@ -14,8 +14,11 @@ function rowOf(cluster: TestCluster, name = 'A'): StreamModel {
 }
 
 /** The row with one replica changed. */
-function withCopy(row: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
-  return { ...row, replicas: row.replicas.map((copy) => (copy.server === server ? { ...copy, ...change } : copy)) };
+function withReplica(row: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
+  return {
+    ...row,
+    replicas: row.replicas.map((replica) => (replica.server === server ? { ...replica, ...change } : replica)),
+  };
 }
 
 describe('the voters of a stream', () => {
@@ -26,8 +29,8 @@ describe('the voters of a stream', () => {
   });
 
   it('exclude an unresponsive replica', () => {
-    const silent = rowOf(three.withStream('A', ['n1', 'n2', 'n3']).kill('n3'));
-    expect(streamVote(silent)).toEqual({ voters: ['n1', 'n2'], have: 2, need: 2 });
+    const unresponsive = rowOf(three.withStream('A', ['n1', 'n2', 'n3']).kill('n3'));
+    expect(streamVote(unresponsive)).toEqual({ voters: ['n1', 'n2'], have: 2, need: 2 });
   });
 
   it('exclude a replica that is being added and has no vote yet', () => {
@@ -41,7 +44,7 @@ describe('the voters of a stream', () => {
 
   it('exclude a replica being added when there is no leader too', () => {
     const leaderless: StreamModel = {
-      ...withCopy(row, 'n3', { role: 'pending' }),
+      ...withReplica(row, 'n3', { role: 'pending' }),
       group: { ...row.group, leadership: { kind: 'unknown', last: null }, quorum: { have: 2, need: 2, of: 2 } },
     };
     expect(streamVote(leaderless)?.voters).toEqual(['n1', 'n2']);
@@ -49,11 +52,11 @@ describe('the voters of a stream', () => {
 
   it('exclude a leftover replica that the leader no longer lists', () => {
     const left = rowOf(three.withStream('A', ['n1', 'n2', 'n3']));
-    expect(streamVote(withCopy(left, 'n3', { role: 'unknown' }))?.voters).toEqual(['n1', 'n2']);
+    expect(streamVote(withReplica(left, 'n3', { role: 'unknown' }))?.voters).toEqual(['n1', 'n2']);
   });
 
   it('include a peer not yet polled for its replicas, as the row does', () => {
-    const unasked = withCopy(row, 'n3', { state: null, contact: { kind: 'unknown' } });
+    const unasked = withReplica(row, 'n3', { state: null, contact: { kind: 'unknown' } });
     expect(streamVote(unasked)).toEqual({ voters: ['n1', 'n2', 'n3'], have: 3, need: 2 });
   });
 
@@ -64,16 +67,16 @@ describe('the voters of a stream', () => {
 
   it('are unknown while responding servers omit a stream they should have', () => {
     const quorum = { have: 1, need: 2, of: 3 };
-    const untold: StreamModel = { ...row, health: 'unknown', group: { ...row.group, quorum } };
-    expect(streamVote(untold)).toBeNull();
-    expect(streamVote({ ...untold, health: 'noQuorum' })).toMatchObject({ have: 1, need: 2 });
+    const unreported: StreamModel = { ...row, health: 'unknown', group: { ...row.group, quorum } };
+    expect(streamVote(unreported)).toBeNull();
+    expect(streamVote({ ...unreported, health: 'noQuorum' })).toMatchObject({ have: 1, need: 2 });
   });
 });
 
 describe('the voters of a consumer', () => {
   it("come from its own group, regardless of its stream's replicas", () => {
-    const { group, replicas: copies } = rowOf(three.withStream('A', ['n2']));
-    expect(consumerVote({ group, replicas: copies })).toEqual({ voters: ['n2'], have: 1, need: 1 });
+    const { group, replicas } = rowOf(three.withStream('A', ['n2']));
+    expect(consumerVote({ group, replicas })).toEqual({ voters: ['n2'], have: 1, need: 1 });
   });
 });
 
@@ -91,8 +94,8 @@ describe('the voters of a meta group', () => {
   });
 
   it('exclude a peer without JetStream', () => {
-    const members = three.withMembers(['n1', 'n2', 'n3']);
-    expect(voteOf(members.changeServer('n3', { jetstream: false }))?.voters).toEqual(['n1', 'n2']);
+    const peers = three.withMembers(['n1', 'n2', 'n3']);
+    expect(voteOf(peers.changeServer('n3', { jetstream: false }))?.voters).toEqual(['n1', 'n2']);
   });
 
   it('exclude a server that is not a peer', () => {

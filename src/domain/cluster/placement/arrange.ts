@@ -122,7 +122,7 @@ const known = (value: Count | null | undefined) => (value === null || value === 
 /** The largest message lag among the replicas; `null` if none is known. */
 export function furthestBehind({ cells }: PlacementRow): Count | null {
   let highest: Count | null = null;
-  for (const { copy: replica } of cells) {
+  for (const { replica } of cells) {
     if (replica?.store.kind === 'behind') highest = max(highest ?? 0, replica.store.messages);
     else if (replica?.store.kind === 'complete') highest = highest ?? 0;
   }

@@ -108,7 +108,7 @@ function changeOf(
   { presence, used, reserved, haAssets, ...rest }: Traits,
   { uniqueTag, memory, maxHaAssets, version }: Asked,
 ) {
-  const answering: ServerModel['presence'] = { kind: presence };
+  const responding: ServerModel['presence'] = { kind: presence };
   const [free, full] = [
     { max: limit, used: 0, reserved: 0 },
     { max: limit, used, reserved },
@@ -119,5 +119,5 @@ function changeOf(
     ...{ maxMemory: mem.max, memory: mem.used, reservedMemory: mem.reserved },
     ...{ uniqueTag, maxHaAssets, haAssets },
   };
-  return { ...rest, version, presence: answering, totals };
+  return { ...rest, version, presence: responding, totals };
 }

@@ -79,10 +79,10 @@ describe('the cells of a stream', () => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     const { rows, servers } = placed(replay.model);
-    const answering = new Set(servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name));
+    const responding = new Set(servers.filter(({ presence }) => presence.kind === 'answering').map(({ name }) => name));
     for (const { cells } of rows)
       for (const { server, state } of cells)
-        expect(answering.has(server) ? !['silent'].includes(state) : ['silent', 'unknown'].includes(state)).toBe(true);
+        expect(responding.has(server) ? !['silent'].includes(state) : ['silent', 'unknown'].includes(state)).toBe(true);
   });
 
   test.prop([anyScenario])("have at most one leader, matching the stream's leader", ({ polls }) => {
@@ -99,9 +99,7 @@ describe('the cells of a stream', () => {
 describe('the cells of a consumer', () => {
   it('depend only on its group, since it stores no messages', () => {
     const { consumers } = modelFixture('oneSilent');
-    const consumer = [...consumers.values()].find(({ replicas: copies }) =>
-      copies.some(({ server }) => server === 'n3'),
-    )!;
+    const consumer = [...consumers.values()].find(({ replicas }) => replicas.some(({ server }) => server === 'n3'))!;
     const states = new Map(consumerCells(consumer).map(({ server, state }) => [String(server), state]));
     expect(states.get('n3')).toBe('silent');
     expect([...states.values()].filter((state) => state === 'leader')).toHaveLength(1);

@@ -28,7 +28,7 @@ export interface PlacementCell {
   readonly server: ServerName;
   readonly state: CellState;
   /** `null`: only the running reconfiguration names this server (2.15). */
-  readonly copy: ReplicaModel | null;
+  readonly replica: ReplicaModel | null;
   /** The running reconfiguration will remove this replica (2.15). */
   readonly leaving: boolean;
   /** The stream or consumer has no other replica. */
@@ -69,14 +69,14 @@ function cellsOf(
     cells.push({
       server: nameOf(replica.server),
       state: stateOf(replica),
-      copy: replica,
+      replica,
       leaving,
       only: replicas.length === 1,
     });
   }
   for (const server of desired ?? [])
     if (!cells.some((cell) => cell.server === server))
-      cells.push({ server: nameOf(server), state: 'pending', copy: null, leaving: false, only: false });
+      cells.push({ server: nameOf(server), state: 'pending', replica: null, leaving: false, only: false });
   return cells;
 }
 

@@ -95,7 +95,7 @@ describe('rows', () => {
 
   it('sum the bytes of all replicas, which are unknown until one has reported', () => {
     const row = placed(modelFixture('healthy')).rows.find(({ cells }) => cells.length === 3)!;
-    const one = row.cells[0]!.copy!.state!.bytes;
+    const one = row.cells[0]!.replica!.state!.bytes;
     expect(row.bytes).toBe(Number(one) * 3);
     const { stream } = row;
     expect(placementRow({ ...stream, replicas: [] }, new Set()).bytes).toBe(null);

@@ -27,17 +27,17 @@ describe('heat', () => {
   });
 
   it('maps the largest value to the highest level', () => {
-    const most = maxHeat(rows, 'bytes', () => null);
-    expect(heatLevel(most, most)).toBe(heatLevels);
-    expect(heatLevel(0, most)).toBe(0);
+    const maximum = maxHeat(rows, 'bytes', () => null);
+    expect(heatLevel(maximum, maximum)).toBe(heatLevels);
+    expect(heatLevel(0, maximum)).toBe(0);
     expect(maxHeat(rows, 'rate', () => null)).toBe(0);
   });
 
-  test.prop([fc.nat(), fc.nat(), fc.nat()])('never decreases as the value grows', (a, b, most) => {
+  test.prop([fc.nat(), fc.nat(), fc.nat()])('never decreases as the value grows', (a, b, maximum) => {
     const [low, high] = a < b ? [a, b] : [b, a];
-    expect(heatLevel(low, most)).toBeLessThanOrEqual(heatLevel(high, most));
-    expect(heatLevel(high, most)).toBeLessThanOrEqual(heatLevels);
-    expect(heatLevel(low, most) === 0).toBe(low === 0);
+    expect(heatLevel(low, maximum)).toBeLessThanOrEqual(heatLevel(high, maximum));
+    expect(heatLevel(high, maximum)).toBeLessThanOrEqual(heatLevels);
+    expect(heatLevel(low, maximum) === 0).toBe(low === 0);
   });
 });
 

@@ -16,7 +16,7 @@ export type RateOf = (stream: StreamKey) => number | null;
  */
 export function heatOf(
   row: PlacementRow,
-  { state, copy: replica }: PlacementCell,
+  { state, replica }: PlacementCell,
   heat: Heat,
   rateOf: RateOf,
 ): number | null {

@@ -62,7 +62,7 @@ function faultToleranceOf({ health, spare }: StreamModel): FaultTolerance {
 }
 
 function bytesOf(cells: readonly PlacementCell[]): Count | null {
-  return cells.reduce<Count | null>((sum, { copy: replica }) => {
+  return cells.reduce<Count | null>((sum, { replica }) => {
     const own = replica?.state?.bytes;
     return own === undefined ? sum : add(sum ?? 0, own);
   }, null);

@@ -18,7 +18,7 @@ describe('column totals', () => {
   it('count replicas, leaders and the bytes of each replica', () => {
     const cluster = five.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n2']).withStream('C', ['n2', 'n1']);
     const totals = totalsOf(modelOf(cluster.poll(0), 100));
-    expect(totals.map(({ copies }) => copies)).toEqual([2, 3, 1, 0, 0]);
+    expect(totals.map(({ copies: replicas }) => replicas)).toEqual([2, 3, 1, 0, 0]);
     expect(totals.map(({ leaders }) => leaders)).toEqual([1, 2, 0, 0, 0]);
     expect(totals.map(({ bytes }) => bytes)).toEqual([2_048, 3_072, 1_024, 0, 0]);
   });
@@ -26,7 +26,7 @@ describe('column totals', () => {
   it('for an unresponsive server are its last known replicas and no leaders', () => {
     const totals = totalsOf(modelFixture('oneSilent'));
     const n3 = totals.find(({ column }) => column.name === 'n3');
-    expect(n3).toMatchObject({ answering: false, leaders: null });
+    expect(n3).toMatchObject({ responding: false, leaders: null });
     expect(n3?.copies).toBeGreaterThan(0);
     expect(skewOf(totals, 'copies')[2]).toBe(null);
   });
@@ -34,7 +34,9 @@ describe('column totals', () => {
   it('are unknown for a server that has not reported its streams', () => {
     const cluster = five.withStream('A', ['n1', 'n2', 'n3']);
     const model = modelOf([...cluster.liveness(0), ...cluster.statsz(1)], 50);
-    expect(totalsOf(model).map(({ copies, leaders }) => [copies, leaders])).toEqual(Array(5).fill([null, null]));
+    expect(totalsOf(model).map(({ copies: replicas, leaders }) => [replicas, leaders])).toEqual(
+      Array(5).fill([null, null]),
+    );
     expect(totalsOf(model).map((totals) => measured(totals, 'copies'))).toEqual(Array(5).fill(null));
   });
 
@@ -43,7 +45,7 @@ describe('column totals', () => {
     const totals = columnTotals(holdingsOf(rows), columns);
     const sum = (of: (one: (typeof totals)[number]) => number | null) =>
       totals.reduce((all, one) => all + (of(one) ?? 0), 0);
-    expect(sum(({ copies }) => copies)).toBe(rows.reduce((all, { cells }) => all + cells.length, 0));
+    expect(sum(({ copies: replicas }) => replicas)).toBe(rows.reduce((all, { cells }) => all + cells.length, 0));
     expect(sum(({ leaders }) => leaders)).toBe(rows.filter(({ leader }) => leader !== null).length);
   });
 });

@@ -7,7 +7,7 @@ import type { PlacementRow } from './row';
 export interface ColumnTotals {
   readonly column: PlacementColumn;
   /** The values are current. Otherwise they are the last known ones, and are excluded from the fair share. */
-  readonly answering: boolean;
+  readonly responding: boolean;
   /** Stream replicas, including those being added; `null` if the server responds but has not reported them. */
   readonly copies: number | null;
   /** Streams that it claims to lead; `null` unless it responds. */
@@ -38,7 +38,7 @@ export function holdingsOf(rows: readonly PlacementRow[]): Holdings {
     return known;
   };
   for (const { cells, leader } of rows) {
-    for (const { server, copy: replica } of cells) {
+    for (const { server, replica } of cells) {
       const sum = sumOf(server);
       sum.copies += 1;
       if (replica?.state) sum.bytes = add(sum.bytes, replica.state.bytes);
@@ -54,13 +54,13 @@ export function columnTotals(holdings: Holdings, columns: readonly PlacementColu
   return columns.map((column) => {
     const { name, server } = column;
     const { copies: replicas, leaders, bytes } = holdings.get(name) ?? nothing;
-    const answering = server?.presence.kind === 'answering';
-    const read = !answering || server.replicaCount !== null;
+    const responding = server?.presence.kind === 'answering';
+    const read = !responding || server.replicaCount !== null;
     return {
       column,
-      answering,
+      responding,
       copies: read ? replicas : null,
-      leaders: answering && read ? leaders : null,
+      leaders: responding && read ? leaders : null,
       bytes,
       haAssets: server?.totals?.haAssets ?? null,
       reserved: server?.totals?.reservedStorage ?? null,
@@ -108,8 +108,8 @@ export function skewOf(all: readonly ColumnTotals[], measure: Measure): readonly
   });
 }
 
-function shareable({ answering, column }: ColumnTotals): boolean {
-  return answering && column.server?.jetstream !== false && column.server?.totals?.disabled !== true;
+function shareable({ responding, column }: ColumnTotals): boolean {
+  return responding && column.server?.jetstream !== false && column.server?.totals?.disabled !== true;
 }
 
 function placeOf({ server }: PlacementColumn): string {

@@ -57,8 +57,8 @@ describe('the lanes of a Raft log', () => {
 
   it('start with the leader, then sort by name, with numbers in numeric order', () => {
     expect(log.lanes.map(({ server }) => server)).toEqual(['n2', 'n1', 'n3']);
-    const many = aCluster().withServers('n10', 'n9', 'n2').withStream('S', ['n10', 'n9', 'n2'], { leader: 'n9' });
-    expect(logOf(many.poll(0), 100).lanes.map(({ server }) => server)).toEqual(['n9', 'n2', 'n10']);
+    const numerous = aCluster().withServers('n10', 'n9', 'n2').withStream('S', ['n10', 'n9', 'n2'], { leader: 'n9' });
+    expect(logOf(numerous.poll(0), 100).lanes.map(({ server }) => server)).toEqual(['n9', 'n2', 'n10']);
   });
 
   it('put peers without a name last', () => {
@@ -359,8 +359,8 @@ describe('lag in entries', () => {
   });
 
   it('is unknown without RAFTZ for a replica that the leader has no contact with', () => {
-    const unheard = cluster({ rows: { n3: { active: 20_000 } } }, '2.9.10');
-    expect(lane(logOf(unheard.poll(0), 100), 'n3').entries).toEqual({ kind: 'unknown', why: 'noWord' });
+    const unseen = cluster({ rows: { n3: { active: 20_000 } } }, '2.9.10');
+    expect(lane(logOf(unseen.poll(0), 100), 'n3').entries).toEqual({ kind: 'unknown', why: 'noWord' });
   });
 
   it('is unknown for a replica that was never seen', () => {

@@ -48,8 +48,8 @@ function laneOf(
   leader: LeaderReports | null,
 ): RaftLogLane {
   const { server, peer, role, presence, mark } = replica;
-  const answering = presence.kind === 'answering';
-  const raft = raftReport(facts, stream, server, answering, model.now);
+  const responding = presence.kind === 'answering';
+  const raft = raftReport(facts, stream, server, responding, model.now);
   const store = storeReport(facts, stream, server);
   const common = {
     server,
@@ -68,7 +68,7 @@ function laneOf(
     return { ...common, entries: unknown, messages: unknown, catchUp: null, trend: null };
   }
   const even = replica.log.kind === 'even' && replica.contact.kind === 'fresh';
-  const follower: FollowerReports = { answering, log: replica.log, even, store, raft };
+  const follower: FollowerReports = { responding, log: replica.log, even, store, raft };
   return { ...common, entries: entriesBehind(leader, follower, server), ...messagesBehind(leader, follower) };
 }
 

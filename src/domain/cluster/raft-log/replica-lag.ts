@@ -20,7 +20,7 @@ export interface LeaderReports {
 
 /** What is known about a follower. */
 export interface FollowerReports {
-  readonly answering: boolean;
+  readonly responding: boolean;
   /** From the leader's row. */
   readonly log: LogStatus;
   /** The leader's row shows it as current, without lag. */
@@ -46,17 +46,17 @@ export function messagesBehind(
   leader: LeaderReports,
   follower: FollowerReports,
 ): { readonly messages: MessagesBehind; readonly catchUp: CatchUp | null; readonly trend: LagTrend | null } {
-  const { store, answering, even } = follower;
+  const { store, responding, even } = follower;
   const none = { catchUp: null, trend: null };
   const unknown = (why: 'noWord' | 'otherLeadership') => ({ messages: { kind: 'unknown', why }, ...none }) as const;
   if (!store) return unknown('noWord');
   if (!sameLeadership(leader, follower)) return unknown('otherLeadership');
   if (isLate(leader.store.position, store.position)) return unknown('noWord');
   const late = isLate(store.position, leader.store.position);
-  if (!answering || late) return { messages: lastKnownMessageLag(leader, store), ...none };
+  if (!responding || late) return { messages: lastKnownMessageLag(leader, store), ...none };
   const then = alignToSamePoll(leader.store.position, store.position);
   const status = storeStatus(leader.store.position, store.position, even);
-  const within = Math.ceil(uncertainty(storeRate(then.leader) ?? 0, then.leader, then.copy));
+  const within = Math.ceil(uncertainty(storeRate(then.leader) ?? 0, then.leader, then.replica));
   const behind = status.kind === 'behind';
   return {
     messages: { kind: 'exact', messages: behind ? status.messages : 0, within },
@@ -88,11 +88,11 @@ export function entriesBehind(
   follower: FollowerReports,
   server: ServerName | null,
 ): EntriesBehind {
-  const { store, raft, answering, log } = follower;
+  const { store, raft, responding, log } = follower;
   if (!sameLeadership(leader, follower)) return { kind: 'unknown', why: store || raft ? 'otherLeadership' : 'noWord' };
   const entries = byRaftz(leader, raft, server) ?? byRow(log);
   if (entries === null) return { kind: 'unknown', why: 'noWord' };
-  if (answering) return { kind: 'exact', entries };
+  if (responding) return { kind: 'exact', entries };
   const asOf = raft?.stamp.at ?? store?.stamp.at;
   if (compare(entries, 0) <= 0 || asOf === undefined) return { kind: 'unknown', why: 'noWord' };
   return { kind: 'atMost', entries, asOf };

@@ -36,12 +36,12 @@ export function raftReport(
   facts: ClusterFacts,
   stream: StreamModel,
   server: ServerName | null,
-  answering: boolean,
+  responding: boolean,
   now: LocalMs,
 ): RaftReport | null {
   if (server === null || stream.group.name === null) return null;
   const report = facts.raft.get(server)?.get(raftKey(stream.account, stream.group.name)) ?? null;
-  return report && answering && now - report.stamp.at > maxRaftReportAge ? null : report;
+  return report && responding && now - report.stamp.at > maxRaftReportAge ? null : report;
 }
 
 export function raftPosition({ stamp, node }: RaftReport): RaftPosition {

@@ -22,9 +22,9 @@ it('a log that is no longer updated keeps its positions but has unknown lag', ()
   const log = assembleRaftLog(facts, assemble(facts, emptyInventory(), null, at(200)), key)!;
   expect(log.lanes[1]).toMatchObject({ server: 'n2', entries: { entries: 30 }, messages: { messages: 60 } });
 
-  const unheard = toStaleRaftLog(log);
-  expect(unheard).toMatchObject({ stream: key, group: log.group, term: null, committed: null, rate: null });
-  for (const [index, lane] of unheard.lanes.entries()) {
+  const unseen = toStaleRaftLog(log);
+  expect(unseen).toMatchObject({ stream: key, group: log.group, term: null, committed: null, rate: null });
+  for (const [index, lane] of unseen.lanes.entries()) {
     const known = log.lanes[index]!;
     expect([lane.server, lane.raft, lane.state, lane.asOf]).toEqual([
       known.server,

@@ -86,11 +86,11 @@ describe('the quorum', () => {
     [4, 3],
     [5, 3],
     [6, 4],
-  ])('of %d peers is %d', (members, need) => {
-    expect(quorumOf(members)).toBe(need);
+  ])('of %d peers is %d', (peers, need) => {
+    expect(quorumOf(peers)).toBe(need);
   });
 
-  test.prop([fc.integer({ min: 1, max: 99 })])('does not allow two majorities at once', (members) => {
-    expect(2 * quorumOf(members)).toBeGreaterThan(members);
+  test.prop([fc.integer({ min: 1, max: 99 })])('does not allow two majorities at once', (peers) => {
+    expect(2 * quorumOf(peers)).toBeGreaterThan(peers);
   });
 });

@@ -3,6 +3,6 @@ import { serverName } from '../../base/ids';
 import { peerIdOf } from './peer-id';
 
 it('a peer ID matches the one that servers derive from the name', () => {
-  const told = { n1: 'fjFyEjc1', n2: '44jzkV9D', n3: 'BXScrY9i', n4: 'C7B8kAbl', n5: 'C8OtEtgR' };
-  expect(Object.keys(told).map((name) => peerIdOf(serverName(name)))).toEqual(Object.values(told));
+  const reported = { n1: 'fjFyEjc1', n2: '44jzkV9D', n3: 'BXScrY9i', n4: 'C7B8kAbl', n5: 'C8OtEtgR' };
+  expect(Object.keys(reported).map((name) => peerIdOf(serverName(name)))).toEqual(Object.values(reported));
 });

@@ -24,8 +24,8 @@ describe('the contact indicator for real server rows', () => {
     ['never seen, as 2.9 and 2.10 write it', { active: 1_790_000_000_000_000_000 }, { kind: 'unknown' }],
     ['never seen, as a mirror writes it', { active: -1 }, { kind: 'unknown' }],
     ['assigned and not yet in the group', { active: 0, pending: true, current: false }, { kind: 'unknown' }],
-  ])('%s', (_, fields, lamp) => {
-    expect(contactStatus(row(fields))).toMatchObject(lamp);
+  ])('%s', (_, fields, status) => {
+    expect(contactStatus(row(fields))).toMatchObject(status);
   });
 
   it("uses the peer ID when the leader does not know the server's name", () => {
@@ -50,8 +50,8 @@ describe('the Raft log indicator for real server rows', () => {
     ['unknown while the leader never saw it', { lag: 7, active: 0 }, true, { kind: 'unknown', lastEntries: 7 }],
     ['as it was for a late contact', { lag: 7, active: 5 * second }, true, { kind: 'behind', entries: 7 }],
     ['exact beyond 2^53', { lag: 2n ** 60n }, true, { kind: 'behind', entries: 2n ** 60n }],
-  ])('is %s', (_, fields, answering, lamp) => {
-    expect(logStatus(row(fields), answering)).toMatchObject(lamp);
+  ])('is %s', (_, fields, responding, status) => {
+    expect(logStatus(row(fields), responding)).toMatchObject(status);
   });
 });
 
@@ -75,12 +75,12 @@ describe('a group as servers report it', () => {
 
 describe('follower-only data', () => {
   const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']);
-  const lamps = (cluster: TestCluster) =>
+  const statuses = (cluster: TestCluster) =>
     streamIn(modelOf(cluster.poll(0), 100), 'S')?.replicas.map(({ contact, log }) => [contact.kind, log.kind]);
 
   it('is always unreliable in a healthy group and affects no indicator', () => {
     expect(noiseRow('n3')).toMatchObject({ current: false, active: null, lag: 4711 });
-    expect(lamps(three)).toEqual([
+    expect(statuses(three)).toEqual([
       ['self', 'leader'],
       ['fresh', 'even'],
       ['fresh', 'even'],
@@ -88,7 +88,7 @@ describe('follower-only data', () => {
   });
 
   it('sets no indicator in a leaderless group', () => {
-    expect(new Set(lamps(three.changeStream('S', { leader: null })))).toEqual(
+    expect(new Set(statuses(three.changeStream('S', { leader: null })))).toEqual(
       new Set([
         ['unknown', 'unknown'],
         ['unknown', 'unknown'],

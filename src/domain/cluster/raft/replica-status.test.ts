@@ -28,16 +28,16 @@ describe('the contact indicator', () => {
 });
 
 describe('the Raft log indicator', () => {
-  const lamp = (change: Partial<PeerFacts>, answering = true) => logStatus(peerRow('n2', change), answering);
+  const status = (change: Partial<PeerFacts>, responding = true) => logStatus(peerRow('n2', change), responding);
 
   it("counts entries from the leader's row", () => {
-    expect(lamp({ lag: 43 })).toMatchObject({ kind: 'behind', entries: 43 });
-    expect(lamp({})).toEqual({ kind: 'even' });
+    expect(status({ lag: 43 })).toMatchObject({ kind: 'behind', entries: 43 });
+    expect(status({})).toEqual({ kind: 'even' });
   });
 
   it('marks a follower as lagging only after two consecutive polls, since entries may be in flight', () => {
     const say = (ms: number, lag: number, before?: { log: LogStatus; asOf: LocalMs }) =>
-      ({ log: lastingLogStatus({ log: lamp({ lag }), asOf: at(ms) }, before), asOf: at(ms) }) as const;
+      ({ log: lastingLogStatus({ log: status({ lag }), asOf: at(ms) }, before), asOf: at(ms) }) as const;
     const first = say(0, 3);
     expect(first.log).toMatchObject({ entries: 3, lasting: false });
     expect(say(0, 3, first)).toEqual(first);
@@ -48,10 +48,10 @@ describe('the Raft log indicator', () => {
   });
 
   it('is never in sync for a replica that is not responding or has no contact with the leader', () => {
-    expect(lamp({}, false)).toEqual({ kind: 'unknown', lastEntries: null });
-    expect(lamp({ active: 20_000 })).toEqual({ kind: 'unknown', lastEntries: null });
-    expect(lamp({ active: null })).toEqual({ kind: 'unknown', lastEntries: null });
-    expect(lamp({ lag: 7 }, false)).toEqual({ kind: 'unknown', lastEntries: 7 });
+    expect(status({}, false)).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(status({ active: 20_000 })).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(status({ active: null })).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(status({ lag: 7 }, false)).toEqual({ kind: 'unknown', lastEntries: 7 });
   });
 
   it('is unknown without a row', () => {

@@ -42,11 +42,11 @@ export function contactStatus(row: PeerFacts | null): ContactStatus {
  * A follower's Raft log status, from the leader's row. An idle stream shows `lag: 0` for a dead peer, so a replica that
  * is not responding, or not seen by the leader, never counts as in sync.
  */
-export function logStatus(row: PeerFacts | null, answering: boolean): LogStatus {
+export function logStatus(row: PeerFacts | null, responding: boolean): LogStatus {
   if (!row) return { kind: 'unknown', lastEntries: null };
   const behind = compare(row.lag, 0) > 0;
   const contact = contactStatus(row).kind;
-  if (!answering || contact === 'lost' || contact === 'unknown')
+  if (!responding || contact === 'lost' || contact === 'unknown')
     return { kind: 'unknown', lastEntries: behind ? row.lag : null };
   return behind ? { kind: 'behind', entries: row.lag, lasting: false } : { kind: 'even' };
 }

@@ -14,28 +14,28 @@ const position = (lastSeq: number, time: number, before?: [number, number]): Sto
 
 describe('reports from the same poll', () => {
   it('are the latest from both once both have responded', () => {
-    const [leader, copy] = [position(5_000, 7_000, [1_000, 5_000]), position(4_990, 7_080, [1_000, 5_010])];
-    expect(alignToSamePoll(leader, copy)).toEqual({ leader, copy });
+    const [leader, replica] = [position(5_000, 7_000, [1_000, 5_000]), position(4_990, 7_080, [1_000, 5_010])];
+    expect(alignToSamePoll(leader, replica)).toEqual({ leader, replica });
   });
 
   it('are the previous ones, with the same rate, while only the leader has responded', () => {
-    const [leader, copy] = [position(5_000, 7_000, [1_000, 5_000]), position(1_000, 5_010)];
-    const then = alignToSamePoll(leader, copy);
-    expect(then.copy).toBe(copy);
+    const [leader, replica] = [position(5_000, 7_000, [1_000, 5_000]), position(1_000, 5_010)];
+    const then = alignToSamePoll(leader, replica);
+    expect(then.replica).toBe(replica);
     expect(then.leader).toMatchObject({ lastSeq: 1_000, time: 5_000 });
     expect(storeRate(then.leader)).toBe(storeRate(leader));
   });
 
   it('are the previous ones while only the replica has responded, so it does not appear ahead', () => {
-    const [leader, copy] = [position(1_000, 5_000), position(4_900, 7_000, [900, 5_010])];
-    const then = alignToSamePoll(leader, copy);
+    const [leader, replica] = [position(1_000, 5_000), position(4_900, 7_000, [900, 5_010])];
+    const then = alignToSamePoll(leader, replica);
     expect(then.leader).toBe(leader);
-    expect(then.copy).toMatchObject({ lastSeq: 900, time: 5_010 });
+    expect(then.replica).toMatchObject({ lastSeq: 900, time: 5_010 });
   });
 
   it('are the current ones when there are no previous ones', () => {
-    const [leader, copy] = [position(5_000, 7_000), position(1_000, 5_010)];
-    expect(alignToSamePoll(leader, copy)).toEqual({ leader, copy });
+    const [leader, replica] = [position(5_000, 7_000), position(1_000, 5_010)];
+    expect(alignToSamePoll(leader, replica)).toEqual({ leader, replica });
   });
 });
 

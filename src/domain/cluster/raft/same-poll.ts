@@ -32,12 +32,12 @@ export function isAnyLate(reports: readonly ReportTimes[]): boolean {
 export function alignToSamePoll(
   leader: StorePosition,
   replica: StorePosition,
-): { readonly leader: StorePosition; readonly copy: StorePosition } {
+): { readonly leader: StorePosition; readonly replica: StorePosition } {
   const apart = Math.abs(leader.time - replica.time);
-  if (leader.before && Math.abs(leader.before.time - replica.time) < apart)
-    return { leader: earlier(leader), copy: replica };
-  if (replica.before && Math.abs(replica.before.time - leader.time) < apart) return { leader, copy: earlier(replica) };
-  return { leader, copy: replica };
+  if (leader.before && Math.abs(leader.before.time - replica.time) < apart) return { leader: earlier(leader), replica };
+  if (replica.before && Math.abs(replica.before.time - leader.time) < apart)
+    return { leader, replica: earlier(replica) };
+  return { leader, replica };
 }
 
 /** The previous position, assuming the same write rate before it. */

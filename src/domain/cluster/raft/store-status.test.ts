@@ -22,8 +22,8 @@ describe('the stream data indicator', () => {
 
   it('is in sync while the missing messages are in flight, written within the last second', () => {
     const leader = { ...position(1_000, 10_000, [0, 5_000]), lastTime: serverMs(9_990) };
-    const copy = (lastTime: number) => ({ ...position(950, 10_010), lastTime: serverMs(lastTime) });
-    expect(storeStatus(leader, copy(9_740), false)).toEqual({ kind: 'complete' });
+    const replica = (lastTime: number) => ({ ...position(950, 10_010), lastTime: serverMs(lastTime) });
+    expect(storeStatus(leader, replica(9_740), false)).toEqual({ kind: 'complete' });
     // Another replica is stalled for as long as it takes to write that many messages.
     const still = { ...position(700, 10_010), lastTime: serverMs(8_500) };
     expect(storeStatus(leader, still, false)).toMatchObject({ kind: 'behind', messages: 300 });
@@ -38,8 +38,8 @@ describe('the stream data indicator', () => {
 
   it("compares message times by the leader's clock", () => {
     const leader = { ...position(1_000, 10_000), lastTime: serverMs(3_609_990), shift: -3_600_000 };
-    const copy = { ...position(950), shift: 7_000, lastTime: serverMs(3_609_740) };
-    expect(storeStatus(leader, copy, false)).toEqual({ kind: 'complete' });
+    const replica = { ...position(950), shift: 7_000, lastTime: serverMs(3_609_740) };
+    expect(storeStatus(leader, replica, false)).toEqual({ kind: 'complete' });
   });
 
   it("shows any lag behind the leader's position from the previous poll", () => {
@@ -97,8 +97,8 @@ describe('the stream data indicator', () => {
 
 describe('the stream data indicator of an unresponsive replica', () => {
   it('gives an upper bound with its timestamp', () => {
-    const lamp = lastKnownStoreStatus({ lastSeq: 150 }, { lastSeq: 100, asOf: at(5) });
-    expect(lamp).toEqual({ kind: 'atMost', messages: 50, asOf: at(5) });
+    const status = lastKnownStoreStatus({ lastSeq: 150 }, { lastSeq: 100, asOf: at(5) });
+    expect(status).toEqual({ kind: 'atMost', messages: 50, asOf: at(5) });
   });
 
   it('is never in sync and never zero', () => {
@@ -118,7 +118,7 @@ describe('catching up', () => {
     time: time(2_000),
     before: { lastSeq: lastSeq - 2 * rate, time: time(0) },
   });
-  const copy = (lastSeq: number, gained: number) => ({
+  const replica = (lastSeq: number, gained: number) => ({
     firstSeq: 1,
     lastSeq,
     lastTime: null,
@@ -126,24 +126,24 @@ describe('catching up', () => {
     time: time(2_000),
     before: { lastSeq: lastSeq - gained, time: time(0) },
   });
-  const progress = (a: ReturnType<typeof leader>, b: ReturnType<typeof copy>) => {
-    const lamp = storeStatus(a, b, false);
-    return lamp.kind === 'behind' ? lamp.catchUp : null;
+  const progress = (a: ReturnType<typeof leader>, b: ReturnType<typeof replica>) => {
+    const status = storeStatus(a, b, false);
+    return status.kind === 'behind' ? status.catchUp : null;
   };
 
   it('is described by the share of messages held, the store rate and the time left at the net rate', () => {
-    expect(progress(leader(1, 1_000, 100), copy(600, 600))).toEqual({ share: 0.6, rate: 300, left: 2_000 });
+    expect(progress(leader(1, 1_000, 100), replica(600, 600))).toEqual({ share: 0.6, rate: 300, left: 2_000 });
   });
 
   it('has no remaining time while the leader writes just as fast', () => {
-    expect(progress(leader(1, 1_000, 300), copy(600, 600))).toMatchObject({ rate: 300, left: null });
+    expect(progress(leader(1, 1_000, 300), replica(600, 600))).toMatchObject({ rate: 300, left: null });
   });
 
   it('counts only messages the leader still has, since the rest are never fetched', () => {
-    expect(progress(leader(901, 1_000), copy(500, 100))).toEqual({ share: 0, rate: 50, left: 2_000 });
+    expect(progress(leader(901, 1_000), replica(500, 100))).toEqual({ share: 0, rate: 50, left: 2_000 });
   });
 
   it('is not reported for a stalled store', () => {
-    expect(progress(leader(1, 1_000), copy(600, 0))).toBeNull();
+    expect(progress(leader(1, 1_000), replica(600, 0))).toBeNull();
   });
 });

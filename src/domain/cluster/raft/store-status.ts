@@ -37,10 +37,10 @@ const maxInFlightMessages = 10;
  */
 export function storeStatus(leader: StorePosition, replica: StorePosition, isLogInSync: boolean): StoreStatus {
   const then = alignToSamePoll(leader, replica);
-  const messages = subtract(then.leader.lastSeq, then.copy.lastSeq);
-  if (compare(messages, 0) <= 0 || !isBehind(then.leader, then.copy, messages, isLogInSync))
+  const messages = subtract(then.leader.lastSeq, then.replica.lastSeq);
+  if (compare(messages, 0) <= 0 || !isBehind(then.leader, then.replica, messages, isLogInSync))
     return { kind: 'complete' };
-  return { kind: 'behind', messages, catchUp: catchUp(then.leader, then.copy, messages) };
+  return { kind: 'behind', messages, catchUp: catchUp(then.leader, then.replica, messages) };
 }
 
 /** Whether the replica lacks messages that are not merely in flight. */

@@ -26,11 +26,11 @@ export function assembleTopology(source: TopologySource, previous: TopologyModel
   const gateways = gatewaysOf(source, tables.gateways).toSorted(byEnds);
   const leafs = leafsOf(source, tables.leafs).toSorted(byEnds);
   const clusterByServer = clusterByServerOf(source, tables.routes, [...gateways, ...leafs]);
-  const members = serversByCluster(clusterByServer, tables.gateways);
-  const links = [...routesOf(source, tables.routes, members), ...gateways, ...leafs];
+  const peers = serversByCluster(clusterByServer, tables.gateways);
+  const links = [...routesOf(source, tables.routes, peers), ...gateways, ...leafs];
   const fresh: TopologyModel = {
-    clusters: [...members].map(([name, servers]) => clusterOf(source, tables.gateways, leafs, name, servers)),
-    servers: [...members.values()].flat().map((name) => serverOf(source, tables, clusterByServer, name)),
+    clusters: [...peers].map(([name, servers]) => clusterOf(source, tables.gateways, leafs, name, servers)),
+    servers: [...peers.values()].flat().map((name) => serverOf(source, tables, clusterByServer, name)),
     links: markOutliers(links, comparisonGroup),
   };
   return previous === null ? fresh : kept(previous, fresh);

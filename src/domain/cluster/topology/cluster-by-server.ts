@@ -36,10 +36,10 @@ export function serversByCluster(
   clusterByServer: ClusterByServer,
   gateways: GatewayTable,
 ): ReadonlyMap<ClusterName | null, readonly ServerName[]> {
-  const members = new Map<ClusterName | null, ServerName[]>();
-  for (const cluster of joinedClusters(gateways)) members.set(cluster, []);
-  for (const [name, cluster] of clusterByServer) members.set(cluster, [...(members.get(cluster) ?? []), name]);
-  const sorted = [...members].sort(([a], [b]) => (a === null ? 1 : b === null ? -1 : compareNaturally(a, b)));
+  const peers = new Map<ClusterName | null, ServerName[]>();
+  for (const cluster of joinedClusters(gateways)) peers.set(cluster, []);
+  for (const [name, cluster] of clusterByServer) peers.set(cluster, [...(peers.get(cluster) ?? []), name]);
+  const sorted = [...peers].sort(([a], [b]) => (a === null ? 1 : b === null ? -1 : compareNaturally(a, b)));
   return new Map(sorted.map(([cluster, names]) => [cluster, names.sort(compareNaturally)]));
 }
 

@@ -119,10 +119,10 @@ function missingOf(
  * report.
  */
 function remoteClusterStatus(source: TopologySource, table: GatewayTable, cluster: ClusterName): LinkEndStatus {
-  const members = [...source.servers.values()].filter((server) => server.cluster === cluster);
-  if (members.length === 0) return 'outside';
-  if (members.every(({ name }) => table.has(name))) return 'absent';
-  return members.every(({ name }) => endStatus(source, name, null) === 'silent') ? 'silent' : 'untold';
+  const peers = [...source.servers.values()].filter((server) => server.cluster === cluster);
+  if (peers.length === 0) return 'outside';
+  if (peers.every(({ name }) => table.has(name))) return 'absent';
+  return peers.every(({ name }) => endStatus(source, name, null) === 'silent') ? 'silent' : 'untold';
 }
 
 function readingOf({ rtt, pendingBytes }: GatewayFacts): LinkMeasurement {

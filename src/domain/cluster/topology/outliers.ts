@@ -50,9 +50,9 @@ function lowerQuartile(values: readonly DurationMs[]): DurationMs {
   return sorted[Math.ceil(sorted.length / 4) - 1] ?? 0;
 }
 
-function outliersIn(members: readonly Measured[], usual: DurationMs): readonly Measured[] {
-  const slow = members.filter(({ rtt }) => rtt > factor * usual && rtt - usual > minExcessMs);
-  return 2 * slow.length <= members.length || haveOneServer(slow) ? slow : [];
+function outliersIn(peers: readonly Measured[], usual: DurationMs): readonly Measured[] {
+  const slow = peers.filter(({ rtt }) => rtt > factor * usual && rtt - usual > minExcessMs);
+  return 2 * slow.length <= peers.length || haveOneServer(slow) ? slow : [];
 }
 
 function haveOneServer(links: readonly Measured[]): boolean {

@@ -20,7 +20,7 @@ const topology = fc
     seen: fc.array(seenBy, { minLength: 30, maxLength: 30 }),
     rtts: fc.array(rtt, { minLength: 30, maxLength: 30 }),
   })
-  .map(({ size, presences, said, seen, rtts }) => {
+  .map(({ size, presences, said: reported, seen, rtts }) => {
     const names = Array.from({ length: size }, (_, index) => `n${String(index + 1)}`);
     const base = new TestTopology()
       .mesh('A', names, { gateway: 'A' })
@@ -32,7 +32,7 @@ const topology = fc
     const servers = base.servers.map((server, index) => ({
       ...server,
       presence: presences[index] ?? 'answering',
-      said: said[index] ?? null,
+      said: reported[index] ?? null,
     }));
     const links = base.links.map((link, index) => ({
       ...link,
@@ -79,12 +79,12 @@ describe('for any server reports', () => {
   it('reports from unresponsive servers are ignored', () => {
     fc.assert(
       fc.property(topology, (made) => {
-        const answering = new Set(
+        const responding = new Set(
           made.servers.filter((server) => server.presence === 'answering').map(({ name }) => name),
         );
         for (const { from, to, endStatuses: words } of made.model().links) {
-          if (words[0] === 'listed' || words[0] === 'absent') expect(answering).toContain(from);
-          if (to !== null && (words[1] === 'listed' || words[1] === 'absent')) expect(answering).toContain(to);
+          if (words[0] === 'listed' || words[0] === 'absent') expect(responding).toContain(from);
+          if (to !== null && (words[1] === 'listed' || words[1] === 'absent')) expect(responding).toContain(to);
         }
       }),
     );

@@ -4,7 +4,7 @@ import { topologyIssues, type TopologyIssue } from './topology-issues';
 
 const five = new TestTopology().mesh('C1', ['n1', 'n2', 'n3', 'n4', 'n5']);
 
-const told = (topology: TestTopology) => topologyIssues(topology.model().links).map(text);
+const reported = (topology: TestTopology) => topologyIssues(topology.model().links).map(text);
 
 function text(oddity: TopologyIssue): string {
   return oddity.kind === 'link'
@@ -14,21 +14,21 @@ function text(oddity: TopologyIssue): string {
 
 describe('link anomalies', () => {
   it('are empty while every link is healthy', () => {
-    expect(told(five)).toEqual([]);
+    expect(reported(five)).toEqual([]);
   });
 
   it('are listed per link, worst first', () => {
     const odd = five.link('n1', 'n2', { seenBy: 'from' }).link('n4', 'n5', { seenBy: 'nobody' });
-    expect(told(odd)).toEqual(['crit n4-n5 missing', 'warn n1-n2 oneWay']);
+    expect(reported(odd)).toEqual(['crit n4-n5 missing', 'warn n1-n2 oneWay']);
   });
 
   it('are reported once for a server that is slow to all peers', () => {
     const slow = ['n1', 'n2', 'n4', 'n5'].reduce((next, name) => next.link(name, 'n3', { rtt: 40 }), five);
-    expect(told(slow)).toEqual(['warn n3 4 slow']);
+    expect(reported(slow)).toEqual(['warn n3 4 slow']);
   });
 
   it('are reported once for an unresponsive server', () => {
-    expect(told(five.server('n3', { presence: 'silent' }))).toEqual(['unknown n3 4 oneEnd']);
+    expect(reported(five.server('n3', { presence: 'silent' }))).toEqual(['unknown n3 4 oneEnd']);
   });
 
   it('keep different problems of one server separate and list each link once', () => {
@@ -36,7 +36,7 @@ describe('link anomalies', () => {
       .reduce((next, name) => next.link(name, 'n3', { seenBy: 'nobody' }), five)
       .link('n3', 'n5', { seenBy: 'from' })
       .link('n1', 'n2', { seenBy: 'nobody' });
-    expect(told(odd)).toEqual(['crit n3 3 missing', 'crit n1-n2 missing', 'warn n3-n5 oneWay']);
+    expect(reported(odd)).toEqual(['crit n3 3 missing', 'crit n1-n2 missing', 'warn n3-n5 oneWay']);
     const all = topologyIssues(odd.model().links).flatMap((one) => (one.kind === 'link' ? [one.link] : one.links));
     expect(new Set(all.map(({ key }) => key)).size).toBe(5);
   });
@@ -46,6 +46,6 @@ describe('link anomalies', () => {
       .mesh('EAST', ['e1', 'e2', 'e3'], { gateway: 'EAST' })
       .mesh('WEST', ['w1'], { gateway: 'WEST' })
       .join('gateway', 'w1', 'e1', { pool: 1, accounts: [] });
-    expect(told(joined)).toEqual(['crit e1-null missing', 'crit e2-null missing', 'crit e3-null missing']);
+    expect(reported(joined)).toEqual(['crit e1-null missing', 'crit e2-null missing', 'crit e3-null missing']);
   });
 });

@@ -50,10 +50,10 @@ describe('a server that is not responding', () => {
   });
 
   it('is seen by the meta leader when only its path to us is broken', () => {
-    const unheard = three.kill('n3').withMetaRow('n3', { active: 300, current: true });
-    const heard = after(three, unheard, unheard, unheard, unheard);
-    expect(verdicts(serverNotResponding, heard)).toMatchObject([{ values: { heardBy: 'n1' } }]);
-    const dead = unheard.withMetaRow('n3', { active: 7_000, current: false });
+    const unseen = three.kill('n3').withMetaRow('n3', { active: 300, current: true });
+    const seen = after(three, unseen, unseen, unseen, unseen);
+    expect(verdicts(serverNotResponding, seen)).toMatchObject([{ values: { heardBy: 'n1' } }]);
+    const dead = unseen.withMetaRow('n3', { active: 7_000, current: false });
     expect(verdicts(serverNotResponding, after(three, dead, dead, dead, dead))).toMatchObject([
       { values: { heardBy: '' } },
     ]);
@@ -82,7 +82,7 @@ describe('a server that reports itself unhealthy', () => {
   const text = "JetStream stream 'APP > BIG' is not current: stream write error: no space left on device";
 
   /** Polls every 2 s, with a HEALTHZ response from `n3` every 10 s. */
-  function told(cluster: TestCluster, seconds: number, ...errors: readonly Partial<HealthError>[]) {
+  function reported(cluster: TestCluster, seconds: number, ...errors: readonly Partial<HealthError>[]) {
     const replay = new Replay();
     for (let ms = 0; ms <= seconds * 1_000; ms += 2_000) {
       const health = ms % 10_000 === 0 ? [cluster.healthOf('n3', ms + 30, ...errors)] : [];
@@ -92,11 +92,11 @@ describe('a server that reports itself unhealthy', () => {
   }
 
   it('is bad and not green after reporting so for 30 s while everything else looks healthy', () => {
-    expect(verdicts(serverUnhealthy, told(written, 20, { ...place, text }))).toEqual([
+    expect(verdicts(serverUnhealthy, reported(written, 20, { ...place, text }))).toEqual([
       { unknown: 'serverUnhealthy:n1' },
       { unknown: 'serverUnhealthy:n2' },
     ]);
-    const model = told(written, 30, { ...place, text }, { text: 'z' });
+    const model = reported(written, 30, { ...place, text }, { text: 'z' });
     expect(verdicts(serverUnhealthy, model)).toContainEqual({
       id: 'serverUnhealthy:n3',
       code: 'serverUnhealthy',
@@ -107,7 +107,7 @@ describe('a server that reports itself unhealthy', () => {
       since: at(30),
     });
     expect([...model.servers.values()].map(({ mark }) => mark)).toEqual(['ok', 'ok', 'warn']);
-    expect(verdicts(serverUnhealthy, told(written, 40))).not.toContainEqual(
+    expect(verdicts(serverUnhealthy, reported(written, 40))).not.toContainEqual(
       expect.objectContaining({ severity: 'P2' }),
     );
   });
@@ -116,9 +116,12 @@ describe('a server that reports itself unhealthy', () => {
     const removed = written.withMembers(['n1', 'n2']);
     const leaderless = written.withMetaLeader(null);
     for (const model of [
-      told(written.withStream('BIG', ['n1', 'n2', 'n3', 'n4']).withServer('n4', { up: false }), 30, { ...place, text }),
-      told(removed, 30, { text: 'JetStream not enabled (10076)' }),
-      told(leaderless, 30, { text: 'JetStream has not established contact with a meta leader' }),
+      reported(written.withStream('BIG', ['n1', 'n2', 'n3', 'n4']).withServer('n4', { up: false }), 30, {
+        ...place,
+        text,
+      }),
+      reported(removed, 30, { text: 'JetStream not enabled (10076)' }),
+      reported(leaderless, 30, { text: 'JetStream has not established contact with a meta leader' }),
     ])
       expect(verdicts(serverUnhealthy, model)).toEqual([
         { unknown: 'serverUnhealthy:n1' },
@@ -352,11 +355,11 @@ describe('server alarms', () => {
       at: at(ms),
       advisory: { ...advisory, id: `a${ms}`, dropped },
     });
-    const told = [limit(500, 20), limit(300, 10)];
-    expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...told], 300_400))).toMatchObject([
+    const reported = [limit(500, 20), limit(300, 10)];
+    expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...reported], 300_400))).toMatchObject([
       { id: 'apiLimitReached:n3', values: { server: 'n3', dropped: 20 }, since: at(500), raiseAfter: 1 },
     ]);
-    expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...told], 300_600))).toEqual([]);
+    expect(verdicts(apiLimitReached, modelOf([...three.poll(300_000), ...reported], 300_600))).toEqual([]);
   });
 
   it('for a rescue last as long as the servers report it, as a single finding', () => {
