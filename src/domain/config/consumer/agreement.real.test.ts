@@ -111,7 +111,7 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
   }
 
   /** One line per disagreement. */
-  const told = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
+  const reported = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
     [
       `said: ${errors.map(({ rule, fields, code }) => `${rule} (${fields.join(', ')}) ${code}`).join('; ') || 'valid'}`,
       `server: ${error === null ? 'taken' : `${error.code} ${error.text}`}`,
@@ -124,7 +124,7 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
 
   it('the server accepts every configuration judged valid', () => {
     const refused = results.filter(({ errors, answer }) => errors.length === 0 && answer.error !== null);
-    expect(refused.map(told)).toEqual([]);
+    expect(refused.map(reported)).toEqual([]);
   });
 
   // 2.9 enforces few of these rules.
@@ -132,7 +132,7 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
     const taken = results.filter(
       ({ errors, answer }) => errors.some((error) => !isStricter(error, line)) && answer.error === null,
     );
-    expect(taken.map(told)).toEqual([]);
+    expect(taken.map(reported)).toEqual([]);
   });
 
   // Before 2.12 the same errors have different messages and codes.
@@ -145,7 +145,7 @@ describeLines('2.11')('what is said of a consumer before it is sent agrees with 
           code === error.code && fields.some((path) => blamed.some((field) => path.split('.')[0] === field)),
       );
     });
-    expect(wrong.map(told)).toEqual([]);
+    expect(wrong.map(reported)).toEqual([]);
   });
 
   // Older release lines skip the rules for features they lack.

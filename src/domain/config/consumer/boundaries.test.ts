@@ -8,7 +8,7 @@ import { validateConsumer } from './validate';
 type Given = Partial<ConsumerConfig>;
 
 /** Each problem as its rule and offending fields. */
-const told = (given: Given) =>
+const reported = (given: Given) =>
   validateConsumer(of(given), context).map(({ rule, fields }) => [rule, ...fields].join(' '));
 
 const int64 = 2n ** 63n - 1n;
@@ -168,13 +168,13 @@ describe('a rule rejects the first value past its limit, accepts the last one wi
     ['priorityGroupsWithoutPolicy priorityGroups priorityPolicy', { priorityGroups: ['g'] }, { priorityGroups: [] }],
     ['priorityTimeoutWithoutPolicy priorityTimeout priorityPolicy', { priorityTimeout: 1 }, { priorityTimeout: -1 }],
   ])('%s', (expected, broken, whole) => {
-    expect(told(broken)).toEqual([expected]);
-    expect(told(whole)).toEqual([]);
+    expect(reported(broken)).toEqual([expected]);
+    expect(reported(whole)).toEqual([]);
   });
 });
 
 it('several violated rules are reported together, each by name', () => {
-  const all = told({ durableName: 'a.b', ackWait: -1, replicas: 9, rateLimit: 5, filterSubjects: ['s.a', ''] });
+  const all = reported({ durableName: 'a.b', ackWait: -1, replicas: 9, rateLimit: 5, filterSubjects: ['s.a', ''] });
   const expected: ConsumerRule[] = [
     'nameHasSeparator',
     'replicasBeyondStream',

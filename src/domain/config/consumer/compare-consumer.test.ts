@@ -18,7 +18,7 @@ const world = {
 const hold = (asked: object, present: CurrentConsumer | null = null) =>
   compareConsumerConfig(JSON.stringify(asked), present, streamName('S'), world);
 const standard = { durable_name: 'C', ack_policy: 'explicit' };
-const told = (more: object = {}): CurrentConsumer => ({
+const reported = (more: object = {}): CurrentConsumer => ({
   ...readConsumerConfig({
     ...standard,
     name: 'C',
@@ -51,19 +51,22 @@ describe('a requested consumer', () => {
   });
 
   it("does not differ from the server's effective configuration", () => {
-    expect(hold(standard, told())).toMatchObject({ changes: [], differing: [] });
+    expect(hold(standard, reported())).toMatchObject({ changes: [], differing: [] });
     // An omitted value defaults to the account limit, which is not read.
-    expect(hold(standard, told({ max_ack_pending: 100 })).differing).toEqual([]);
-    expect(hold({ ...standard, max_ack_pending: 5 }, told()).differing).toEqual(['max_ack_pending']);
+    expect(hold(standard, reported({ max_ack_pending: 100 })).differing).toEqual([]);
+    expect(hold({ ...standard, max_ack_pending: 5 }, reported()).differing).toEqual(['max_ack_pending']);
   });
 
   it('is not updated if one of its fields cannot be read, since that field would be lost', () => {
-    const held = hold({ ...standard, max_deliver: 4 }, told({ replay_policy: 'of_tomorrow' }));
+    const held = hold({ ...standard, max_deliver: 4 }, reported({ replay_policy: 'of_tomorrow' }));
     expect(held.problems).toEqual([{ rule: 'unknownWord', field: 'replay_policy' }]);
   });
 
   it('is updated as a whole, except for its pause', () => {
-    const held = hold({ ...standard, max_deliver: 4 }, told({ pause_until: '2040-01-02T03:04:05Z', of_tomorrow: 1 }));
+    const held = hold(
+      { ...standard, max_deliver: 4 },
+      reported({ pause_until: '2040-01-02T03:04:05Z', of_tomorrow: 1 }),
+    );
     expect(JSON.parse(held.body ?? '')).toMatchObject({
       action: 'update',
       config: { max_deliver: 4, pause_until: '2040-01-02T03:04:05Z', of_tomorrow: 1 },
@@ -73,7 +76,7 @@ describe('a requested consumer', () => {
 
   it('may have an unrequested batch limit when the servers do not report theirs', () => {
     const differing = (serverLimits: ServerLimits | null) =>
-      compareConsumerConfig(JSON.stringify(standard), told({ max_batch: 100 }), streamName('S'), {
+      compareConsumerConfig(JSON.stringify(standard), reported({ max_batch: 100 }), streamName('S'), {
         ...world,
         serverLimits,
       }).differing;

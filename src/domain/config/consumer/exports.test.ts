@@ -21,8 +21,8 @@ const named = fc.tuple(any, name).map(([config, own]) => ({ ...config, name: own
 function given(commands: readonly string[]): readonly { readonly words: readonly string[]; readonly input: string }[] {
   const tool = `nats() { printf '%s\\0' "$@"; printf '\\1\\0'; case "$*" in *--config*) cat;; esac; printf '\\0\\2\\0'; }`;
   const script = [tool, ...commands].join('\n');
-  const told = execFileSync('/bin/sh', ['-s'], { input: script, encoding: 'utf8', maxBuffer: 2 ** 26 });
-  return told
+  const reported = execFileSync('/bin/sh', ['-s'], { input: script, encoding: 'utf8', maxBuffer: 2 ** 26 });
+  return reported
     .split('\0\u0002\0')
     .slice(0, -1)
     .map((one) => {

@@ -35,7 +35,7 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
   });
   afterAll(() => world.cluster.dispose());
 
-  async function told(name: string): Promise<ConsumerConfig> {
+  async function reported(name: string): Promise<ConsumerConfig> {
     const { config, unknown, misread } = readConsumerConfig(await world.must('APP', `CONSUMER.INFO.HOME.${name}`));
     expect({ unknown, misread }).toEqual({ unknown: [], misread: [] });
     return config;
@@ -61,14 +61,14 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
     await create(config);
     try {
       if (field !== null && !supportsRelease(known, since)) {
-        expect((await told(name))[field]).toEqual(consumerFields[field].default);
+        expect((await reported(name))[field]).toEqual(consumerFields[field].default);
         return;
       }
-      await expect.poll(() => told(name), applied).toEqual(effective(config));
+      await expect.poll(() => reported(name), applied).toEqual(effective(config));
       if (edit === null) return;
       const changed = { ...effective(config), ...edit };
       await update(changed);
-      await expect.poll(() => told(name), applied).toEqual(effective(changed));
+      await expect.poll(() => reported(name), applied).toEqual(effective(changed));
     } finally {
       await world.remove('APP', 'CONSUMER', `HOME.${name}`);
     }
@@ -77,7 +77,8 @@ describeLines('2.10')('what is sent is what %s tells again', (line) => {
   it.each(Object.entries(consumerTemplates))('the template %s', async (_, template) => {
     const config = template.make('T');
     await create(config);
-    if (supportsRelease(known, template.since)) await expect.poll(() => told('T'), applied).toEqual(effective(config));
+    if (supportsRelease(known, template.since))
+      await expect.poll(() => reported('T'), applied).toEqual(effective(config));
     await world.remove('APP', 'CONSUMER', 'HOME.T');
   });
 });

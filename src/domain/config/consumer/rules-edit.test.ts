@@ -16,7 +16,7 @@ const of = (given: Given) => consumerConfig({ durableName: 'C', ackPolicy: 'expl
 const effective = (given: Given) => effectiveConsumer(of(given), { stream, limits: null, serverLimits: null });
 
 /** The problems with changing one consumer configuration into another, as rule and field. */
-function told(before: Given, after: Given, more: Partial<ConsumerContext> = {}): readonly string[] {
+function report(before: Given, after: Given, more: Partial<ConsumerContext> = {}): readonly string[] {
   const consumers = [{ name: consumerName('C'), config: effective(before) }];
   const context = {
     version: parseVersion('2.15.1'),
@@ -81,12 +81,12 @@ const fields = Object.keys(changes).filter((key): key is ConsumerField => key in
 
 describe('editing one field', () => {
   it.each(fields)('%s', (field) => {
-    const [before, after, said] = changes[field];
-    const expected = said === null ? [] : [said];
-    expect(told(before, after)).toEqual(expected);
+    const [before, after, reported] = changes[field];
+    const expected = reported === null ? [] : [reported];
+    expect(report(before, after)).toEqual(expected);
     // And the reverse edit.
-    expect(told(after, before)).toEqual(expected);
-    expect(told(after, after)).toEqual([]);
+    expect(report(after, before)).toEqual(expected);
+    expect(report(after, after)).toEqual([]);
   });
 
   it.each(fields)('is marked consistently with validation: %s', (field) => {
@@ -107,32 +107,32 @@ describe('a difference is not an edit', () => {
     ['of a moment with zeros', at('2026-01-02T03:04:05.12Z'), at('2026-01-02T03:04:05.120000000Z')],
     ['of the same moment to the nanosecond', at('2026-01-02T03:04:05.123456789Z'), at('2026-01-02T04:04:05.123456789+01:00')], // oxfmt-ignore
   ])('%s', (_, before, after) => {
-    expect(told(before, after)).toEqual([]);
-    expect(told(after, before)).toEqual([]);
+    expect(report(before, after)).toEqual([]);
+    expect(report(after, before)).toEqual([]);
   });
 });
 
 it('timestamps one nanosecond apart are different, as on the server', () => {
-  expect(told(at('2026-01-02T03:04:05.123456789Z'), at('2026-01-02T03:04:05.123456788Z'))).toEqual([
+  expect(report(at('2026-01-02T03:04:05.123456789Z'), at('2026-01-02T03:04:05.123456788Z'))).toEqual([
     'fieldChanged optStartTime',
   ]);
 });
 
 it('switching between push and pull is rejected once, not for each related field', () => {
-  expect(told(push, {})).toEqual(['pushAndPullExchanged deliverSubject']);
-  expect(told({}, push)).toEqual(['pushAndPullExchanged deliverSubject']);
-  expect(told(beating, {})).toEqual(['fieldChanged heartbeat', 'pushAndPullExchanged deliverSubject']);
+  expect(report(push, {})).toEqual(['pushAndPullExchanged deliverSubject']);
+  expect(report({}, push)).toEqual(['pushAndPullExchanged deliverSubject']);
+  expect(report(beating, {})).toEqual(['fieldChanged heartbeat', 'pushAndPullExchanged deliverSubject']);
 });
 
 it('name and consumer limit checks apply only to new consumers', () => {
   const full = { ...stream, maxConsumers: 1 };
-  expect(told({ filterSubject: 's.a' }, { filterSubject: 's.b' }, { stream: full })).toEqual([]);
+  expect(report({ filterSubject: 's.a' }, { filterSubject: 's.b' }, { stream: full })).toEqual([]);
 });
 
 describe('changing a filter on a work queue', () => {
   const queue = { ...stream, retention: 'workqueue' } as const;
   const other = { name: consumerName('D'), config: of({ durableName: 'D', filterSubject: 's.d' }) };
-  const move = (before: Given, after: Given) => told(before, after, { stream: queue, consumers: [other] });
+  const move = (before: Given, after: Given) => report(before, after, { stream: queue, consumers: [other] });
 
   it("is reported if it overlaps another consumer's, which a cluster does not reject", () => {
     const shared = ['workQueueFilterShared filterSubject'];
@@ -141,7 +141,7 @@ describe('changing a filter on a work queue', () => {
     expect(move({ filterSubject: 's.a' }, {})).toEqual(shared);
     const all = { name: consumerName('ALL'), config: of({ durableName: 'ALL' }) };
     const beside = { stream: queue, consumers: [all] };
-    expect(told({ filterSubject: 's.a' }, { filterSubject: 's.b' }, beside)).toEqual(shared);
+    expect(report({ filterSubject: 's.a' }, { filterSubject: 's.b' }, beside)).toEqual(shared);
   });
 
   it('is not reported if it overlaps no other consumer or stays the same', () => {

@@ -19,7 +19,7 @@ const there = (name: string, given: Given = {}) => ({
 });
 
 /** Each problem as its rule and offending fields. */
-const told = (given: Given, world: Partial<ConsumerContext> = {}) =>
+const reported = (given: Given, world: Partial<ConsumerContext> = {}) =>
   validateConsumer(of(given), { ...context, ...world }).map(({ rule, fields }) => [rule, ...fields].join(' '));
 
 const push = { deliverSubject: 'to.me' } as const;
@@ -123,8 +123,8 @@ describe('a stream or account rule is violated in one context but not another', 
     ],
     ['nameChanged name', {}, { edited: of({ durableName: 'B' }) }, {}, { edited: of({}) }],
   ])('%s', (expected, broken, where, whole, elsewhere) => {
-    expect(told(broken, where)).toEqual([expected]);
-    expect(told(whole, elsewhere)).toEqual([]);
+    expect(reported(broken, where)).toEqual([expected]);
+    expect(reported(whole, elsewhere)).toEqual([]);
   });
 
   it('a tiered consumer limit counts only consumers with the same replica count', () => {
@@ -134,35 +134,35 @@ describe('a stream or account rule is violated in one context but not another', 
     ]);
     const limits: Limits = { kind: 'tiered', tiers };
     const consumers = [there('A'), there('B', { replicas: 3 }), there('D', { replicas: 1 })];
-    expect(told({ replicas: 1 }, { limits, consumers })).toEqual([]);
+    expect(reported({ replicas: 1 }, { limits, consumers })).toEqual([]);
     const more = [...consumers, there('E', { replicas: 1 })];
-    expect(told({ replicas: 1 }, { limits, consumers: more })).toEqual(['tooManyConsumers durableName']);
+    expect(reported({ replicas: 1 }, { limits, consumers: more })).toEqual(['tooManyConsumers durableName']);
     // The stream's own limit counts all consumers.
-    expect(told({}, { limits, consumers, ...on({ maxConsumers: 3 }) })).toEqual(['tooManyConsumers durableName']);
+    expect(reported({}, { limits, consumers, ...on({ maxConsumers: 3 }) })).toEqual(['tooManyConsumers durableName']);
   });
 
   it('the server limit added in 2.15 applies when neither the stream nor the account has one', () => {
     const full = { consumers: two, serverLimits: limitsOf({ maxConsumers: 2 }) };
     const none = account({ maxConsumers: 'unlimited' });
-    expect(told({}, { ...full, limits: none })).toEqual(['tooManyConsumers durableName']);
-    expect(told({}, { ...full, limits: account({ maxConsumers: 5 }) })).toEqual([]);
-    expect(told({}, { ...full, limits: none, ...on({ maxConsumers: 5 }) })).toEqual([]);
-    expect(told({}, { ...full, limits: null })).toEqual([]);
+    expect(reported({}, { ...full, limits: none })).toEqual(['tooManyConsumers durableName']);
+    expect(reported({}, { ...full, limits: account({ maxConsumers: 5 }) })).toEqual([]);
+    expect(reported({}, { ...full, limits: none, ...on({ maxConsumers: 5 }) })).toEqual([]);
+    expect(reported({}, { ...full, limits: null })).toEqual([]);
   });
 
   it('internal consumers for mirrors and sources can coexist with any others on a work queue', () => {
     const beside = (given: Given) => ({ consumers: [there('X', given)], ...on(queue) });
     for (const own of [{ direct: true }, { sourcing: true }]) {
-      expect(told({ filterSubject: 's.a' }, beside(own))).toEqual([]);
+      expect(reported({ filterSubject: 's.a' }, beside(own))).toEqual([]);
       const made = { ...push, ...own, durableName: '', ackPolicy: 'none', deliverPolicy: 'new' } as const;
-      expect(told(made, beside({}))).toEqual([]);
+      expect(reported(made, beside({}))).toEqual([]);
     }
-    expect(told({ durableName: 'X' }, beside({ ackWait: second }))).toEqual(['nameInUse durableName']);
+    expect(reported({ durableName: 'X' }, beside({ ackWait: second }))).toEqual(['nameInUse durableName']);
   });
 
   it('rules are skipped when their context is unknown', () => {
     const unknown = { version: null, limits: null };
     const newest = { priorityPolicy: 'prioritized', priorityGroups: ['g'], maxAckPending: 10 ** 9 } as const;
-    expect(told(newest, unknown)).toEqual([]);
+    expect(reported(newest, unknown)).toEqual([]);
   });
 });

@@ -29,9 +29,9 @@ const changes = (before: ParsedConfig<StreamConfig>, after: ParsedConfig<StreamC
   configChanges(streamFields, before, after, () => mark);
 const differing = (
   expected: ParsedConfig<StreamConfig>,
-  told: ParsedConfig<StreamConfig>,
+  reported: ParsedConfig<StreamConfig>,
   lenient: readonly 'maxAge'[] = [],
-) => differingFields(streamFields, expected, told, lenient);
+) => differingFields(streamFields, expected, reported, lenient);
 const at = (path: string, value: unknown): UnknownField => ({ path: path.split('.'), value });
 
 describe('comparing configurations', () => {
@@ -104,8 +104,8 @@ describe('timestamps', () => {
 describe('an unknown field', () => {
   it('is reported by path when the server dropped it or has a different value', () => {
     const expected = reading({}, [at('later', 1), at('mirror.newer', { a: [1] }), at('same', [2n ** 60n])]);
-    const told = reading({}, [at('later', 2), at('same', [2n ** 60n]), at('filled.in', true)]);
-    expect(differing(expected, told)).toEqual(['later', 'mirror.newer']);
+    const reported = reading({}, [at('later', 2), at('same', [2n ** 60n]), at('filled.in', true)]);
+    expect(differing(expected, reported)).toEqual(['later', 'mirror.newer']);
   });
 
   it('counts as a change when added or modified', () => {

@@ -72,12 +72,12 @@ describe('pasted text', () => {
   });
 
   it('is limited to 1 MiB', () => {
-    const most = 1024 * 1024;
+    const maximum = 1024 * 1024;
     const text = (length: number) => `"${'x'.repeat(length - 2)}"`;
-    expect(parseJsonText(text(most)).ok).toBe(true);
-    expect(parseJsonText(text(most + 1))).toEqual({ ok: false, error: 'tooLong' });
-    expect(parseJsonText(`"${'\\"'.repeat(most / 2 - 1)}"`).ok).toBe(true);
-    expect(parseJsonText('9'.repeat(most)).ok).toBe(true);
+    expect(parseJsonText(text(maximum)).ok).toBe(true);
+    expect(parseJsonText(text(maximum + 1))).toEqual({ ok: false, error: 'tooLong' });
+    expect(parseJsonText(`"${'\\"'.repeat(maximum / 2 - 1)}"`).ok).toBe(true);
+    expect(parseJsonText('9'.repeat(maximum)).ok).toBe(true);
   });
 
   it('is limited to 32 levels of nesting', () => {

@@ -28,9 +28,9 @@ describe('writing and reading back', () => {
 });
 
 describe('unknown fields', () => {
-  const stranger = anyText.map((name) => `x ${name}`);
-  const strangers = fc.uniqueArray(fc.tuple(stranger, anyJson), { selector: ([name]) => name, maxLength: 3 });
-  const withStrangers = (json: JsonObject, more: readonly (readonly [string, Json])[]): JsonObject =>
+  const unnamedPeer = anyText.map((name) => `x ${name}`);
+  const unnamedPeers = fc.uniqueArray(fc.tuple(unnamedPeer, anyJson), { selector: ([name]) => name, maxLength: 3 });
+  const withUnnamedPeers = (json: JsonObject, more: readonly (readonly [string, Json])[]): JsonObject =>
     Object.fromEntries([
       ...Object.entries(json).map(([key, value]) => [key, within(key, value, more)] as const),
       ...more,
@@ -38,11 +38,11 @@ describe('unknown fields', () => {
   /** Adds them to every nested object except user metadata. */
   const within = (key: string, value: Json, more: readonly (readonly [string, Json])[]): Json => {
     if (Array.isArray(value)) return value.map((item: Json) => within(key, item, more));
-    return isObject(value) && key !== 'metadata' ? withStrangers(value, more) : value;
+    return isObject(value) && key !== 'metadata' ? withUnnamedPeers(value, more) : value;
   };
 
-  test.prop([anyConfig(streamFields), strangers])('are written back in place at every depth', (config, more) => {
-    const json = withStrangers(writeConfig(streamFields, config), more);
+  test.prop([anyConfig(streamFields), unnamedPeers])('are written back in place at every depth', (config, more) => {
+    const json = withUnnamedPeers(writeConfig(streamFields, config), more);
     const read = readStream(json);
     expect(read.misread).toEqual([]);
     expect(writeConfig(streamFields, read.config, read.unknown)).toEqual(json);

@@ -96,7 +96,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
   }
 
   /** One line per disagreement. */
-  const told = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
+  const reported = ({ tried, errors, answer: { error } }: (typeof results)[number]) =>
     [
       `said: ${errors.map(({ rule, fields, code }) => `${rule} (${fields.join(', ')}) ${code}`).join('; ') || 'valid'}`,
       `server: ${error === null ? 'taken' : `${error.code} ${error.text}`}`,
@@ -109,7 +109,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
 
   it('the server accepts every configuration judged valid', () => {
     const refused = results.filter(({ errors, answer }) => errors.length === 0 && answer.error !== null);
-    expect(refused.map(told)).toEqual([]);
+    expect(refused.map(reported)).toEqual([]);
   });
 
   // Invalid configurations are not sent to 2.9.
@@ -119,7 +119,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
     const isKnown = (rule: StreamProblem['rule']) =>
       rule in stricter || (rule === 'transformSource' && !isAtLeast(line, 2, 11));
     const unexplained = taken.filter(({ errors }) => !errors.some(({ rule }) => isKnown(rule)));
-    expect(unexplained.map(told)).toEqual([]);
+    expect(unexplained.map(reported)).toEqual([]);
     expect(taken.length).toBeLessThanOrEqual(results.length / 50);
   });
 
@@ -133,7 +133,7 @@ describeLines('2.14')('what is said of a stream before it is sent agrees with a 
           code === error.code && fields.some((path) => blamed.some((field) => path.split('.')[0] === field)),
       );
     });
-    expect(wrong.map(told)).toEqual([]);
+    expect(wrong.map(reported)).toEqual([]);
   });
 
   // Older release lines skip the rules for features they lack.

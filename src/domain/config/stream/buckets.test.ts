@@ -30,8 +30,8 @@ describe('a key-value bucket', () => {
   });
 
   it('has the duplicate window that clients request, capped at the server limit', () => {
-    const window = (ttl: number, most: number) => {
-      const serverLimits = limitsOf({ duplicateWindow: most });
+    const window = (ttl: number, maximum: number) => {
+      const serverLimits = limitsOf({ duplicateWindow: maximum });
       const context = { version: null, find: () => null, serverLimits };
       return effectiveStream(keyValueStream({ ...plain, ttl }), context).duplicateWindow;
     };

@@ -19,7 +19,7 @@ const world: StreamEnvironment = {
 };
 const asked = (more: object = {}) => JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...more });
 /** The requested configuration as a server reports it, with defaults filled in. */
-const told = (more: object = {}, stored: Partial<StoredData> = {}): CurrentStream => ({
+const reported = (more: object = {}, stored: Partial<StoredData> = {}): CurrentStream => ({
   config: { ...(JSON.parse(asked()) as object), duplicate_window: 120_000_000_000, ...more },
   created: '2026-01-02T03:04:05.123456789Z',
   stored: {
@@ -64,7 +64,7 @@ describe('a requested stream', () => {
 
 describe('a requested change', () => {
   it("does not differ from the server's effective configuration, however timestamps are formatted", () => {
-    expect(compareStreamConfig(asked(), told(), world)).toMatchObject({
+    expect(compareStreamConfig(asked(), reported(), world)).toMatchObject({
       changes: [],
       differing: [],
       moves: false,
@@ -73,14 +73,18 @@ describe('a requested change', () => {
     const since = (at: string) => ({ subjects: [], mirror: { name: 'O', opt_start_time: at } });
     const mirror = compareStreamConfig(
       asked(since('2026-01-02T03:04:05.120Z')),
-      told({ ...since('2026-01-02T04:04:05.12+01:00'), duplicate_window: 0 }),
+      reported({ ...since('2026-01-02T04:04:05.12+01:00'), duplicate_window: 0 }),
       world,
     );
     expect(mirror.differing).toEqual([]);
   });
 
   it('lists each difference with both values and whether it is irreversible', () => {
-    const held = compareStreamConfig(asked({ max_msgs: 50, deny_delete: true }), told({ description: 'old' }), world);
+    const held = compareStreamConfig(
+      asked({ max_msgs: 50, deny_delete: true }),
+      reported({ description: 'old' }),
+      world,
+    );
     expect(held.changes).toEqual([
       { field: 'description', before: '"old"', after: null, isFinal: false },
       { field: 'max_msgs', before: null, after: '50', isFinal: true },
@@ -96,7 +100,7 @@ describe('a requested change', () => {
       room: { ...world.room, fit: placementContext([server(limits)]) },
     });
     const differing = (limits: ServerLimits | null, more: object, given: object = {}) =>
-      compareStreamConfig(asked(given), told(more), on(limits)).differing;
+      compareStreamConfig(asked(given), reported(more), on(limits)).differing;
     const [minute, hour] = [60_000_000_000, 3_600_000_000_000];
     const shorter = { duplicate_window: minute };
     expect(differing(null, shorter)).toEqual([]);
@@ -109,7 +113,7 @@ describe('a requested change', () => {
   it('keeps fields unknown to the console, and reports those that the server dropped', () => {
     const held = compareStreamConfig(
       asked({ of_tomorrow: { a: 1 } }),
-      told({ of_today: 9_007_199_254_740_993n }),
+      reported({ of_today: 9_007_199_254_740_993n }),
       world,
     );
     expect(held.body).toContain('"of_today": 9007199254740993');
@@ -119,7 +123,7 @@ describe('a requested change', () => {
 
   it('does not report fields inside a removed object as dropped', () => {
     const mirror = { name: 'O', newer: true, external: { api: 'hub.api', deliver: '', newer: 1 } };
-    const present = told({ subjects: [], mirror, sources: [], duplicate_window: 0 });
+    const present = reported({ subjects: [], mirror, sources: [], duplicate_window: 0 });
     const held = compareStreamConfig(asked({ description: 'promoted', mirror: null }), present, world);
     expect(held.body).not.toContain('newer');
     expect(held.changes.map(({ field }) => field)).toEqual(['description', 'subjects', 'mirror', 'duplicate_window']);
@@ -128,7 +132,7 @@ describe('a requested change', () => {
   });
 
   it('keeps a placement with only unknown fields, and does not treat it as a move', () => {
-    const held = compareStreamConfig(asked({ description: 'new' }), told({ placement: { zones: 2 } }), world);
+    const held = compareStreamConfig(asked({ description: 'new' }), reported({ placement: { zones: 2 } }), world);
     expect(JSON.parse(held.body ?? '')).toMatchObject({ placement: { zones: 2 } });
     expect(held).toMatchObject({ moves: false, differing: ['description'] });
     expect(held.changes.map(({ field }) => field)).toEqual(['description']);
@@ -140,21 +144,21 @@ describe('a requested change', () => {
     [{ max_age: '1h' }, 'notInteger', 'max_age'],
     [{ subjects: ['S.>', { filter: 'x' }] }, 'notText', 'subjects.1'],
   ])('reports a problem if it would lose an existing value that cannot be read: %j', (present, rule, field) => {
-    expect(compareStreamConfig(asked({ description: 'new' }), told(present), world).problems).toEqual([
+    expect(compareStreamConfig(asked({ description: 'new' }), reported(present), world).problems).toEqual([
       { rule, field },
     ]);
   });
 
   it('never sends server-generated metadata', () => {
     const metadata = { '_nats.level': '4', team: 'a' };
-    const held = compareStreamConfig(asked({ metadata }), told({ metadata }), world);
+    const held = compareStreamConfig(asked({ metadata }), reported({ metadata }), world);
     expect(held.body).not.toContain('_nats');
     expect(held.changes).toEqual([]);
   });
 
   it('counts the messages that a tighter limit deletes', () => {
     const lost = (more: object, stored: Partial<StoredData> = {}) =>
-      compareStreamConfig(asked(more), told({}, stored), world).messages;
+      compareStreamConfig(asked(more), reported({}, stored), world).messages;
     expect(lost({ max_msgs: 30 })).toBe(70);
     expect(lost({ max_msgs: 300 })).toBe(0);
     expect(lost({ max_bytes: 6_000 })).toBe(0);
@@ -172,38 +176,38 @@ describe('a requested change', () => {
     ['some, where a server tells no time', null, 60, { at: null }],
     ['none of an empty stream', 0, 1, { messages: 0, bytes: 0, firstTime: null, lastTime: null }],
   ])('an age limit deletes %s', (_, messages, seconds, stored) => {
-    const held = compareStreamConfig(asked({ max_age: seconds * 1e9 }), told({}, stored), world);
+    const held = compareStreamConfig(asked({ max_age: seconds * 1e9 }), reported({}, stored), world);
     expect(held.messages).toBe(messages);
     expect(held.changes[0]).toMatchObject({ field: 'max_age', isFinal: messages !== 0 });
   });
 
   it('deletes nothing from an empty stream', () => {
     const change = { retention: 'interest', max_msgs: 1, max_bytes: 1, max_msgs_per_subject: 1, max_age: 1e9 };
-    const held = compareStreamConfig(asked(change), told({}, { messages: 0, bytes: 0 }), world);
+    const held = compareStreamConfig(asked(change), reported({}, { messages: 0, bytes: 0 }), world);
     expect(held.messages).toBe(0);
     expect(held.changes.filter(({ isFinal }) => isFinal)).toEqual([]);
   });
 
   it('reports when it seals the stream or moves replicas', () => {
-    expect(compareStreamConfig(asked({ sealed: true, duplicate_window: 120_000_000_000 }), told(), world).seals).toBe(
-      true,
-    );
-    expect(compareStreamConfig(asked({ num_replicas: 1 }), told(), world)).toMatchObject({
+    expect(
+      compareStreamConfig(asked({ sealed: true, duplicate_window: 120_000_000_000 }), reported(), world).seals,
+    ).toBe(true);
+    expect(compareStreamConfig(asked({ num_replicas: 1 }), reported(), world)).toMatchObject({
       moves: true,
       replicas: 1,
       replicasNow: 3,
     });
-    expect(compareStreamConfig(asked({ placement: { tags: ['a'] } }), told(), world).moves).toBe(true);
+    expect(compareStreamConfig(asked({ placement: { tags: ['a'] } }), reported(), world).moves).toBe(true);
   });
 
   it('serializes the current configuration identically, whatever its field order', () => {
-    const { config } = told();
+    const { config } = reported();
     const turned = Object.fromEntries(Object.entries(config as object).reverse());
-    expect(compareStreamConfig(asked(), told(turned), world).present).toBe(
-      compareStreamConfig(asked(), told(), world).present,
+    expect(compareStreamConfig(asked(), reported(turned), world).present).toBe(
+      compareStreamConfig(asked(), reported(), world).present,
     );
-    expect(compareStreamConfig(asked(), told(), world).present).toBe(
-      jsonText(JSON.parse(compareStreamConfig(asked(), told(), world).present ?? '') as never),
+    expect(compareStreamConfig(asked(), reported(), world).present).toBe(
+      jsonText(JSON.parse(compareStreamConfig(asked(), reported(), world).present ?? '') as never),
     );
   });
 });

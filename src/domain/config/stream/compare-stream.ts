@@ -95,8 +95,8 @@ export function compareStreamConfig(
 const noChange = { changes: [], seals: false, moves: false, messages: 0 } as const;
 
 function contextOf(current: ParsedConfig<StreamConfig> | null, environment: StreamEnvironment): StreamContext {
-  const { version, streams, room, members } = environment;
-  const edited = current === null ? null : { config: current.config, members, consumers: [] };
+  const { version, streams, room, members: peers } = environment;
+  const edited = current === null ? null : { config: current.config, members: peers, consumers: [] };
   return { version, streams, limits: null, room, edited };
 }
 

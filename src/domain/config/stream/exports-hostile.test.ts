@@ -46,13 +46,13 @@ describe('for any stream configuration', () => {
       const { head, attributes, blocks } = readHcl(text);
       expect(head).toEqual(['resource', 'jetstream_stream', resourceLabel(given.name)]);
       expect(new Set(attributes.map(([name]) => name)).size).toBe(attributes.length);
-      const said = new Map(attributes);
-      expect(said.get('name')).toBe(given.name);
-      expect(said.get('description')).toBe(orNothing(given.description, ''));
-      expect(said.get('subjects')).toEqual(given.subjects.length === 0 ? undefined : given.subjects);
-      expect(said.get('metadata') ?? {}).toEqual(given.metadata);
+      const reported = new Map(attributes);
+      expect(reported.get('name')).toBe(given.name);
+      expect(reported.get('description')).toBe(orNothing(given.description, ''));
+      expect(reported.get('subjects')).toEqual(given.subjects.length === 0 ? undefined : given.subjects);
+      expect(reported.get('metadata') ?? {}).toEqual(given.metadata);
       const seconds = wholeSeconds(given.maxAge);
-      expect(said.get('max_age') ?? null).toBe(seconds === 0 ? null : seconds);
+      expect(reported.get('max_age') ?? null).toBe(seconds === 0 ? null : seconds);
       expect(missing.includes('maxAge')).toBe(seconds === null);
       const sources = blocks.filter(({ head: [kind] }) => kind === 'source');
       expect(sources.map((block) => new Map(block.attributes).get('name'))).toEqual(

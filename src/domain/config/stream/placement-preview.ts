@@ -24,7 +24,7 @@ export interface PlacementForecast {
   /** Replicas that fit on responding servers. */
   readonly sure: number;
   /** Further replicas that fit on unresponsive servers, which the meta leader still considers for a few minutes. */
-  readonly silent: number;
+  readonly unresponsive: number;
   /** Further replicas that may fit on servers of unknown state. */
   readonly unknown: number;
 }
@@ -49,8 +49,8 @@ export function previewPlacement(
   return options.reduce((best, one) => (total(one) > total(best) ? one : best), options[0] ?? emptyPreview);
 }
 
-const emptyPreview: PlacementForecast = { cluster: null, candidates: [], sure: 0, silent: 0, unknown: 0 };
-const total = ({ sure, silent: notResponding, unknown }: PlacementForecast) => sure + notResponding + unknown;
+const emptyPreview: PlacementForecast = { cluster: null, candidates: [], sure: 0, unresponsive: 0, unknown: 0 };
+const total = ({ sure, unresponsive: notResponding, unknown }: PlacementForecast) => sure + notResponding + unknown;
 
 function constraintsFor(
   { placement, storage, maxBytes, replicas }: StreamConfig,
@@ -91,7 +91,8 @@ function previewInCluster(
     cluster,
     candidates: candidates.map(({ server, obstacles: found }) => ({ server: server.name, obstacles: found })),
     sure: differing(free, constraints.uniqueTag),
-    silent: differing([...free, ...only('silent')], constraints.uniqueTag) - differing(free, constraints.uniqueTag),
+    unresponsive:
+      differing([...free, ...only('silent')], constraints.uniqueTag) - differing(free, constraints.uniqueTag),
     unknown: only('notKnown').length,
   };
 }

@@ -33,7 +33,7 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
   });
   afterAll(() => world.cluster.dispose());
 
-  async function told(name: string): Promise<StreamConfig> {
+  async function reported(name: string): Promise<StreamConfig> {
     const { config, unknown, misread } = readStreamConfig(await world.must('APP', `STREAM.INFO.${name}`));
     expect({ unknown, misread }).toEqual({ unknown: [], misread: [] });
     return config;
@@ -60,15 +60,15 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
     try {
       if (field !== null && !supportsRelease(known, since)) {
         // An older server silently drops an unknown field, so its response omits it.
-        expect((await told(name))[field]).toEqual(streamFields[field].default);
+        expect((await reported(name))[field]).toEqual(streamFields[field].default);
         return;
       }
-      await expect.poll(() => told(name), applied).toEqual(effective(config));
+      await expect.poll(() => reported(name), applied).toEqual(effective(config));
       if (edit === null) return;
       const changed = { ...effective(config), ...edit };
       const answer = await world.api('APP', `STREAM.UPDATE.${name}`, streamRequest(typed(changed)));
       expect(answer.error === null).toBe(Object.keys(edit).every(mayChange));
-      if (answer.error === null) await expect.poll(() => told(name), applied).toEqual(effective(changed));
+      if (answer.error === null) await expect.poll(() => reported(name), applied).toEqual(effective(changed));
     } finally {
       await world.remove('APP', 'STREAM', name);
     }
@@ -82,7 +82,7 @@ describeLines('2.12')('what is sent is what %s tells again', (line) => {
   it.each(Object.entries(streamTemplates))('the template %s', async (_, template) => {
     const config = template.make({ name: 'T', replicas: 3, origins: ['ORIGIN'] });
     await world.make('APP', 'STREAM', config.name, streamRequest(typed(config)));
-    const found = () => told(config.name);
+    const found = () => reported(config.name);
     if (supportsRelease(known, template.since)) await expect.poll(found, applied).toEqual(effective(config));
     else await found();
     await world.remove('APP', 'STREAM', config.name);

@@ -60,8 +60,8 @@ describe('a name', () => {
     ['é', 127, 128],
     ['漢', 85, 86],
     ['🙂', 63, 64],
-  ])('made only of %s has at most %i characters', (character, most, beyond) => {
-    expect(errorsOf({ name: character.repeat(most) })).toEqual([]);
+  ])('made only of %s has at most %i characters', (character, maximum, beyond) => {
+    expect(errorsOf({ name: character.repeat(maximum) })).toEqual([]);
     expect(errorsOf({ name: character.repeat(beyond) })).toEqual(['nameTooLong name']);
   });
 
@@ -92,8 +92,8 @@ describe("description and metadata are limited to the server's sizes, in bytes",
       { metadata: { é: 'x'.repeat(65_534), ü: 'y'.repeat(65_534) } },
       { metadata: { é: 'x'.repeat(65_534), ü: 'y'.repeat(65_535) } },
     ],
-  ])('%s', (expected, most, beyond) => {
-    expect(errorsOf(most)).toEqual([]);
+  ])('%s', (expected, maximum, beyond) => {
+    expect(errorsOf(maximum)).toEqual([]);
     expect(errorsOf(beyond)).toEqual([expected]);
   });
 });
@@ -131,8 +131,8 @@ describe("an integer is accepted up to the server's JSON range and rejected beyo
       { sources: [source({ name: 'B' }), from(-1)] },
     ],
     ['mirror.optStartSeq', { subjects: [], mirror: from(uint64) }, { subjects: [], mirror: from(uint64 + 1n) }],
-  ])('%s', (field, most, beyond) => {
-    expect(errorsOf(most)).toEqual([]);
+  ])('%s', (field, maximum, beyond) => {
+    expect(errorsOf(maximum)).toEqual([]);
     expect(errorsOf(beyond)).toEqual([`outOfRange ${field}`]);
   });
 

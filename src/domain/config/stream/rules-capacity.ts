@@ -49,7 +49,13 @@ function checkPlacement(
   const choice = replicasToPlace(config, edited);
   // Another rule reports a replica count above the maximum.
   if (choice === null || room.fit.servers.size === 0 || config.replicas > maxReplicas) return;
-  const { sure, silent: notResponding, unknown, cluster, candidates } = previewPlacement(config, room, choice.held);
+  const {
+    sure,
+    unresponsive: notResponding,
+    unknown,
+    cluster,
+    candidates,
+  } = previewPlacement(config, room, choice.held);
   if (sure >= choice.replicas) return;
   const quorum = Math.floor((choice.replicas + choice.held.length) / 2) + 1;
   const online = sure + choice.held.length;

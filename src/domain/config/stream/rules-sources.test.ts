@@ -50,9 +50,9 @@ describe('the upstream', () => {
     [1, -1, true],
   ] as const)('with a max message size of %s can be replicated by a stream with %s: %s', (theirs, own, isGood) => {
     const there = withExistingStreams({ name: 'A', subjects: ['a'], maxMsgSize: theirs });
-    const said = (rule: string, at: string) => (isGood ? [] : [`${rule} maxMsgSize ${at}`]);
-    expect(asMirror({}, { maxMsgSize: own }, there)).toEqual(said('mirrorMessageSize', 'mirror.name'));
-    expect(asSource({}, { maxMsgSize: own }, there)).toEqual(said('sourceMessageSize', 'sources.1.name'));
+    const reported = (rule: string, at: string) => (isGood ? [] : [`${rule} maxMsgSize ${at}`]);
+    expect(asMirror({}, { maxMsgSize: own }, there)).toEqual(reported('mirrorMessageSize', 'mirror.name'));
+    expect(asSource({}, { maxMsgSize: own }, there)).toEqual(reported('sourceMessageSize', 'sources.1.name'));
     // An external upstream is a different stream with the same name.
     expect(asSource({ external: { api: 'hub.api', deliver: '' } }, { maxMsgSize: own }, there)).toEqual([]);
   });
@@ -236,7 +236,7 @@ describe('an external prefix', () => {
 
 describe('a cycle', () => {
   const circle = (path: string) => [`copiesInCircle ${path}.name`];
-  const copies = (name: string, from: string, filterSubject = '') => ({
+  const replicas = (name: string, from: string, filterSubject = '') => ({
     name,
     subjects: [`${name}.>`],
     sources: [source({ name: from, filterSubject })],
@@ -245,8 +245,8 @@ describe('a cycle', () => {
   it('is found through any number of streams and reported at the first step', () => {
     expect(asMirror({ name: 'S' })).toEqual(circle('mirror'));
     expect(asSource({ name: 'S' })).toEqual(circle('sources.1'));
-    expect(asSource({}, {}, withExistingStreams(copies('A', 'S')))).toEqual(circle('sources.1'));
-    expect(asMirror({}, {}, withExistingStreams(copies('A', 'B'), copies('B', 'C'), copies('C', 'S')))).toEqual(
+    expect(asSource({}, {}, withExistingStreams(replicas('A', 'S')))).toEqual(circle('sources.1'));
+    expect(asMirror({}, {}, withExistingStreams(replicas('A', 'B'), replicas('B', 'C'), replicas('C', 'S')))).toEqual(
       circle('mirror'),
     );
     expect(asMirror({}, {}, withExistingStreams({ name: 'A', mirror: source({ name: 'S' }) }))).toEqual(
@@ -257,8 +257,8 @@ describe('a cycle', () => {
   it('does not exist when the filter matches nothing or the stream is external', () => {
     const external = { api: 'hub.api', deliver: '' };
     expect(asSource({ name: 'S', external })).toEqual([]);
-    expect(asSource({}, {}, withExistingStreams(copies('A', 'S', 'x.>')))).toEqual([]);
-    expect(asSource({}, {}, withExistingStreams(copies('A', 'S', 'A.x')))).toEqual(circle('sources.1'));
-    expect(asSource({}, {}, withExistingStreams(copies('A', 'B'), copies('B', 'C')))).toEqual([]);
+    expect(asSource({}, {}, withExistingStreams(replicas('A', 'S', 'x.>')))).toEqual([]);
+    expect(asSource({}, {}, withExistingStreams(replicas('A', 'S', 'A.x')))).toEqual(circle('sources.1'));
+    expect(asSource({}, {}, withExistingStreams(replicas('A', 'B'), replicas('B', 'C')))).toEqual([]);
   });
 });

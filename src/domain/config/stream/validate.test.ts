@@ -59,10 +59,10 @@ it('a plain stream has no problems', () => {
 
 describe('version-dependent rules', () => {
   it('a field newer than the oldest server is rejected from 2.12 on and silently dropped before', () => {
-    const told = (version: string) => problemsOf(tryOf({ allowBatchPublish: true }), version)[0];
-    expect(told('2.12.3')).toMatchObject({ rule: 'notSupported', code: 10025, parameters: { since: '2.14' } });
-    expect(told('2.11.0')).toMatchObject({ rule: 'notSupported', code: null, fields: ['allowBatchPublish'] });
-    expect(told('2.14.0')).toBeUndefined();
+    const reported = (version: string) => problemsOf(tryOf({ allowBatchPublish: true }), version)[0];
+    expect(reported('2.12.3')).toMatchObject({ rule: 'notSupported', code: 10025, parameters: { since: '2.14' } });
+    expect(reported('2.11.0')).toMatchObject({ rule: 'notSupported', code: null, fields: ['allowBatchPublish'] });
+    expect(reported('2.14.0')).toBeUndefined();
     expect(rulesOf(tryOf({ allowBatchPublish: true }), '2.10.0', { version: null })).toEqual([]);
   });
 
@@ -136,17 +136,17 @@ describe('warnings', () => {
 });
 
 describe('replica placement', () => {
-  const withSilent = (...silent: readonly string[]): PlacementScope => {
+  const withUnresponsive = (...unresponsive: readonly string[]): PlacementScope => {
     const { fit, ...rest } = room();
     const servers = [...fit.servers.values()].map((server) =>
-      silent.includes(server.name) ? { ...server, presence: { kind: 'neverHeard' as const } } : server,
+      unresponsive.includes(server.name) ? { ...server, presence: { kind: 'neverHeard' as const } } : server,
     );
     return { ...rest, fit: placementContext(servers) };
   };
 
   it('the meta leader counts an unresponsive server while the rest form a quorum', () => {
-    expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: withSilent('n3') })).toEqual(['placementOnSilent']);
-    expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: withSilent('n2', 'n3') })).toEqual([
+    expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: withUnresponsive('n3') })).toEqual(['placementOnSilent']);
+    expect(rulesOf(tryOf({ replicas: 3 }), '2.15.1', { room: withUnresponsive('n2', 'n3') })).toEqual([
       'placementImpossible',
     ]);
   });

@@ -24,7 +24,7 @@ export function PlacementPreview({ config, context }: PlacementPreviewProps) {
   if (room === null) return null;
   const held = edited === null || movesAway(config, edited.config) ? [] : edited.members;
   const needed = Math.max(Number(config.replicas), 1) - held.length;
-  const { cluster, candidates, sure, silent } = previewPlacement(config, room, held);
+  const { cluster, candidates, sure, unresponsive: silent } = previewPlacement(config, room, held);
   return (
     <Panel title={t('wizard:placement.title')} padding="none">
       <div className="flex flex-col gap-1 px-3 py-2 text-text-2" data-testid="wizard-placement" data-sure={sure}>
