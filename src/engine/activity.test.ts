@@ -20,11 +20,11 @@ const asset = (stream: string, consumer: string | null = null) => ({
   stream: streamName(stream),
   consumer: consumer === null ? null : consumerName(consumer),
 });
-const heard = (ms: number, advisory: Advisory): Observation => ({ kind: 'advisory', at: at(ms), advisory });
+const seen = (ms: number, advisory: Advisory): Observation => ({ kind: 'advisory', at: at(ms), advisory });
 const lost = (ms: number, stream: string, consumer: string | null = null) =>
-  heard(ms, { kind: 'quorumLost', id: `l${String(ms)} ${stream}`, ...asset(stream, consumer) });
+  seen(ms, { kind: 'quorumLost', id: `l${String(ms)} ${stream}`, ...asset(stream, consumer) });
 const elected = (ms: number, stream: string, consumer: string, leader: string) =>
-  heard(ms, { kind: 'leaderElected', id: `e${String(ms)}`, ...asset(stream, consumer), leader: serverName(leader) });
+  seen(ms, { kind: 'leaderElected', id: `e${String(ms)}`, ...asset(stream, consumer), leader: serverName(leader) });
 
 function after(...observations: readonly Observation[]) {
   const activity = new Activity();
@@ -71,7 +71,7 @@ describe('a group that lost quorum', () => {
 
 describe('a stream, consumer or server event', () => {
   const happened = (ms: number, event: AssetEvent, why: string | null = null) =>
-    heard(ms, { kind: 'assetEvent', id: `h${String(ms)}`, ...asset('S', 'c'), event, why });
+    seen(ms, { kind: 'assetEvent', id: `h${String(ms)}`, ...asset('S', 'c'), event, why });
 
   it("becomes an entry with the server's reason and a link", () => {
     expect(after(happened(0, 'messageTerminated', 'bad'))).toMatchObject([
@@ -105,8 +105,8 @@ describe('a stream, consumer or server event', () => {
 
   it('is also recorded for servers', () => {
     const of = { time: null, server: serverName('n3') };
-    const limit = (ms: number) => heard(ms, { kind: 'apiLimitReached', id: `a${String(ms)}`, ...of, dropped: 20 });
-    const rescue = heard(9, { kind: 'metaRescue', id: 'r', ...of, votes: { before: 2, now: 1 } });
+    const limit = (ms: number) => seen(ms, { kind: 'apiLimitReached', id: `a${String(ms)}`, ...of, dropped: 20 });
+    const rescue = seen(9, { kind: 'metaRescue', id: 'r', ...of, votes: { before: 2, now: 1 } });
     expect(after(limit(0), limit(1), rescue)).toMatchObject([
       { kind: 'apiLimitReached', subject: 'n3', times: 2, place: { kind: 'server', server: 'n3' } },
       { kind: 'metaRescue', subject: 'n3', from: '2', to: '1' },

@@ -20,31 +20,31 @@ const entry = (id: string, change: Partial<AuditEntry> = {}): AuditEntry => ({
 function backlogOf(answer: () => Promise<void>) {
   const store = memoryAuditStore();
   const clock = fakeClock();
-  const told: { sizes: number[]; errors: unknown[] } = { sizes: [], errors: [] };
+  const reported: { sizes: number[]; errors: unknown[] } = { sizes: [], errors: [] };
   const backlog: AuditBacklog = new AuditBacklog({
     store: {
       load: (cluster) => store.load(cluster),
       put: (cluster, row) => answer().then(() => store.put(cluster, row)),
     },
     clock,
-    onChange: () => told.sizes.push(backlog.size),
-    onError: (error) => told.errors.push(error),
+    onChange: () => reported.sizes.push(backlog.size),
+    onError: (error) => reported.errors.push(error),
   });
-  return { backlog, clock, store, told };
+  return { backlog, clock, store, told: reported };
 }
 
 describe('the backlog of audit log writes', () => {
   it('is normally empty: an entry is written before the action proceeds', async () => {
-    const { backlog, store, told } = backlogOf(() => Promise.resolve());
+    const { backlog, store, told: reported } = backlogOf(() => Promise.resolve());
     await backlog.put('C1', entry('1'));
     expect(await store.load('C1')).toHaveLength(1);
-    expect(told).toEqual({ sizes: [], errors: [] });
+    expect(reported).toEqual({ sizes: [], errors: [] });
   });
 
   it('delays one action by 2 s and later ones not at all, and is written once the store responds', async () => {
     let answer: () => void = () => undefined;
     const blocked = new Promise<void>((resolve) => (answer = resolve));
-    const { backlog, clock, store, told } = backlogOf(() => blocked);
+    const { backlog, clock, store, told: reported } = backlogOf(() => blocked);
     let gone = 0;
     void backlog.put('C1', entry('1')).then(() => (gone += 1));
     await clock.advance(1999);
@@ -53,9 +53,9 @@ describe('the backlog of audit log writes', () => {
     expect(gone).toBe(1);
     await backlog.put('C1', entry('1', { published: 'intent' }));
     await backlog.put('C1', entry('2'));
-    expect(told.sizes.at(-1)).toBe(2);
+    expect(reported.sizes.at(-1)).toBe(2);
     answer();
-    await expect.poll(() => told.sizes.at(-1)).toBe(0);
+    await expect.poll(() => reported.sizes.at(-1)).toBe(0);
     expect(await store.load('C1')).toEqual([entry('1', { published: 'intent' }), entry('2')]);
   });
 
@@ -83,17 +83,20 @@ describe('the backlog of audit log writes', () => {
 
   it('retries with the latest state of an entry after the disk was full', async () => {
     const disk = { isFull: true };
-    const { backlog, clock, store, told } = backlogOf(() =>
-      disk.isFull ? Promise.reject(new Error('quota')) : Promise.resolve(),
-    );
+    const {
+      backlog,
+      clock,
+      store,
+      told: reported,
+    } = backlogOf(() => (disk.isFull ? Promise.reject(new Error('quota')) : Promise.resolve()));
     await backlog.put('C1', entry('1'));
     await backlog.put('C1', entry('1', { published: 'failed' }));
-    expect(told).toMatchObject({ sizes: [1, 1], errors: [new Error('quota')] });
+    expect(reported).toMatchObject({ sizes: [1, 1], errors: [new Error('quota')] });
     await clock.advance(10_000);
-    expect(told.sizes.at(-1)).toBe(1);
+    expect(reported.sizes.at(-1)).toBe(1);
     disk.isFull = false;
     await clock.advance(10_000);
-    expect(told.sizes.at(-1)).toBe(0);
+    expect(reported.sizes.at(-1)).toBe(0);
     expect(await store.load('C1')).toEqual([entry('1', { published: 'failed' })]);
   });
 });

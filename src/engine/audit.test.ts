@@ -74,11 +74,11 @@ describe('the audit log', () => {
   });
 
   it('reports a store failure without blocking actions', async () => {
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     const full: AuditStore = { load: () => Promise.resolve([]), put: () => Promise.reject(new Error('quota')) };
-    const audit = auditOf(full, '~1', (error) => told.push(error));
+    const audit = auditOf(full, '~1', (error) => reported.push(error));
     await audit.keep(entry);
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
     expect([...audit.entries.values()]).toEqual([entry]);
   });
 });

@@ -37,17 +37,17 @@ describe('the heartbeat', () => {
 describe('internal errors', () => {
   it('are reported at most once per second', async () => {
     const clock = fakeClock();
-    const told: string[] = [];
+    const reported: string[] = [];
     const reporter = new FaultReporter(
       () => clock.now(),
-      (what) => told.push(what),
+      (what) => reported.push(what),
     );
     for (let i = 0; i < 500; i += 1) reporter.report(new Error(`number ${i}`));
     await clock.advance(1000);
     reporter.report(new Error('later'));
-    expect(told).toHaveLength(2);
-    expect(told[0]).toContain('number 0');
-    expect(told[1]).toContain('later');
+    expect(reported).toHaveLength(2);
+    expect(reported[0]).toContain('number 0');
+    expect(reported[1]).toContain('later');
   });
 
   it('are kept short whatever they contain', () => {

@@ -34,7 +34,7 @@ function login(stores = browser()) {
   const onError = vi.fn<(error: unknown) => void>();
   const audit = new Audit({ store: stores.audit, shared: 'C1', onChange: () => undefined, onError });
   const replay = new Replay();
-  const recollection = new ClusterStorage({
+  const storage = new ClusterStorage({
     engine: { clock, ...stores },
     since: at(-1),
     shared: 'C1',
@@ -50,17 +50,17 @@ function login(stores = browser()) {
     audit,
     onOther,
     onError,
-    recollection,
+    recollection: storage,
     link: (ms: number, link: ConnectionState) => {
       const observation = { ...live(ms), link } as const;
-      recollection.observe(observation);
+      storage.observe(observation);
       replay.then(ms, [observation]);
     },
     /** Applies a new model and runs everything it triggers. */
     see: async (ms: number, ...observations: readonly Observations[]) => {
       const model = replay.then(ms, ...observations);
-      recollection.keep(replay.picture.inventory);
-      recollection.see(model);
+      storage.keep(replay.picture.inventory);
+      storage.see(model);
       await clock.advance(Math.max(at(ms) - clock.now(), 0));
     },
   };

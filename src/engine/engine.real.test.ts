@@ -18,7 +18,12 @@ describeLines('2.9')('five servers of %s', (line) => {
   const tellsLogs = line !== '2.9';
   let cluster: Cluster;
   const pages: TestPage[] = [];
-  const { api, publish, copies, permitted } = operate(
+  const {
+    api,
+    publish,
+    copies: replicas,
+    permitted,
+  } = operate(
     line,
     () => cluster,
     () => Promise.resolve(createCommands),
@@ -93,7 +98,7 @@ describeLines('2.9')('five servers of %s', (line) => {
     );
     const app = only(row.rows()).accounts.find(({ id }) => id === 'APP');
     expect(app?.access).toBe(line === '2.9' ? 'none' : 'prefix');
-    expect(streams.rows().map(({ name, replicas: copies }) => [name, copies.length])).toEqual(
+    expect(streams.rows().map(({ name, replicas }) => [name, replicas.length])).toEqual(
       expect.arrayContaining([
         ['ONE', 1],
         ['TWO', 3],
@@ -133,7 +138,7 @@ describeLines('2.9')('five servers of %s', (line) => {
       const leader = leaderOf(rows, 'TWO');
       return leader !== null && leader !== before;
     };
-    const isElected = async () => (await copies('TWO')).some(({ leads, server }) => leads && server !== before);
+    const isElected = async () => (await replicas('TWO')).some(({ leads, server }) => leads && server !== before);
     const at = () => performance.now();
     // An election can take arbitrarily long on a busy machine.
     const [elected, shown] = await Promise.all([

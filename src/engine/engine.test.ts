@@ -142,8 +142,8 @@ describe('connecting', () => {
     server.publish({ subject: '$SYS.SERVER.N9.SHUTDOWN', json });
     await answer;
     await cluster.until((rows) => rows.length === 1, 'the cluster');
-    const told = cluster.patches.flatMap(({ rows }) => rows.map(({ row }) => (row as ClusterRow).key));
-    expect(new Set(told)).toEqual(new Set(['C1']));
+    const reported = cluster.patches.flatMap(({ rows }) => rows.map(({ row }) => (row as ClusterRow).key));
+    expect(new Set(reported)).toEqual(new Set(['C1']));
   });
 
   it('connects to a 2.9 cluster, which supports neither IDZ nor USER.INFO', async () => {
@@ -165,8 +165,8 @@ describe('connecting', () => {
     expect(new TextDecoder().decode(sealed.value.data)).not.toContain('admin');
     const again = await page({ keys }).call('reconnectSealed', sealed.value);
     expect(again).toMatchObject({ ok: true, value: { user: 'admin' } });
-    const stranger = await page().call('reconnectSealed', sealed.value);
-    expect(stranger).toMatchObject({ ok: false, error: { code: 'notAvailable' } });
+    const unnamedPeer = await page().call('reconnectSealed', sealed.value);
+    expect(unnamedPeer).toMatchObject({ ok: false, error: { code: 'notAvailable' } });
   });
 
   it('signing out invalidates the saved credentials of that page only, even after a crash', async () => {
@@ -206,7 +206,7 @@ describe('the model', () => {
     const streams = await one
       .watch('streams')
       .until((rows) => rows.length === 20 && rows.every(({ config }) => config !== null), 'all streams, configured');
-    expect(streams.filter(({ replicas: copies }) => copies.length === 3)).toHaveLength(10);
+    expect(streams.filter(({ replicas }) => replicas.length === 3)).toHaveLength(10);
     expect(streams.every(({ health }) => health === 'healthy')).toBe(true);
   });
 
@@ -255,7 +255,7 @@ describe('the model', () => {
     const server = await scripted();
     const one = await connected(server);
     const streams = one.watch('streams');
-    const stream = [...server.cluster.streams.values()].find(({ copies }) => copies.length === 3);
+    const stream = [...server.cluster.streams.values()].find(({ copies: replicas }) => replicas.length === 3);
     if (!stream) throw new Error('no R3 stream');
     await streams.until((rows) => rows.length === 20, 'all streams');
     const before = performance.now();
@@ -489,8 +489,10 @@ describe('commands', () => {
     expect(await one.call('planCommand', command)).toEqual(refused);
     await one.call('settings', { accountPrefix, readOnly: false });
     expect(await one.call('planCommand', command)).toMatchObject({ ok: true });
-    const told = one.messages.flatMap((message) => (message.type === 'status' ? (message.status.identity ?? []) : []));
-    expect([told[0]?.readOnly, told.at(-1)?.readOnly]).toEqual([true, false]);
+    const reported = one.messages.flatMap((message) =>
+      message.type === 'status' ? (message.status.identity ?? []) : [],
+    );
+    expect([reported[0]?.readOnly, reported.at(-1)?.readOnly]).toEqual([true, false]);
   });
 
   it('do not exist in the read-only engine', async () => {

@@ -17,7 +17,7 @@ const settle = 60_000;
 describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { timeout: 180_000 }, () => {
   let cluster: Cluster;
   const pages: TestPage[] = [];
-  const { api, copies } = operate(
+  const { api, copies: replicas } = operate(
     line,
     () => cluster,
     () => Promise.resolve(createCommands),
@@ -35,7 +35,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
       await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: replicas });
     await cluster.waitUntilHealthy(settle);
     seen = await look();
-    await seen.servers.until((rows) => answering(rows).length === 5, 'five servers', settle);
+    await seen.servers.until((rows) => responding(rows).length === 5, 'five servers', settle);
     await seen.streams.until(
       (rows) => rows.length === 2 && rows.every(({ health }) => health === 'healthy'),
       'two healthy streams',
@@ -80,7 +80,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     const next = () => leaderOf(seen.stream('THREE'));
     await seen.streams.until(() => next() !== null && next() !== before, 'another leader', settle);
     await expect
-      .poll(async () => (await copies('THREE')).find(({ leads }) => leads)?.server, { timeout: settle })
+      .poll(async () => (await replicas('THREE')).find(({ leads }) => leads)?.server, { timeout: settle })
       .toBe(next());
   });
 
@@ -95,27 +95,29 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
   });
 
   it('a frozen server is shown as not responding, and its replica is not in sync until it resumes', async () => {
-    const followers = (await copies('THREE')).filter(({ leads }) => !leads).map(({ server }) => server);
+    const followers = (await replicas('THREE')).filter(({ leads }) => !leads).map(({ server }) => server);
     const frozen = followers.find((name) => name !== 'n1')!;
-    const copy = () => seen.stream('THREE')?.replicas.find(({ server }) => server === frozen);
-    await seen.streams.until(() => copy()?.store.kind === 'complete', 'a complete copy', settle);
+    const replica = () => seen.stream('THREE')?.replicas.find(({ server }) => server === frozen);
+    await seen.streams.until(() => replica()?.store.kind === 'complete', 'a complete copy', settle);
     await cluster.freeze(frozen);
     await seen.untilServer(frozen, 'silent');
-    await seen.streams.until(() => copy()?.presence.kind === 'silent', 'a silent copy', settle);
-    expect(copy()?.store.kind).toMatch(/atMost|unknown/);
+    await seen.streams.until(() => replica()?.presence.kind === 'silent', 'a silent copy', settle);
+    expect(replica()?.store.kind).toMatch(/atMost|unknown/);
     await cluster.thaw(frozen);
     await seen.untilServer(frozen, 'answering');
-    await seen.streams.until(() => copy()?.store.kind === 'complete', 'a complete copy again', settle);
+    await seen.streams.until(() => replica()?.store.kind === 'complete', 'a complete copy again', settle);
   });
 
   it('a frozen server that the page is connected to is never shown as responding, and the others soon are', async () => {
     const before = seen.servers.patches.length;
     await cluster.freeze('n1');
-    await seen.servers.until((rows) => answering(rows).length === 0, 'nobody');
-    await seen.servers.until((rows) => answering(rows).length === 4, 'the others', settle);
+    await seen.servers.until((rows) => responding(rows).length === 0, 'nobody');
+    await seen.servers.until((rows) => responding(rows).length === 4, 'the others', settle);
     await seen.untilServer('n1', 'silent');
-    const said = seen.servers.patches.slice(before).flatMap(({ rows }) => rows.map(({ row }) => row as ServerModel));
-    const kinds = said.filter(({ name }) => name === 'n1').map(({ presence }) => presence.kind);
+    const reported = seen.servers.patches
+      .slice(before)
+      .flatMap(({ rows }) => rows.map(({ row }) => row as ServerModel));
+    const kinds = reported.filter(({ name }) => name === 'n1').map(({ presence }) => presence.kind);
     expect(kinds.slice(kinds.findIndex((kind) => kind !== 'answering'))).not.toContain('answering');
   });
 
@@ -136,14 +138,14 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
   it('when all servers are killed and restarted, none responds and then all do', async () => {
     const names = cluster.servers.map(({ name }) => name);
     for (const name of names) await cluster.kill(name);
-    await seen.servers.until((rows) => answering(rows).length === 0, 'nobody', settle);
+    await seen.servers.until((rows) => responding(rows).length === 0, 'nobody', settle);
     for (const name of names) await cluster.start(name);
-    await seen.servers.until((rows) => answering(rows).length === 5, 'all five', settle);
+    await seen.servers.until((rows) => responding(rows).length === 5, 'all five', settle);
     await seen.whole.until((rows) => leadership(rows) === 'led', 'a leader', settle);
   });
 
   it('a page opened after the kill lists the stream that no server reports', async () => {
-    const [holder] = await copies('ONE');
+    const [holder] = await replicas('ONE');
     await cluster.kill(holder!.server);
     await cluster.waitForMetaLeader(settle);
     const late = await look();
@@ -197,7 +199,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     try {
       await topology.until(() => links('missing').length === 1 && links('both').length === 9, 'one missing', settle);
       expect(links('missing')).toMatchObject([{ kind: 'route', from, to, mark: 'crit' }]);
-      expect(answering(seen.servers.rows())).toHaveLength(5);
+      expect(responding(seen.servers.rows())).toHaveLength(5);
     } finally {
       cluster.joinRoute(from, to);
     }
@@ -205,6 +207,6 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
   });
 });
 
-const answering = (rows: readonly ServerModel[]) => rows.filter(({ presence }) => presence.kind === 'answering');
+const responding = (rows: readonly ServerModel[]) => rows.filter(({ presence }) => presence.kind === 'answering');
 const presenceOf = (rows: readonly ServerModel[], name: string) => rows.find((row) => row.name === name)?.presence;
 const leadership = (rows: Parameters<typeof only>[0]) => rows[0]?.metas[0]?.leadership.kind;

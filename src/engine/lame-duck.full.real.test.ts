@@ -78,8 +78,8 @@ describe('a server in lame duck mode that keeps responding', () => {
       60_000,
     );
     const late = await watched(cluster, leader);
-    const isTold = () => isInLameDuck(late.serverOf(first)?.presence ?? { kind: 'unknown' });
-    await late.servers.until(isTold, 'the word of its peers, after the announcement');
+    const isReported = () => isInLameDuck(late.serverOf(first)?.presence ?? { kind: 'unknown' });
+    await late.servers.until(isReported, 'the word of its peers, after the announcement');
     expect(stateOf(late.listOf(since), 'stop')).toBe(`${first} busy`);
     await gone;
     expect([...turns]).toEqual([`${first} busy`, `${first} done`]);
