@@ -59,7 +59,7 @@ it('a leaf node is labelled as such and cannot be asked to reconnect, which its 
 
 it('closing a leaf node connection warns about what will be disconnected', async () => {
   const t = await englishTranslator();
-  const words = (one: ConnectionFacts) =>
+  const texts = (one: ConnectionFacts) =>
     describeEffect(
       t,
       {
@@ -68,6 +68,6 @@ it('closing a leaf node connection warns about what will be disconnected', async
       } as Plan,
       (account) => account,
     ).join(' ');
-  expect(words(client)).toContain('Clients usually reconnect');
-  expect(words(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* cannot reach each other/);
+  expect(texts(client)).toContain('Clients usually reconnect');
+  expect(texts(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* cannot reach each other/);
 });

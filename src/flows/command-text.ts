@@ -56,13 +56,13 @@ export function describeEffect(
       if ((command.kind !== 'streamMove' && command.kind !== 'streamPeerRemove') || effect.candidates.length === 0)
         return [];
       const server = literal(effect.from);
-      const words = {
+      const texts = {
         server,
         candidates: nameList(effect.candidates, maxNamesShown, 'or'),
         left: nameList(effect.left, maxNamesShown),
       };
       return [
-        t(`effects:${command.kind}`, words),
+        t(`effects:${command.kind}`, texts),
         ...(effect.leads ? [t('effects:moveLeader')] : []),
         t('effects:amount', { messages: formatCount(effect.messages), bytes: formatBytes(effect.bytes) }),
         t('effects:choice'),
@@ -191,15 +191,15 @@ function describeClientAction(
   nameOf: (account: string) => string,
 ): readonly string[] {
   if (client === null || (command.kind !== 'clientNudge' && command.kind !== 'clientClose')) return [];
-  const words = {
+  const texts = {
     client: literal(client.name ?? `#${String(client.cid)}`),
     user: literal(client.user ?? unknownText),
     account: literal(client.account === null ? unknownText : nameOf(client.account)),
     server: literal(server),
   };
   return isLeafNode(client)
-    ? [t('effects:leafNode', words), t('effects:leafNodeClose')]
-    : [t('effects:client', words), t(`effects:${command.kind}`)];
+    ? [t('effects:leafNode', texts), t('effects:leafNodeClose')]
+    : [t('effects:client', texts), t(`effects:${command.kind}`)];
 }
 
 function isStepDown(

@@ -8,7 +8,7 @@ import type { TypedConfirmation } from './typed-confirmation';
 export interface ConfirmationFieldsProps {
   readonly plan: Plan;
   readonly typed: TypedConfirmation;
-  readonly onType: (words: TypedConfirmation) => void;
+  readonly onType: (texts: TypedConfirmation) => void;
 }
 
 /** Requires typing names and numbers when data is at risk, since a click is too easy to make by mistake. */

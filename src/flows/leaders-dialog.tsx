@@ -186,24 +186,24 @@ function useSequence() {
   const { rows: servers } = useServers();
   const [agreed, setAgreed] = useState<ConfirmedRun | null>(null);
   const stopRequested = useRef(false);
-  const seen = useRef<{ readonly cluster: ClusterRow | null; readonly silent: ReadonlySet<ServerName> }>({
+  const seen = useRef<{ readonly cluster: ClusterRow | null; readonly unresponsive: ReadonlySet<ServerName> }>({
     cluster,
-    silent: new Set(),
+    unresponsive: new Set(),
   });
   useEffect(() => {
     const notResponding = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
-    seen.current = { cluster, silent: new Set(notResponding) };
+    seen.current = { cluster, unresponsive: new Set(notResponding) };
   }, [cluster, servers]);
   // Leaving the page also stops the run.
   useEffect(() => () => void (stopRequested.current = true), []);
 
   function start(plan: LeaderPlan, steps: readonly SequenceStep[]): void {
-    const before = seen.current.silent;
+    const before = seen.current.unresponsive;
     const alarm = (): StopReason | null => {
       if (stopRequested.current) return { kind: 'called' };
       const link = seen.current.cluster?.link;
       if (link !== 'live' && link !== 'stale') return { kind: 'refused', reason: 'linkNotLive' };
-      const server = [...seen.current.silent].find((name) => !before.has(name));
+      const server = [...seen.current.unresponsive].find((name) => !before.has(name));
       return server === undefined ? null : { kind: 'silent', server };
     };
     stopRequested.current = false;

@@ -89,12 +89,12 @@ function Lost({ streams }: { readonly streams: readonly LostStream[] }) {
 /** Lists the conditions behind the permit. They are checked again just before sending. */
 function Checked({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
-  const words = describeChecks(t, plan);
-  if (words.length === 0) return null;
+  const texts = describeChecks(t, plan);
+  if (texts.length === 0) return null;
   return (
     <div className="flex flex-col gap-1">
       <h3 className="type-label text-text-3">{t('actions:preflight.title')}</h3>
-      {words.map((word) => (
+      {texts.map((word) => (
         <Status key={word} mark="ok" word={word} />
       ))}
     </div>

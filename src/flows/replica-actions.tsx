@@ -24,8 +24,8 @@ export function ReplicaActions({ stream, server, consumer }: ReplicaActionsProps
         name={consumer.name}
       />
     );
-  const { key, name, replicas: copies, group } = stream;
-  const replica = copies.find((one) => one.server === server);
+  const { key, name, replicas, group } = stream;
+  const replica = replicas.find((one) => one.server === server);
   if (replica === undefined) return null;
   const isDead = replica.presence.kind === 'silent' || replica.presence.kind === 'neverHeard';
   return (
@@ -43,7 +43,7 @@ export function ReplicaActions({ stream, server, consumer }: ReplicaActionsProps
       />
       <CommandButton
         size="small"
-        command={isDead && copies.length > 1 ? { kind: 'streamPeerRemove', stream: key, server } : null}
+        command={isDead && replicas.length > 1 ? { kind: 'streamPeerRemove', stream: key, server } : null}
         name={name}
         targets={targets}
       />

@@ -11,9 +11,9 @@ export function serverTarget(t: Translate, server: ServerName, statusLabel: stri
 }
 
 /** Returns the servers that hold a replica of the stream. */
-export function useReplicaTargets({ replicas: copies }: StreamModel): readonly TargetOption[] {
+export function useReplicaTargets({ replicas }: StreamModel): readonly TargetOption[] {
   const { t } = useTranslation();
-  return copies.flatMap(({ server, role, presence }) => {
+  return replicas.flatMap(({ server, role, presence }) => {
     if (server === null) return [];
     const statusLabel = presence.kind === 'answering' ? t(`model:role.${role}`) : t(`model:presence.${presence.kind}`);
     return [serverTarget(t, server, statusLabel)];

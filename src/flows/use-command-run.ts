@@ -21,7 +21,7 @@ export interface CommandRunState {
   readonly phase: CommandRunPhase;
   readonly typed: TypedConfirmation;
   readonly choose: (command: Command) => void;
-  readonly type: (words: TypedConfirmation) => void;
+  readonly type: (texts: TypedConfirmation) => void;
   readonly send: (agreed: Plan) => Promise<void>;
   /** Returns to the plan if nothing was sent. */
   readonly again: () => void;
@@ -54,9 +54,9 @@ export function useCommandRun(
       setCommand(next);
       setTyped(nothingTyped);
     },
-    type: (words) => {
-      setTyped(words);
-      if (plan !== null) setCommand(withAcceptedLoss(command, plan, words));
+    type: (texts) => {
+      setTyped(texts);
+      if (plan !== null) setCommand(withAcceptedLoss(command, plan, texts));
     },
     send: async (agreed) => {
       setPhase({ kind: 'sending', isSent: false });

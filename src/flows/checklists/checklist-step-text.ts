@@ -79,25 +79,25 @@ type StepOf<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly 
 
 function describeHealthStep(
   t: Translate,
-  { id, state, blockers: hindrances }: StepOf<'ready' | 'whole'>,
+  { id, state, blockers }: StepOf<'ready' | 'whole'>,
   name: { readonly server: string },
 ): readonly string[] {
   if (state === 'done') return [t(`checks:${id}.done`, name)];
-  return [...hindrances.map((one) => describeBlocker(t, one)), ...(state === 'busy' ? [t('checks:waiting')] : [])];
+  return [...blockers.map((one) => describeBlocker(t, one)), ...(state === 'busy' ? [t('checks:waiting')] : [])];
 }
 
 /** Describes the health that the servers report for themselves, and names those that have not reported. */
 function describeReportedHealth(
   t: Translate,
-  { healthy, unreported: untold, asOf }: SelfReportedHealth,
+  { healthy, unreported, asOf }: SelfReportedHealth,
   now: number,
 ): readonly string[] {
   if (asOf === null) return [t('checks:health.none')];
   const age = formatAge(Math.max(0, now - asOf));
   return [
     ...(healthy > 0 ? [t('checks:health.healthy', { count: healthy, age })] : []),
-    ...(untold.length > 0
-      ? [t('checks:health.unreported', { count: untold.length, servers: serverNames(untold) })]
+    ...(unreported.length > 0
+      ? [t('checks:health.unreported', { count: unreported.length, servers: serverNames(unreported) })]
       : []),
   ];
 }
@@ -157,9 +157,9 @@ function describeNotResponding(
   isSure: boolean,
   now: number,
 ): string {
-  const words = { ...name, age: formatAge(Math.max(0, now - since)) };
-  if (announced !== null) return t(`checks:stop.${announced}`, words);
-  return t(isSure ? 'checks:stop.stopped' : 'checks:stop.missedPoll', words);
+  const texts = { ...name, age: formatAge(Math.max(0, now - since)) };
+  if (announced !== null) return t(`checks:stop.${announced}`, texts);
+  return t(isSure ? 'checks:stop.stopped' : 'checks:stop.missedPoll', texts);
 }
 
 function describeImpact(
@@ -173,39 +173,39 @@ function describeImpact(
 }
 
 /** Describes an unmet precondition. */
-function describeBlocker(t: Translate, hindrance: Blocker): string {
-  switch (hindrance.kind) {
+function describeBlocker(t: Translate, blocker: Blocker): string {
+  switch (blocker.kind) {
     case 'noMetaLeader':
       return t('checks:hindrance.noMetaLeader');
     case 'noSpareVote': {
-      const { have, need, of } = hindrance.quorum;
+      const { have, need, of } = blocker.quorum;
       return t('checks:hindrance.noSpareVote', { have: have ?? '?', need, of });
     }
     case 'silent':
       return t('checks:hindrance.silent', {
-        count: hindrance.servers.length,
-        servers: serverNames(hindrance.servers),
+        count: blocker.servers.length,
+        servers: serverNames(blocker.servers),
       });
     case 'leaving':
       return t('checks:hindrance.leaving', {
-        count: hindrance.servers.length,
-        servers: serverNames(hindrance.servers),
+        count: blocker.servers.length,
+        servers: serverNames(blocker.servers),
       });
     case 'unhealthy':
       return t('checks:hindrance.unhealthy', {
-        count: hindrance.servers.length,
-        servers: serverNames(hindrance.servers),
-        reason: shorten(literal(hindrance.reason), 200),
+        count: blocker.servers.length,
+        servers: serverNames(blocker.servers),
+        reason: shorten(literal(blocker.reason), 200),
       });
     case 'ghosts':
-      return t('checks:hindrance.ghosts', { count: hindrance.count });
+      return t('checks:hindrance.ghosts', { count: blocker.count });
     case 'stopped':
     case 'notWhole':
     case 'changing':
     case 'unread':
-      return t(`checks:hindrance.${hindrance.kind}`, {
-        count: hindrance.streams.length,
-        streams: streamNames(hindrance.streams),
+      return t(`checks:hindrance.${blocker.kind}`, {
+        count: blocker.streams.length,
+        streams: streamNames(blocker.streams),
       });
   }
 }

@@ -15,7 +15,7 @@ export interface PublishProgressProps {
 }
 
 /** Progress of a bulk publish: messages sent, stored, not stored and unknown. */
-export function PublishProgress({ control, onContinue: onGoOn }: PublishProgressProps) {
+export function PublishProgress({ control, onContinue }: PublishProgressProps) {
   const { t } = useTranslation();
   const { view } = control;
   if (view.state === 'idle') return null;
@@ -36,8 +36,8 @@ export function PublishProgress({ control, onContinue: onGoOn }: PublishProgress
           </Button>
         ) : (
           report !== null &&
-          onGoOn !== null && (
-            <Button size="small" onClick={() => onGoOn(next, rest)} data-testid="publish-go-on">
+          onContinue !== null && (
+            <Button size="small" onClick={() => onContinue(next, rest)} data-testid="publish-go-on">
               {t('client:publish.resume', { number: next })}
             </Button>
           )

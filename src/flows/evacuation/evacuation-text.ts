@@ -44,10 +44,10 @@ function describeStayReason(t: Translate, why: Extract<EvacuationPhase, { kind: 
 
 function describeCatchUp(t: Translate, filling: Extract<EvacuationPhase, { kind: 'fills' }>['filling']): string {
   if (filling === null || filling.share === null) return '';
-  const words = { share: formatShare(filling.share), server: literal(filling.server) };
+  const texts = { share: formatShare(filling.share), server: literal(filling.server) };
   return filling.left === null
-    ? t('evacuate:progress', words)
-    : t('evacuate:progressLeft', { ...words, left: formatDuration(filling.left) });
+    ? t('evacuate:progress', texts)
+    : t('evacuate:progressLeft', { ...texts, left: formatDuration(filling.left) });
 }
 
 /** Describes why an evacuation stopped by itself or cannot start. */
@@ -84,8 +84,8 @@ function streamText(key: StreamKey, nameOf: (account: string) => string): string
 /** Lists what remains on the server; `null` if nothing is known to remain. */
 export function describeRemaining(t: Translate, verdict: EvacuationVerdict): string | null {
   if (verdict.kind !== 'left') return null;
-  const { replicas: copies, singleReplicas: onlyCopies, leads, consumers, leadsMeta, filling } = verdict;
-  const counted = { copies, onlyCopies, leads, consumers, filling } as const;
+  const { replicas, singleReplicas, leads, consumers, leadsMeta, filling } = verdict;
+  const counted = { copies: replicas, onlyCopies: singleReplicas, leads, consumers, filling } as const;
   const parts = (['copies', 'onlyCopies', 'leads', 'consumers', 'filling'] as const).flatMap((key) =>
     counted[key] > 0 ? [t(`evacuate:leftover.${key}`, { count: counted[key] })] : [],
   );

@@ -12,7 +12,7 @@ import { describeBytes, describeDuration } from './form/read-back';
 /** Formats a configuration value for lists of differences. */
 export function describeConfigValue(
   t: Translate,
-  words: FormTexts,
+  texts: FormTexts,
   field: string,
   shape: Shape,
   value: unknown,
@@ -42,7 +42,7 @@ export function describeConfigValue(
     case 'duration':
       return isInteger(value) && value !== 0 ? describeDuration(value) : t('wizard:review.none');
     case 'choice':
-      return words.option(field, String(value));
+      return texts.option(field, String(value));
     case 'entries':
       return listed(
         t,
@@ -51,11 +51,11 @@ export function describeConfigValue(
         ),
       );
     case 'part':
-      return isRecord(value) ? describePart(t, words, shape, value) : t('wizard:review.none');
+      return isRecord(value) ? describePart(t, texts, shape, value) : t('wizard:review.none');
     case 'parts':
       return listed(
         t,
-        list(value).map((item) => (isRecord(item) ? describePart(t, words, shape, item) : '')),
+        list(value).map((item) => (isRecord(item) ? describePart(t, texts, shape, item) : '')),
         joinFacts,
       );
   }
@@ -74,7 +74,7 @@ function listed(t: Translate, items: readonly string[], join = withCommas): stri
 
 function describePart(
   t: Translate,
-  words: FormTexts,
+  texts: FormTexts,
   { part, fields }: Extract<Shape, { kind: 'part' | 'parts' }>,
   value: Readonly<Record<string, unknown>>,
 ): string {
@@ -82,7 +82,7 @@ function describePart(
     Object.entries(fields)
       .filter(([key, inner]) => !deepEqual(value[key], inner.default))
       .map(([key, inner]) =>
-        withLabel(words.partLabel(part, key), describeConfigValue(t, words, key, inner, value[key])),
+        withLabel(texts.partLabel(part, key), describeConfigValue(t, texts, key, inner, value[key])),
       ),
   );
 }

@@ -17,14 +17,14 @@ interface Difference {
 
 interface DifferencesProps {
   readonly fields: ConfigFields;
-  readonly words: FormTexts;
+  readonly texts: FormTexts;
   /** Whether to compare with the current configuration or the defaults. */
   readonly against: 'present' | 'defaults';
   readonly differences: readonly Difference[];
 }
 
 /** Lists each changed field with its old and new value, and flags changes that are impossible or irreversible. */
-export function Differences({ fields, words, against, differences }: DifferencesProps) {
+export function Differences({ fields, texts, against, differences }: DifferencesProps) {
   const { t } = useTranslation();
   const isEdit = against === 'present';
   return (
@@ -42,8 +42,8 @@ export function Differences({ fields, words, against, differences }: Differences
           rows={differences.flatMap(({ field, before, after, mark }) => {
             const shape = fields[field];
             if (shape === undefined) return [];
-            const cells = [before, after].map((value) => describeConfigValue(t, words, field, shape, value));
-            return [{ field, label: <Label text={words.label(field)} mark={mark} />, cells, mark: mark.kind }];
+            const cells = [before, after].map((value) => describeConfigValue(t, texts, field, shape, value));
+            return [{ field, label: <Label text={texts.label(field)} mark={mark} />, cells, mark: mark.kind }];
           })}
         />
       )}

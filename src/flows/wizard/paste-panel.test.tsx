@@ -55,10 +55,10 @@ it.each<[string, RegExp, readonly BlobPart[]]>([
   ['in an old code page', /Save it as UTF-8/, [new Uint8Array([0x7b, 0x22, 0x4d, 0xfc, 0x22, 0x7d])]],
   ['that is empty', /The input is empty/, ['\r\n']],
   ['of more than 1 MiB', /larger than 1 MiB/, [new Uint8Array(1024 * 1024 + 1)]],
-])('a file %s is rejected with advice', async (_, words, parts) => {
+])('a file %s is rejected with advice', async (_, texts, parts) => {
   open();
   choose(new File([...parts], 'config.json'));
-  expect(await screen.findByText(words)).toBeTruthy();
+  expect(await screen.findByText(texts)).toBeTruthy();
 });
 
 it('selecting several files is rejected instead of using just one', async () => {

@@ -38,9 +38,9 @@ describe('wizard texts', () => {
     ['streams', streamFields, english['stream-fields']],
     ['consumers', consumerFields, english['consumer-fields']],
     ['buckets', keyValueFields, english['bucket-fields']],
-  ])('exist for every field of %s: a label and a help line', (_, fields, words) => {
-    expect(names(words.label)).toEqual(names(fields));
-    expect(names(words.help)).toEqual(names(fields));
+  ])('exist for every field of %s: a label and a help line', (_, fields, texts) => {
+    expect(names(texts.label)).toEqual(names(fields));
+    expect(names(texts.help)).toEqual(names(fields));
   });
 
   it('exist for every option, with an explanation', () => {
@@ -109,11 +109,11 @@ describe('validation messages', () => {
   it.each(Object.keys(streamBreakages) as (keyof typeof streamBreakages)[])(
     'are complete for a stream that violates %s',
     (rule) => {
-      const words = streamFormTexts(t);
+      const texts = streamFormTexts(t);
       for (let seed = 1; seed <= 10; seed += 1) {
         const tried = brokenStream(rule, new Random(seed));
         for (const found of validateStream(tried.config, contextOf(tried, testbedLimits, room, '2.15.1'))) {
-          const text = words.rule(found.rule, found.parameters);
+          const text = texts.rule(found.rule, found.parameters);
           // A transform's own token may contain braces.
           const own = text.replace(`“${String(found.parameters['token'])}”`, '');
           expect(isWhole(own), text).toBe(true);
@@ -125,12 +125,12 @@ describe('validation messages', () => {
   it.each(Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[])(
     'are complete for a consumer that violates %s',
     (rule) => {
-      const words = consumerFormTexts(t);
+      const texts = consumerFormTexts(t);
       for (let seed = 1; seed <= 10; seed += 1) {
         const tried = brokenConsumer(rule, new Random(seed));
         const context = consumerContext(tried, testbedLimits[accountOf(tried.home)], '2.15.1');
         for (const found of validateConsumer(tried.config, context)) {
-          const text = words.rule(found.rule, found.parameters);
+          const text = texts.rule(found.rule, found.parameters);
           expect(isWhole(text), text).toBe(true);
         }
       }

@@ -79,7 +79,7 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
   const { t } = useTranslation();
   const cluster = useCluster();
   const [search, set] = usePageSearch(bucketSearch);
-  const words = useMemo(() => bucketFormTexts(t), [t]);
+  const texts = useMemo(() => bucketFormTexts(t), [t]);
   const wizard = useNewForm(fields, beginning, keys);
   const account = accountId(search.account);
   const domain = domainName(search.domain);
@@ -87,8 +87,8 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
   const { config, faults, isDone } = wizard;
   const stream = useMemo(() => streamOf(config), [streamOf, config]);
   const problems = useMemo(
-    () => (isDone ? [] : shownProblems(t, fields, words, faults, problemsOf(config, stream, known.context))),
-    [t, fields, words, faults, config, stream, known, isDone],
+    () => (isDone ? [] : shownProblems(t, fields, texts, faults, problemsOf(config, stream, known.context))),
+    [t, fields, texts, faults, config, stream, known, isDone],
   );
   if (cluster === null) return null;
   const name = cluster.accounts.find(({ id }) => id === account)?.name ?? account;
@@ -104,7 +104,7 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
       hrefOf={(step) => paths.createBucket(cluster.key, kind, { ...search, step })}
       onStep={(step) => set({ step: step === 'review' ? step : 'essentials' })}
       wizard={wizard}
-      frame={{ fields, words, problems, locks: noLocks, version: known.context.version, isTouched: wizard.isTouched }}
+      frame={{ fields, texts, problems, locks: noLocks, version: known.context.version, isTouched: wizard.isTouched }}
       essentials={Object.keys(fields)}
       gaps={known.gaps}
       start={null}

@@ -14,13 +14,13 @@ import type { FormTexts } from '../form/form-texts';
 /** Exports a consumer's configuration in the formats of other tools. */
 export function consumerExports(
   t: Translate,
-  words: FormTexts,
+  texts: FormTexts,
   stream: string,
   config: ConsumerConfig,
   unknown: readonly UnknownField[],
   isEdit: boolean,
 ): Readonly<Record<ExportForm, ExportText>> {
-  const named = (fields: readonly string[]) => formatList(fields.map(words.label), 'comma');
+  const named = (fields: readonly string[]) => formatList(fields.map(texts.label), 'comma');
   const note = (missing: readonly string[]) =>
     missing.length === 0 ? '' : t('wizard:review.missing', { fields: named(missing) });
   const add = natsConsumerAdd(stream, config);

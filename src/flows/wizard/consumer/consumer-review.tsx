@@ -33,7 +33,7 @@ interface ConsumerReviewProps {
 export function ConsumerReview(props: ConsumerReviewProps) {
   const { stream, config, unknown, leaveOut, context, command, onProgress, href } = props;
   const { t } = useTranslation();
-  const { words, problems } = useFormFrame();
+  const { texts, problems } = useFormFrame();
   const { edited } = context;
   const { name } = streamPlace(stream);
   const isRefused = problems.some(({ severity }) => severity === 'error');
@@ -47,12 +47,12 @@ export function ConsumerReview(props: ConsumerReviewProps) {
     <>
       <Differences
         fields={consumerFields}
-        words={words}
+        texts={texts}
         against={edited === null ? 'defaults' : 'present'}
         differences={differences}
       />
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
-      <ExportsPanel exports={consumerExports(t, words, name, config, unknown, edited !== null)} command={command} />
+      <ExportsPanel exports={consumerExports(t, texts, name, config, unknown, edited !== null)} command={command} />
       <SendPanel
         command={command}
         refusal={isRefused ? t('wizard:problems.fix') : isNameless ? t('wizard:consumer.nameless') : null}

@@ -46,12 +46,12 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
   const { title, lead, stream, streamConfig, wizard, edited, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;
   const { t } = useTranslation();
-  const words = useMemo(() => consumerFormTexts(t), [t]);
+  const texts = useMemo(() => consumerFormTexts(t), [t]);
   const { context, gaps } = useConsumerContext(stream, streamConfig, edited);
   const { config, faults, unknown, isDone } = wizard;
   const problems = useMemo(
-    () => (isDone ? [] : shownProblems(t, consumerFields, words, faults, validateConsumer(config, context))),
-    [t, words, config, faults, context, isDone],
+    () => (isDone ? [] : shownProblems(t, consumerFields, texts, faults, validateConsumer(config, context))),
+    [t, texts, config, faults, context, isDone],
   );
   const locks = useMemo(() => locksOf(consumerFields, edited, context.version), [edited, context.version]);
   const { maxAckPending, maxRequestBatch } = effectiveConsumer(plain, context);
@@ -79,7 +79,7 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
       notice={notice}
       frame={{
         fields: consumerFields,
-        words,
+        texts,
         problems,
         locks,
         version: context.version,

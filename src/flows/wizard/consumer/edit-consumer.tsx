@@ -55,7 +55,7 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const [{ step }, set] = usePageSearch(editStep);
-  const words = useMemo(() => consumerFormTexts(t), [t]);
+  const texts = useMemo(() => consumerFormTexts(t), [t]);
   const wizard = useEditForm(consumerFields, detail, keys, step === 'review');
   const { present } = wizard;
   const [first] = useState(streamConfig);
@@ -69,10 +69,10 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
       streamConfig={first}
       wizard={wizard}
       edited={present.config}
-      notice={<OldDraft fields={consumerFields} words={words} keys={keys} wizard={wizard} />}
+      notice={<OldDraft fields={consumerFields} texts={texts} keys={keys} wizard={wizard} />}
       around={(review) => (
         <RefetchConfig ask="consumerDetail" args={{ consumer }} onFetched={wizard.follow}>
-          <Merge fields={consumerFields} words={words} wizard={wizard}>
+          <Merge fields={consumerFields} texts={texts} wizard={wizard}>
             {review}
           </Merge>
         </RefetchConfig>

@@ -10,7 +10,7 @@ import type { EditForm } from './use-edit-form';
 
 interface MergeProps<F extends ConfigFields> {
   readonly fields: F;
-  readonly words: FormTexts;
+  readonly texts: FormTexts;
   readonly wizard: Pick<EditForm<F>, 'conflicts' | 'meanwhile' | 'choose'>;
   /** The review, shown once all conflicts are resolved. */
   readonly children: ReactNode;
@@ -20,13 +20,13 @@ interface MergeProps<F extends ConfigFields> {
  * Shows changes that others made during the edit: first the conflicts to resolve, then the other changes next to the
  * review.
  */
-export function Merge<F extends ConfigFields>({ fields, words, wizard, children }: MergeProps<F>) {
+export function Merge<F extends ConfigFields>({ fields, texts, wizard, children }: MergeProps<F>) {
   const { t } = useTranslation();
   const { conflicts, choose } = wizard;
   const meanwhile = wizard.meanwhile.filter(({ field }) => !conflicts.some((one) => one.field === field));
   const formatValue = (field: string, value: unknown) => {
     const shape: Shape | undefined = fields[field];
-    return shape === undefined ? '' : describeConfigValue(t, words, field, shape, value);
+    return shape === undefined ? '' : describeConfigValue(t, texts, field, shape, value);
   };
   return (
     <>
@@ -43,7 +43,7 @@ export function Merge<F extends ConfigFields>({ fields, words, wizard, children 
             ]}
             rows={conflicts.map(({ field, before, choices }) => ({
               field,
-              label: words.label(field),
+              label: texts.label(field),
               cells: [
                 formatValue(field, before),
                 <ConflictChoice
@@ -70,7 +70,7 @@ export function Merge<F extends ConfigFields>({ fields, words, wizard, children 
             heads={[t('wizard:review.field'), t('wizard:merge.before'), t('wizard:review.before')]}
             rows={meanwhile.map(({ field, before, after }) => ({
               field: String(field),
-              label: words.label(String(field)),
+              label: texts.label(String(field)),
               cells: [formatValue(String(field), before), formatValue(String(field), after)],
             }))}
           />

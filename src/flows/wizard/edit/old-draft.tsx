@@ -14,7 +14,7 @@ import type { EditForm } from './use-edit-form';
 
 interface OldDraftProps<F extends ConfigFields> {
   readonly fields: F;
-  readonly words: FormTexts;
+  readonly texts: FormTexts;
   readonly keys: DraftKeys;
   readonly wizard: Pick<EditForm<F>, 'present' | 'take'>;
 }
@@ -23,7 +23,7 @@ interface OldDraftProps<F extends ConfigFields> {
  * Offers a draft from the first release, which stored all fields under the cluster's name. It is never applied
  * automatically.
  */
-export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }: OldDraftProps<F>) {
+export function OldDraft<F extends ConfigFields>({ fields, texts, keys, wizard }: OldDraftProps<F>) {
   const { t } = useTranslation();
   const [old, setOld] = useState(() => loadSavedDraft(keys.released));
   const [chosen, setChosen] = useState<readonly string[]>([]);
@@ -46,7 +46,7 @@ export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }
         rows={differing.flatMap(({ field, present: now, typed, draft, isUnread }) => {
           const shape = fields[field];
           if (shape === undefined) return [];
-          const formatValue = (value: unknown) => describeConfigValue(t, words, field, shape, value);
+          const formatValue = (value: unknown) => describeConfigValue(t, texts, field, shape, value);
           const label = (
             <label className="flex items-start gap-2">
               <input
@@ -57,7 +57,7 @@ export function OldDraft<F extends ConfigFields>({ fields, words, keys, wizard }
                   setChosen(target.checked ? [...chosen, field] : chosen.filter((one) => one !== field))
                 }
               />
-              {words.label(field)}
+              {texts.label(field)}
             </label>
           );
           return [

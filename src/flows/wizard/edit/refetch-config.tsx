@@ -25,14 +25,14 @@ const refreshIntervalMs = 2_000;
 export function RefetchConfig<Name extends AccountQueryName>({
   ask,
   args,
-  onFetched: onTold,
+  onFetched,
   children,
 }: RefetchConfigProps<Name>) {
   const { t } = useTranslation();
   const { answer, told: lastResult } = useAccountQueryWithLast(ask, args, { every: refreshIntervalMs });
   useLayoutEffect(() => {
-    if (lastResult !== null) onTold(lastResult.value);
-  }, [lastResult, onTold]);
+    if (lastResult !== null) onFetched(lastResult.value);
+  }, [lastResult, onFetched]);
   const reason = answer === null || answer.ok ? null : failureReasonText(t, answer.error);
   if (lastResult === null)
     return reason === null ? (

@@ -14,7 +14,7 @@ type ChoiceFieldShape = Extract<Shape, { readonly kind: 'choice' }>;
 /** Radio buttons, each with a line of help. */
 export function ChoiceControl({ place, shape }: { readonly place: FormFieldSlot; readonly shape: ChoiceFieldShape }) {
   const { t } = useTranslation();
-  const { words, version } = useFormFrame();
+  const { texts, version } = useFormFrame();
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place);
   return (
@@ -26,9 +26,9 @@ export function ChoiceControl({ place, shape }: { readonly place: FormFieldSlot;
         value={textOf(value) === '' ? shape.default : textOf(value)}
         options={Object.entries(shape.options).map(([option, since]) => ({
           value: option,
-          label: words.option(place.path, option),
+          label: texts.option(place.path, option),
           help: joinSentences([
-            words.optionHelp(place.path, option),
+            texts.optionHelp(place.path, option),
             supportsRelease(version, since) ? '' : t('wizard:since', { since }),
           ]),
         }))}

@@ -50,7 +50,7 @@ function Form({ fields, wordsOf, isLocked = false }: FormProps) {
   const locks = new Map<string, EditRestriction>(isLocked ? names.map((name) => [name, 'stored']) : []);
   return (
     <FormProvider {...form}>
-      <FormFrameProvider frame={{ fields, words: wordsOf(t), problems: [], locks, version: null, isTouched: false }}>
+      <FormFrameProvider frame={{ fields, texts: wordsOf(t), problems: [], locks, version: null, isTouched: false }}>
         <FieldGrid fields={names} />
       </FormFrameProvider>
     </FormProvider>

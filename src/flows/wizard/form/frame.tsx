@@ -9,7 +9,7 @@ import type { ShownProblem } from './problems';
 /** Context shared by all controls of a form. */
 export interface FormFrame {
   readonly fields: ConfigFields;
-  readonly words: FormTexts;
+  readonly texts: FormTexts;
   readonly problems: readonly ShownProblem[];
   /** Fields that cannot be changed, with the reason. */
   readonly locks: ReadonlyMap<string, EditRestriction>;

@@ -17,11 +17,11 @@ interface GroupListProps {
 /** Lists all other fields by group. The search matches a field's label, help text and JSON name. */
 export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupListProps) {
   const { t } = useTranslation();
-  const { fields, words } = useFormFrame();
+  const { fields, texts } = useFormFrame();
   const wanted = text.trim().toLowerCase();
   const found = Object.entries(fields).filter(([field, shape]) => {
     if (wanted === '') return !elsewhere.has(field);
-    return [words.label(field), words.help(field), shape.wire].some((word) => word.toLowerCase().includes(wanted));
+    return [texts.label(field), texts.help(field), shape.wire].some((word) => word.toLowerCase().includes(wanted));
   });
   const groups = [...new Set(found.map(([, { group }]) => group))];
   return (

@@ -8,11 +8,11 @@ export function fieldOf(path: string): string {
 }
 
 /** Returns the label of a form path, outermost first: `Sources 2 › Stream`. */
-export function labelOfPath(t: Translate, fields: Shapes, words: FormTexts, path: string): string {
+export function labelOfPath(t: Translate, fields: Shapes, texts: FormTexts, path: string): string {
   const [key = '', ...rest] = path.split('.');
   const shape = fields[key];
   if (shape === undefined) return path;
-  const parts = [words.label(key)];
+  const parts = [texts.label(key)];
   let within: Shape | undefined = shape;
   for (const step of rest) {
     if (/^\d+$/.test(step)) {
@@ -20,7 +20,7 @@ export function labelOfPath(t: Translate, fields: Shapes, words: FormTexts, path
       continue;
     }
     if (within?.kind !== 'part' && within?.kind !== 'parts') break;
-    parts.push(words.partLabel(within.part, step));
+    parts.push(texts.partLabel(within.part, step));
     within = within.fields[step];
   }
   return parts.join(' › ');

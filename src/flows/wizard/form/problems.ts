@@ -35,7 +35,7 @@ interface AnyProblem {
 export function shownProblems(
   t: Translate,
   fields: Shapes,
-  words: FormTexts,
+  texts: FormTexts,
   faults: readonly DraftFault[],
   problems: readonly AnyProblem[],
 ): readonly ShownProblem[] {
@@ -44,7 +44,7 @@ export function shownProblems(
     id: `${path} ${fault}`,
     severity: 'error',
     paths: [path],
-    place: labelOfPath(t, fields, words, path),
+    place: labelOfPath(t, fields, texts, path),
     text: t(`wizard:fault.${fault}`),
     code: null,
   }));
@@ -62,12 +62,12 @@ export function shownProblems(
     if (problem === undefined) continue;
     const { rule, severity, code, parameters } = problem;
     const paths = [...new Set([problem, ...others].flatMap(({ fields: blamed }) => blamed))];
-    const text = words.rule(rule, parameters);
+    const text = texts.rule(rule, parameters);
     shown.push({
       id,
       severity,
       paths,
-      place: labelOfPath(t, fields, words, paths[0] ?? ''),
+      place: labelOfPath(t, fields, texts, paths[0] ?? ''),
       text: others.length === 0 ? text : joinSentences([text, t('wizard:problems.more', { count: others.length })]),
       code,
     });

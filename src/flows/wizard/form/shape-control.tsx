@@ -118,7 +118,7 @@ function PartsControl({ place, shape }: { readonly place: FormFieldSlot; readonl
 }
 
 function PartFields({ path, shape }: { readonly path: string; readonly shape: PartFieldShape | PartListFieldShape }) {
-  const { words } = useFormFrame();
+  const { texts } = useFormFrame();
   return (
     <div className="@container border-l border-line-strong pl-3">
       <div className="grid gap-3 @lg:grid-cols-2">
@@ -128,8 +128,8 @@ function PartFields({ path, shape }: { readonly path: string; readonly shape: Pa
               place={{
                 path: `${path}.${key}`,
                 shape: inner,
-                label: words.partLabel(shape.part, key),
-                help: words.partHelp(shape.part, key),
+                label: texts.partLabel(shape.part, key),
+                help: texts.partHelp(shape.part, key),
               }}
             />
           </div>

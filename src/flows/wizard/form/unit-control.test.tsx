@@ -11,8 +11,8 @@ import { UnitControl } from './unit-control';
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
-const words = { fieldLabel: () => '', fieldHelp: () => '' } as unknown as FormFrame['words'];
-const plain = { fields: streamFields, words, problems: [], locks: new Map(), version: null, isTouched: false };
+const texts = { fieldLabel: () => '', fieldHelp: () => '' } as unknown as FormFrame['texts'];
+const plain = { fields: streamFields, texts, problems: [], locks: new Map(), version: null, isTouched: false };
 
 function Window({ filledIn }: { readonly filledIn: Readonly<Record<string, Limit>> }) {
   const form = useForm({ defaultValues: { duplicateWindow: '' } });

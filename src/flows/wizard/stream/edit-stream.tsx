@@ -58,7 +58,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
   const place = streamPlace(stream);
   const model = useStream(stream);
   const consumers = useAccountQuery('streamConsumers', { stream });
-  const words = useMemo(() => streamFormTexts(t), [t]);
+  const texts = useMemo(() => streamFormTexts(t), [t]);
   const wizard = useEditForm(streamFields, detail, keys, step === 'review');
   const { present } = wizard;
   const [stored, setStored] = useState(detail.stored);
@@ -89,7 +89,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
       domain={place.domain}
       wizard={wizard}
       edited={edited}
-      notice={<OldDraft fields={streamFields} words={words} keys={keys} wizard={wizard} />}
+      notice={<OldDraft fields={streamFields} texts={texts} keys={keys} wizard={wizard} />}
       around={(review) => (
         <RefetchConfig
           ask="streamConfig"
@@ -99,7 +99,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
             wizard.follow(reported);
           }}
         >
-          <Merge fields={streamFields} words={words} wizard={wizard}>
+          <Merge fields={streamFields} texts={texts} wizard={wizard}>
             {review}
           </Merge>
         </RefetchConfig>

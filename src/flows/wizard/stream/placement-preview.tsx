@@ -24,7 +24,7 @@ export function PlacementPreview({ config, context }: PlacementPreviewProps) {
   if (room === null) return null;
   const held = edited === null || movesAway(config, edited.config) ? [] : edited.members;
   const needed = Math.max(Number(config.replicas), 1) - held.length;
-  const { cluster, candidates, sure, unresponsive: silent } = previewPlacement(config, room, held);
+  const { cluster, candidates, sure, unresponsive } = previewPlacement(config, room, held);
   return (
     <Panel title={t('wizard:placement.title')} padding="none">
       <div className="flex flex-col gap-1 px-3 py-2 text-text-2" data-testid="wizard-placement" data-sure={sure}>
@@ -41,7 +41,7 @@ export function PlacementPreview({ config, context }: PlacementPreviewProps) {
                     count: candidates.length,
                     replicas: needed,
                   }),
-              silent > 0 ? t('wizard:placement.notResponding', { count: silent }) : '',
+              unresponsive > 0 ? t('wizard:placement.notResponding', { count: unresponsive }) : '',
             ])}
           </p>
         )}
@@ -72,7 +72,7 @@ function Row({
   const model = room.fit.servers.get(server);
   const free = model === undefined ? null : freeBytes(model, config.storage);
   const fits = obstacles.length === 0;
-  const words = fits
+  const texts = fits
     ? [
         t('wizard:placement.eligible'),
         free === null
@@ -87,7 +87,7 @@ function Row({
     <li className="flex gap-2 border-b border-line px-3 py-1 last:border-b-0" data-server={server} data-fits={fits}>
       <Mark tone={tone} className="mt-1" />
       <span className="min-w-0">
-        <Name text={server} className="type-strong" /> <span className="text-text-2">{joinFacts(words)}</span>
+        <Name text={server} className="type-strong" /> <span className="text-text-2">{joinFacts(texts)}</span>
       </span>
     </li>
   );

@@ -9,7 +9,7 @@ import type { KnownContext } from './use-stream-context';
 /** Returns all known problems with the input. */
 export function checkStream(
   t: Translate,
-  words: FormTexts,
+  texts: FormTexts,
   config: StreamConfig,
   faults: readonly DraftFault[],
   { context, hasAllStreams }: KnownContext,
@@ -17,7 +17,7 @@ export function checkStream(
   const found = validateStream(config, context);
   // A missing upstream can be reported only if all streams are known.
   const known = hasAllStreams ? found : found.filter(({ rule }) => rule !== 'originMissing');
-  return shownProblems(t, streamFields, words, faults, known);
+  return shownProblems(t, streamFields, texts, faults, known);
 }
 
 /** Fields of the first page: enough for most streams, plus those that the chosen kind requires. */

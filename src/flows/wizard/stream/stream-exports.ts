@@ -15,12 +15,12 @@ import type { FormTexts } from '../form/form-texts';
 /** Exports a stream's configuration in the formats of other tools. */
 export function streamExports(
   t: Translate,
-  words: FormTexts,
+  texts: FormTexts,
   config: StreamConfig,
   unknown: readonly UnknownField[],
   isEdit: boolean,
 ): Readonly<Record<ExportForm, ExportText>> {
-  const named = (fields: readonly string[]) => formatList(fields.map(words.label), 'comma');
+  const named = (fields: readonly string[]) => formatList(fields.map(texts.label), 'comma');
   const note = (missing: readonly string[]) =>
     missing.length === 0 ? '' : t('wizard:review.missing', { fields: named(missing) });
   const add = natsStreamAdd(config);

@@ -35,7 +35,7 @@ interface StreamReviewProps {
 /** Review step: the differences, the exports for other tools and the request. */
 export function StreamReview({ config, unknown, leaveOut, known, commandOf, onProgress, href }: StreamReviewProps) {
   const { t } = useTranslation();
-  const { words, problems } = useFormFrame();
+  const { texts, problems } = useFormFrame();
   const { edited, version } = known.context;
   const effective = (one: StreamConfig) => effectiveIn(known.context, one);
   const differences =
@@ -47,12 +47,12 @@ export function StreamReview({ config, unknown, leaveOut, known, commandOf, onPr
     <>
       <Differences
         fields={streamFields}
-        words={words}
+        texts={texts}
         against={edited === null ? 'defaults' : 'present'}
         differences={differences}
       />
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
-      <ExportsPanel exports={streamExports(t, words, config, unknown, edited !== null)} command={command} />
+      <ExportsPanel exports={streamExports(t, texts, config, unknown, edited !== null)} command={command} />
       <SendPanel
         command={command}
         refusal={isRefused(problems) ? t('wizard:problems.fix') : null}

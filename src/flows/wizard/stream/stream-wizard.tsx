@@ -44,13 +44,13 @@ export function StreamWizard(props: StreamWizardProps) {
   const { title, lead, account, domain, wizard, edited, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;
   const { t } = useTranslation();
-  const words = useMemo(() => streamFormTexts(t), [t]);
+  const texts = useMemo(() => streamFormTexts(t), [t]);
   const known = useStreamContext(account, domain, edited);
   const { config, faults, unknown, isDone } = wizard;
   const { context } = known;
   const problems = useMemo(
-    () => (isDone ? [] : checkStream(t, words, config, faults, known)),
-    [t, words, config, faults, known, isDone],
+    () => (isDone ? [] : checkStream(t, texts, config, faults, known)),
+    [t, texts, config, faults, known, isDone],
   );
   const locks = useMemo(
     () => locksOf(streamFields, edited?.config ?? null, context.version),
@@ -79,7 +79,7 @@ export function StreamWizard(props: StreamWizardProps) {
       notice={notice}
       frame={{
         fields: streamFields,
-        words,
+        texts,
         problems,
         locks,
         version: context.version,
