@@ -43,11 +43,11 @@ describe('the suggested configuration fix', () => {
 });
 
 describe('connection error texts', () => {
-  it.each(Object.entries(problems))('%s has its own title, reason and next step', (_code, words) => {
-    const others = Object.values(problems).filter((other) => other !== words);
+  it.each(Object.entries(problems))('%s has its own title, reason and next step', (_code, texts) => {
+    const others = Object.values(problems).filter((other) => other !== texts);
     for (const part of ['title', 'why', 'next'] as const) {
-      expect(words[part].length).toBeGreaterThan(10);
-      expect(others.map((other) => other[part])).not.toContain(words[part]);
+      expect(texts[part].length).toBeGreaterThan(10);
+      expect(others.map((other) => other[part])).not.toContain(texts[part]);
     }
   });
 });

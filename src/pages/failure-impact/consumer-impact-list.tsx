@@ -42,8 +42,8 @@ export function ConsumerImpactList({ servers, streams, consequence }: ConsumerIm
     const stops = new Set(consequence.streams.stops);
     return streams
       .filter(
-        ({ replicas: copies, consumers }) =>
-          consumers?.count !== 0 && copies.some(({ server }) => server && gone.has(server)),
+        ({ replicas, consumers }) =>
+          consumers?.count !== 0 && replicas.some(({ server }) => server && gone.has(server)),
       )
       .toSorted((a, b) => Number(stops.has(b)) - Number(stops.has(a)) || a.name.localeCompare(b.name, 'en'));
   }, [streams, lost, consequence]);

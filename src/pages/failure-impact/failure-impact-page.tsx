@@ -108,7 +108,7 @@ function Outcome({
   readonly streamsKnown: boolean;
 }) {
   const { t } = useTranslation();
-  const { unresponsive: silent, notKnown } = consequence;
+  const { unresponsive, notKnown } = consequence;
   const valuesOf = (names: readonly ServerName[]) => ({ count: names.length, servers: formatList(names.map(literal)) });
   return (
     <div
@@ -117,8 +117,10 @@ function Outcome({
       data-stops={consequence.streams.stops.length}
       data-unreachable={consequence.streams.unreachable.length}
     >
-      {silent.length > 0 && (
-        <p className="border-b border-line px-3 py-1.5 text-text-2">{t('what-if:notResponding', valuesOf(silent))}</p>
+      {unresponsive.length > 0 && (
+        <p className="border-b border-line px-3 py-1.5 text-text-2">
+          {t('what-if:notResponding', valuesOf(unresponsive))}
+        </p>
       )}
       {notKnown.length > 0 && (
         <p className="border-b border-line px-3 py-1.5 text-text-2">{t('what-if:unknownServer', valuesOf(notKnown))}</p>

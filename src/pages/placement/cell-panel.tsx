@@ -27,7 +27,7 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
   const { placement, pointing, selected, expanded, onExpand } = props;
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { ReplicaActions: CopyActions } = useFlows();
+  const { ReplicaActions } = useFlows();
   const spot = useSyncExternalStore(pointing.subscribe, pointing.get) ?? selected;
   const row = spot === null ? undefined : placement.rows.find(({ stream }) => stream.key === spot.stream);
   if (spot === null || row === undefined)
@@ -67,8 +67,8 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
             : t('placement:showConsumers', { count })}
       </Button>
       <FailureImpactLink href={paths.whatIf(cluster, [spot.server])} />
-      {CopyActions !== undefined && (
-        <CopyActions stream={row.stream} server={spot.server} consumer={consumer?.model ?? null} />
+      {ReplicaActions !== undefined && (
+        <ReplicaActions stream={row.stream} server={spot.server} consumer={consumer?.model ?? null} />
       )}
     </ExplanationPanel>
   );

@@ -49,7 +49,7 @@ export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey
       consumer={shown}
       isGone={isGone}
       isAnother={opened !== null && shown.created !== null && shown.created !== opened}
-      onGoOn={() => setOpened(shown.created)}
+      onContinue={() => setOpened(shown.created)}
     />
   );
 }
@@ -97,10 +97,10 @@ interface ConsumerProps {
   readonly isGone: boolean;
   /** The consumer was recreated under the same name since the page was opened. */
   readonly isAnother: boolean;
-  readonly onGoOn: () => void;
+  readonly onContinue: () => void;
 }
 
-function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
+function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
   const { t } = useTranslation();
   const { ConsumerControls, ConsumerFetch } = useFlows();
   const answer = useAccountQuery(
@@ -133,7 +133,7 @@ function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
         </div>
       ) : (
         <>
-          {isAnother && <RecreatedNotice consumer={consumer} onGoOn={onGoOn} />}
+          {isAnother && <RecreatedNotice consumer={consumer} onContinue={onContinue} />}
           <Body consumer={consumer} isPaused={isPaused} answer={answer} />
         </>
       )}
@@ -145,7 +145,7 @@ function Consumer({ consumer, isGone, isAnother, onGoOn }: ConsumerProps) {
   );
 }
 
-function RecreatedNotice({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 'onGoOn'>) {
+function RecreatedNotice({ consumer, onContinue }: Pick<ConsumerProps, 'consumer' | 'onContinue'>) {
   const { t } = useTranslation();
   return (
     <div data-testid="consumer-another">
@@ -153,7 +153,7 @@ function RecreatedNotice({ consumer, onGoOn }: Pick<ConsumerProps, 'consumer' | 
         tone="warn"
         announce
         title={t('consumer:recreated')}
-        actions={<Button onClick={onGoOn}>{t('consumer:continue')}</Button>}
+        actions={<Button onClick={onContinue}>{t('consumer:continue')}</Button>}
       >
         {consumer.created !== null && t('consumer:recreatedBody', { time: formatMoment(consumer.created) })}
       </Notice>

@@ -45,7 +45,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'server',
       header: t('streams:server'),
       width: 'minmax(13rem, 2fr)',
-      cell: (replica) => <ReplicaName copy={replica} since={since} />,
+      cell: (replica) => <ReplicaName replica={replica} since={since} />,
     },
     {
       id: 'contact',
@@ -66,7 +66,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       width: '5rem',
       align: 'end',
       priority: 3,
-      cell: (replica) => <ReplicaAge copy={replica} />,
+      cell: (replica) => <ReplicaAge replica={replica} />,
     },
   ];
 }

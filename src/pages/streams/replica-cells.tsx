@@ -19,13 +19,7 @@ export function replicaHref(cluster: string, { server }: ReplicaModel): string {
 }
 
 /** A replica's server and role. */
-export function ReplicaName({
-  copy: replica,
-  since,
-}: {
-  readonly copy: ReplicaModel;
-  readonly since: ServerMs | null;
-}) {
+export function ReplicaName({ replica, since }: { readonly replica: ReplicaModel; readonly since: ServerMs | null }) {
   const { t } = useTranslation();
   return (
     <span className="inline-flex max-w-full items-center gap-2">
@@ -41,7 +35,7 @@ export function ReplicaName({
 }
 
 /** The age of the replica's own last report. */
-export function ReplicaAge({ copy: replica }: { readonly copy: ReplicaModel }) {
+export function ReplicaAge({ replica }: { readonly replica: ReplicaModel }) {
   return (
     <span className={presenceTextClass(replica.presence)}>
       {replica.asOf === null ? unknownText : <Age at={replica.asOf} />}

@@ -24,9 +24,9 @@ export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
         >
           <div className="col-span-2 flex items-center justify-between gap-3">
             <a href={replicaHref(cluster, replica)} className="min-w-0 hover:underline">
-              <ReplicaName copy={replica} since={leaderSince(stream)} />
+              <ReplicaName replica={replica} since={leaderSince(stream)} />
             </a>
-            <ReplicaAge copy={replica} />
+            <ReplicaAge replica={replica} />
           </div>
           <Label text={t('streams:contact')} />
           <ContactIndicator lamp={replica.contact} presence={replica.presence} />

@@ -46,7 +46,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'server',
       header: t('streams:server'),
       width: 'minmax(9rem, 2fr)',
-      cell: (replica) => <ReplicaName copy={replica} since={since} />,
+      cell: (replica) => <ReplicaName replica={replica} since={since} />,
     },
     {
       id: 'contact',
@@ -71,7 +71,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       header: t('streams:asOf'),
       width: '6rem',
       align: 'end',
-      cell: (replica) => <ReplicaAge copy={replica} />,
+      cell: (replica) => <ReplicaAge replica={replica} />,
     },
   ];
 }
