@@ -69,11 +69,11 @@ describe('following a job', () => {
     const { ask, asked, views, tell } = engine([news(1)]);
     const followed = followJob(ask, order, tell);
     await settle();
-    const told = views.length;
+    const reported = views.length;
     followed.leave();
     followed.leave();
     await settle();
-    expect(views).toHaveLength(told);
+    expect(views).toHaveLength(reported);
     expect(asked.filter((one) => one === 'stopJob')).toHaveLength(1);
   });
 });

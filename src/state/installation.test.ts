@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { EngineClient } from './engine-client';
 import { installationSettings, readInstallation } from './installation';
 
-const told = vi.fn(() => Promise.resolve());
-const engine = { request: told } as unknown as EngineClient;
+const reported = vi.fn(() => Promise.resolve());
+const engine = { request: reported } as unknown as EngineClient;
 const answers = vi.fn<typeof fetch>();
 
 const required = { subject: 'audit.console.{user}', policy: 'required' };
@@ -41,10 +41,10 @@ it.each([
   answers.mockRejectedValue(error);
   await readInstallation(engine);
   expect(installationSettings().readOnly).toBe(true);
-  expect(told).not.toHaveBeenCalled();
+  expect(reported).not.toHaveBeenCalled();
   answers.mockImplementation(() => Promise.resolve(file()));
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(told).toHaveBeenLastCalledWith('settings', expect.objectContaining({ audit: required, readOnly: false }));
+  expect(reported).toHaveBeenLastCalledWith('settings', expect.objectContaining({ audit: required, readOnly: false }));
   await vi.advanceTimersByTimeAsync(60_000);
   expect(answers).toHaveBeenCalledTimes(2);
 });

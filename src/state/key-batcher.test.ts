@@ -9,12 +9,12 @@ const report = (changed: readonly KeyRow[], complete = true) =>
 const thousands = Array.from({ length: 6000 }, (_, index) => row(`k${index}`));
 
 describe('watched keys', () => {
-  let told: KnownKeys[];
+  let reported: KnownKeys[];
   let gathered: KeyBatcher;
   beforeEach(() => {
     vi.useFakeTimers();
-    told = [];
-    gathered = new KeyBatcher((keys) => told.push(keys));
+    reported = [];
+    gathered = new KeyBatcher((keys) => reported.push(keys));
   });
   afterEach(() => {
     vi.useRealTimers();
@@ -24,42 +24,42 @@ describe('watched keys', () => {
     gathered.add(report([row('b')], false));
     gathered.add(report([row('a')]));
     gathered.add(report([row('a', 2)], false));
-    expect(told.map(({ rows }) => rows.map(({ key, revision }) => `${key}${revision}`).join(' '))).toEqual([
+    expect(reported.map(({ rows }) => rows.map(({ key, revision }) => `${key}${revision}`).join(' '))).toEqual([
       'b1',
       'a1 b1',
       'a2 b1',
     ]);
-    expect(told.map(({ complete }) => complete)).toEqual([false, true, true]);
+    expect(reported.map(({ complete }) => complete)).toEqual([false, true, true]);
   });
 
   it('are emitted once per second when there are many, and when the list is complete', () => {
     gathered.add(report(thousands, false));
     gathered.add(report([row('k7', 2)], false));
     gathered.add(report([row('k7', 3)], false));
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
     gathered.add(report([row('z')]));
-    expect(told).toHaveLength(2);
-    expect(told[1]?.rows.find(({ key }) => key === 'k7')?.revision).toBe(3);
+    expect(reported).toHaveLength(2);
+    expect(reported[1]?.rows.find(({ key }) => key === 'k7')?.revision).toBe(3);
     gathered.add(report([row('k8', 2)]));
     vi.advanceTimersByTime(999);
-    expect(told).toHaveLength(2);
+    expect(reported).toHaveLength(2);
     vi.advanceTimersByTime(1);
-    expect(told).toHaveLength(3);
+    expect(reported).toHaveLength(3);
     // After a quiet second, a single change is emitted immediately.
     vi.advanceTimersByTime(5000);
     gathered.add(report([row('k9', 2)]));
     vi.advanceTimersByTime(0);
-    expect(told).toHaveLength(4);
+    expect(reported).toHaveLength(4);
   });
 
   it('are emitted on flush, and not after stopping', () => {
     gathered.add(report(thousands, false));
     gathered.add(report([row('a')], false));
     gathered.flush();
-    expect(told.at(-1)?.rows).toHaveLength(6001);
+    expect(reported.at(-1)?.rows).toHaveLength(6001);
     gathered.add(report([row('b')], false));
     gathered.stop();
     vi.advanceTimersByTime(5000);
-    expect(told.at(-1)?.rows).toHaveLength(6001);
+    expect(reported.at(-1)?.rows).toHaveLength(6001);
   });
 });

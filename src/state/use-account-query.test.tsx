@@ -15,7 +15,7 @@ import {
 } from './use-account-query';
 
 const stream = 'S' as StreamKey;
-const silent: AccountQueryFailure = { kind: 'silent' };
+const unresponsive: AccountQueryFailure = { kind: 'silent' };
 
 type Answer = Result<unknown, AccountQueryFailure>;
 let answers: ((answer: Answer) => void)[] = [];
@@ -38,13 +38,13 @@ async function answer(value: Answer) {
 const pass = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
 
 function Message({ seq, keep }: { readonly seq: number; readonly keep: boolean }) {
-  const told = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep });
-  return <p>{told === null ? 'waiting' : JSON.stringify(told)}</p>;
+  const reported = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep });
+  return <p>{reported === null ? 'waiting' : JSON.stringify(reported)}</p>;
 }
 function Objects() {
-  const { answer: newest, told } = useAccountQueryWithLast('objectList', { stream }, { every: 5000 });
+  const { answer: newest, told: reported } = useAccountQueryWithLast('objectList', { stream }, { every: 5000 });
   return (
-    <p>{`${newest?.ok === false ? 'failed' : 'fine'}, ${told === null ? 'unknown' : told.value.objects.length} at ${told?.at}`}</p>
+    <p>{`${newest?.ok === false ? 'failed' : 'fine'}, ${reported === null ? 'unknown' : reported.value.objects.length} at ${reported?.at}`}</p>
   );
 }
 const draw = (node: React.ReactNode) => <EngineProvider client={client}>{node}</EngineProvider>;
@@ -78,7 +78,7 @@ describe('an account query', () => {
 
   it('is retried after a transient failure until it succeeds', async () => {
     render(draw(<Message seq={1} keep={false} />));
-    await answer(err(silent));
+    await answer(err(unresponsive));
     expect(shown()).toContain('silent');
     expect(answers).toHaveLength(0);
     await pass(transientRetryDelay);
@@ -115,7 +115,7 @@ describe('an account query', () => {
     await answer(ok({ objects: [{ name: 'one' }] }));
     expect(shown()).toBe('fine, 1 at 1000');
     await pass(5000);
-    await answer(err(silent));
+    await answer(err(unresponsive));
     expect(shown()).toBe('failed, 1 at 1000');
     await pass(5000);
     await answer(ok({ objects: [] }));

@@ -14,12 +14,12 @@ const key = (name: string) => streamKey('' as never, 'APP' as never, name as nev
 const row = (name: string, messages = 0) => ({ key: key(name), name, messages });
 
 function start(topic: TopicName = 'streams') {
-  const heard: ToEngine[] = [];
+  const seen: ToEngine[] = [];
   let listener: EngineListener | undefined;
   const client = new EngineClient((given) => {
     listener = given;
     return {
-      post: (message) => void heard.push(message),
+      post: (message) => void seen.push(message),
       close: () => undefined,
     };
   }, 'b');
@@ -44,7 +44,7 @@ function start(topic: TopicName = 'streams') {
       last: true,
     });
   };
-  return { client, heard, say };
+  return { client, heard: seen, say };
 }
 
 const closed = {
@@ -62,8 +62,8 @@ function One({ name }: { readonly name: string }) {
   return <p>{`${name} ${stream === undefined ? 'loading' : stream === null ? 'missing' : 'known'}`}</p>;
 }
 function Marks() {
-  const said = useStreams().rows.map(({ name, mark, health }) => `${name} ${mark} ${health}`);
-  return <p>{said.join(', ')}</p>;
+  const reported = useStreams().rows.map(({ name, mark, health }) => `${name} ${mark} ${health}`);
+  return <p>{reported.join(', ')}</p>;
 }
 function Key() {
   return <p>{`${useStoreKey() ?? 'no key'}, ${useIsRecognised() ? 'recognised' : 'open'}`}</p>;
@@ -94,7 +94,7 @@ describe('row hooks', () => {
   });
 
   it('share one watch and re-render only the components that use a changed row', () => {
-    const { client, heard, say } = start();
+    const { client, heard: seen, say } = start();
     render(
       <EngineProvider client={client}>
         <One name="a" />
@@ -107,7 +107,7 @@ describe('row hooks', () => {
     drawn.mockClear();
     say({ handle: 1, row: row('b', 7) });
     expect(drawn.mock.calls).toEqual([['b']]);
-    expect(heard.flatMap((message) => (message.type === 'watch' ? message.topic : []))).toEqual(['streams', 'cluster']);
+    expect(seen.flatMap((message) => (message.type === 'watch' ? message.topic : []))).toEqual(['streams', 'cluster']);
     client.close();
   });
 
@@ -118,11 +118,11 @@ describe('row hooks', () => {
         <Key />
       </EngineProvider>,
     );
-    const told = [null, '~1', null, '~2'].map((store) => {
+    const report = [null, '~1', null, '~2'].map((store) => {
       say({ handle: 0, row: { store } });
       return screen.getByText(/,/).textContent;
     });
-    expect(told).toEqual(['no key, open', '~1, recognised', '~1, open', '~2, recognised']);
+    expect(report).toEqual(['no key, open', '~1, recognised', '~1, open', '~2, recognised']);
     client.close();
   });
 
