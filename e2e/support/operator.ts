@@ -1,7 +1,7 @@
 import { encodeAccount, encodeOperator, encodeUser } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser } from '@nats-io/nkeys';
 import type { Accounts } from '../../scripts/cluster/accounts.mjs';
-import { credentialsFile } from '../../src/testing/user-login';
+import { credentialsFile } from '../../src/testing/user-credentials';
 
 /** An operator and its accounts, as `nsc` would create them. Users have signed credentials instead of passwords. */
 export interface Operator {

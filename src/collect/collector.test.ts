@@ -141,7 +141,7 @@ describe('polling a small cluster', () => {
     transport.heavyMs = 900;
     collector.setDetails(new Set([accountId('APP'), accountId('ORDERS')]));
     await clock.advance(120_000);
-    expect(transport.mostHeavy()).toBe(1);
+    expect(transport.peakHeavy()).toBe(1);
   });
 
   it('slows down a poll that takes more than a fifth of its period', async () => {
@@ -239,7 +239,7 @@ describe('polling a large cluster', () => {
     await clock.advance(100);
     const asked = accounts(transport.requests).filter(({ body }) => !body.includes('config'));
     expect(new Set(asked.map(({ subject }) => subject)).size).toBe(100);
-    expect(transport.mostHeavy()).toBeLessThanOrEqual(90);
+    expect(transport.peakHeavy()).toBeLessThanOrEqual(90);
   });
 
   it('also reads an account whose name is not valid in a subject', async () => {

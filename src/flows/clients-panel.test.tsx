@@ -7,8 +7,8 @@ import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { ConnectionFacts } from '../domain/replies/servers';
 import { EngineClient } from '../state/engine-client';
 import { EngineProvider } from '../state/engine-context';
+import { englishTranslator, loadEnglishMessages } from '../testing/messages';
 import { stubWindowSize } from '../testing/window-size';
-import { englishTranslator, loadEnglishMessages } from '../testing/words';
 import { ClientsPanel } from './clients-panel';
 import { describeEffect } from './command-text';
 

@@ -10,7 +10,7 @@ import {
   streamName,
 } from '../domain/base/ids';
 import { localMs, serverMs } from '../domain/base/time';
-import { englishTranslator } from '../testing/words';
+import { englishTranslator } from '../testing/messages';
 import { describeEffect } from './command-text';
 
 const domain = domainName('');

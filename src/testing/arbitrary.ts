@@ -36,8 +36,8 @@ const anyIncident: fc.Arbitrary<ClusterIncident> = fc.oneof(
 /** Five servers with four streams of one to five replicas. */
 export const cluster: fc.Arbitrary<TestCluster> = fc
   .tuple(...streams.map(() => fc.shuffledSubarray(servers, { minLength: 1 })))
-  .map((members) =>
-    members.reduce<TestCluster>(
+  .map((peers) =>
+    peers.reduce<TestCluster>(
       (built, on, index) => built.withStream(streams[index] ?? 'S', on, { account: index > 2 ? 'OTHER' : 'APP' }),
       aCluster().withServers(...servers),
     ),

@@ -154,8 +154,8 @@ export class TestCluster {
     return this.with({ metaLeaders: { ...this.state.metaLeaders, [domain]: leader } });
   }
 
-  withMembers(members: readonly string[], domain = ''): TestCluster {
-    return this.with({ members: { ...this.state.members, [domain]: members } });
+  withMembers(peers: readonly string[], domain = ''): TestCluster {
+    return this.with({ members: { ...this.state.members, [domain]: peers } });
   }
 
   withMetaRow(name: string, row: Partial<PeerFacts>): TestCluster {
@@ -300,16 +300,16 @@ export class TestCluster {
     const { domain, jetstream, version } = this.server(name);
     if (!jetstream) return null;
     const leader = this.state.metaLeaders[domain] ?? null;
-    const members = this.membersOf(domain);
+    const peers = this.membersOf(domain);
     const listsPeers = leader === name || (!version.startsWith('2.10') && !version.startsWith('2.9'));
-    const rows = members
-      .filter((member) => member !== name || leader === null)
-      .map((member) => (leader === name ? this.metaRow(member) : noiseRow(member)))
+    const rows = peers
+      .filter((peer) => peer !== name || leader === null)
+      .map((peer) => (leader === name ? this.metaRow(peer) : noiseRow(peer)))
       .map(this.asKnown);
     return {
       leader: leader === null ? null : serverName(leader),
       peer: leader === null ? null : peerOf(leader),
-      size: members.length,
+      size: peers.length,
       replicas: listsPeers ? rows : null,
       pendingRequests: 0,
       quorumNeeded: null,
@@ -349,13 +349,11 @@ export class TestCluster {
 
   private group(stream: StreamSpec, name: string): GroupFacts {
     const leads = stream.leader === name;
-    const others = stream.on.filter((member) => member !== name || stream.leader === null);
+    const others = stream.on.filter((peer) => peer !== name || stream.leader === null);
     return {
       cluster: clusterName(this.server(name).cluster),
       leader: stream.leader === null ? null : serverName(stream.leader),
-      replicas: others
-        .map((member) => (leads ? peerRow(member, stream.rows[member]) : noiseRow(member)))
-        .map(this.asKnown),
+      replicas: others.map((peer) => (leads ? peerRow(peer, stream.rows[peer]) : noiseRow(peer))).map(this.asKnown),
       raftGroup: Math.max(stream.on.length, stream.replicas) > 1 ? `S-R${stream.on.length}F-${stream.name}` : null,
       leaderSince: leads && stream.leaderSince !== null ? serverMs(stream.leaderSince) : null,
       desired: null,
@@ -368,9 +366,9 @@ export class TestCluster {
       : row;
 
   /** The meta leader's view of a peer. A dead peer has not been seen recently. */
-  private metaRow(member: string): PeerFacts {
-    const isDead = this.state.servers.some(({ name, up }) => name === member && !up);
-    return peerRow(member, { ...(isDead ? { active: 12_000, current: false } : {}), ...this.state.metaRows[member] });
+  private metaRow(peer: string): PeerFacts {
+    const isDead = this.state.servers.some(({ name, up }) => name === peer && !up);
+    return peerRow(peer, { ...(isDead ? { active: 12_000, current: false } : {}), ...this.state.metaRows[peer] });
   }
 
   private with(change: Partial<TestClusterState>): TestCluster {

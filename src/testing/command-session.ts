@@ -104,18 +104,18 @@ export async function commandSession(
 
   /** Delivers replies in order for as long as the caller listens. The returned function gives the number delivered. */
   function answerInTurn(replies: readonly object[], apply: () => void = () => undefined): () => number {
-    let heard = 0;
+    let seen = 0;
     transport.change = (subject, _body, { expect: isLast }) => {
       changes.push(subject);
       apply();
       const answers = replies.map(replyOf);
       const last = answers.find((answer) => {
-        heard += 1;
+        seen += 1;
         return answer.ok && typeof isLast === 'function' && isLast(answer.value);
       });
       return Promise.resolve(last ?? answers.at(-1) ?? err({ code: 'outcomeUnknown' }));
     };
-    return () => heard;
+    return () => seen;
   }
 
   /** Runs a plan to completion while advancing the clock. */

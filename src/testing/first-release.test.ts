@@ -16,9 +16,9 @@ import { streamFields } from '../domain/config/stream/fields';
 import type { Observation } from '../domain/replies/observation';
 import { commandMessageKey, commandTargetPath, describeOutcome } from '../widgets/command-text';
 import { releasedAuditLog, releasedFile, releasedInventory, releasedLines, releasedText } from './first-release';
+import { englishTranslator } from './messages';
 import { fold, Replay } from './replay';
 import { replay } from './replay-recording';
-import { englishTranslator } from './words';
 
 const beyond = 9_007_199_254_740_993n;
 const parsed = (line: string): object => JSON.parse(line) as object;
@@ -49,8 +49,8 @@ describe('the audit log of the first release', () => {
     for (const record of releasedLines('audit-records.jsonl').map(parsed)) {
       const { id, phase } = record as { readonly id: string; readonly phase: string };
       const entry = releasedAuditLog.find((one) => one.id === id)!;
-      const told = auditRecord(phase === 'intent' ? { ...entry, end: null } : entry, 'C1');
-      expect(parsed(told)).toMatchObject(record);
+      const reported = auditRecord(phase === 'intent' ? { ...entry, end: null } : entry, 'C1');
+      expect(parsed(reported)).toMatchObject(record);
     }
   });
 });

@@ -30,8 +30,8 @@ test('memory used by the lag history', () => {
   for (let poll = 0; poll < 120; poll += 1) {
     const at = poll * 30_000;
     for (const [index, key] of keys.entries())
-      for (const [copy, server] of servers.entries()) {
-        const value = 3 * index + copy + 1 + (poll % 2);
+      for (const [replica, server] of servers.entries()) {
+        const value = 3 * index + replica + 1 + (poll % 2);
         const series = store.get(key, server) ?? store.begin(key, server, value, at);
         if (series) store.append(series, at, value, 0, at);
       }

@@ -66,8 +66,10 @@ export function serversWith(
 
 /** A stream with one replica changed. */
 export function withChangedReplica(stream: StreamModel, server: string, change: Partial<ReplicaModel>): StreamModel {
-  const copies = stream.replicas.map((copy) => (copy.server === serverName(server) ? { ...copy, ...change } : copy));
-  return { ...stream, replicas: copies };
+  const replicas = stream.replicas.map((replica) =>
+    replica.server === serverName(server) ? { ...replica, ...change } : replica,
+  );
+  return { ...stream, replicas };
 }
 
 /** The same model with every server on the given version and at its HA asset limit. */

@@ -7,7 +7,7 @@ import { accountId, consumerKey, consumerName, domainName, streamKey, streamName
 import { startConfigTestbed, type ConfigTestbed } from './asset-config/cluster';
 import { hostileNames } from './asset-config/hostile-texts';
 import { cliFor, type NatsCli } from './asset-config/nats-cli';
-import { natsCliCommand } from './tool-words';
+import { natsCliCommand } from './cli-commands';
 
 const domain = domainName('');
 

@@ -108,7 +108,7 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
     return Object.assign(stream, { firstSeq: 2, lastSeq: 12, lastTime: newest, gone: new Set([7]) }, change);
   }
 
-  const told = new Set<(message: Msg) => void>();
+  const reported = new Set<(message: Msg) => void>();
   const sent: { readonly number: number; readonly size: number }[] = [];
   const native = {
     publish(_to: string, bytes: Uint8Array, { reply: inbox }: { readonly reply: string }) {
@@ -120,13 +120,13 @@ export async function restoreSession(createCommands: CommandFactory, options: Co
         const word = number === 0 ? script.end() : script.piece(number);
         if (word === null) return;
         const message = word === 'nobody' ? { data: emptyPayload, headers: { code: 503 } } : { data: word };
-        told.forEach((tell) => tell({ subject: inbox, ...message } as unknown as Msg));
+        reported.forEach((tell) => tell({ subject: inbox, ...message } as unknown as Msg));
       });
     },
     subscribe(_inbox: string, { callback }: { readonly callback: (error: null, message: Msg) => void }) {
       const tell = (message: Msg) => callback(null, message);
-      told.add(tell);
-      return { isClosed: () => false, unsubscribe: () => told.delete(tell) };
+      reported.add(tell);
+      return { isClosed: () => false, unsubscribe: () => reported.delete(tell) };
     },
     isClosed: () => false,
   } as unknown as NatsConnection;

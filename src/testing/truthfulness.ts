@@ -68,13 +68,13 @@ export function valueAt<T>(timeline: Timeline<T>, at: number): T | undefined {
 /** Everything that was wrong for longer than the grace period. */
 export function faults(
   facts: ReadonlyMap<string, Timeline<Fact>>,
-  said: ReadonlyMap<string, Timeline<DisplayedState>>,
+  reported: ReadonlyMap<string, Timeline<DisplayedState>>,
   { from, to, floor }: ScoringWindow,
 ): readonly Fault[] {
   const found: Fault[] = [];
   const open = new Map<string, Fault>();
   for (let now = from; now < to; now += tickMs) {
-    for (const [row, words] of said) {
+    for (const [row, words] of reported) {
       const fact = valueAt(facts.get(row) ?? [], now);
       const word = valueAt(words, now);
       const kind = faultOf(fact, word);
@@ -108,12 +108,12 @@ export function score(found: readonly Fault[], { from, to, floor }: ScoringWindo
   };
 }
 
-function faultOf(fact: Fact | undefined, said: DisplayedState | undefined): keyof Score | null {
-  if (fact === undefined || fact === 'open' || said === undefined) return null;
-  if (fact === 'well') return faultByMarkWhenHealthy[said.state] ?? null;
+function faultOf(fact: Fact | undefined, reported: DisplayedState | undefined): keyof Score | null {
+  if (fact === undefined || fact === 'open' || reported === undefined) return null;
+  if (fact === 'well') return faultByMarkWhenHealthy[reported.state] ?? null;
   const isUnled = fact === 'leaderless' || fact === 'lost';
-  if (said.state === 'ok' && fact !== 'behind') return 'falseGreen';
-  return isUnled && said.leader !== '' ? 'falseGreen' : null;
+  if (reported.state === 'ok' && fact !== 'behind') return 'falseGreen';
+  return isUnled && reported.leader !== '' ? 'falseGreen' : null;
 }
 
 const faultByMarkWhenHealthy: Readonly<Record<string, keyof Score>> = {

@@ -5,7 +5,7 @@ import { WebSocket as NodeWebSocket, WebSocketServer } from 'ws';
 import type { Clock } from '../domain/base/clock';
 import { localMs } from '../domain/base/time';
 import type { Credentials } from '../domain/session/access/credentials';
-import { newUser } from '../testing/user-login';
+import { newUser } from '../testing/user-credentials';
 import { connectTransport } from './connect';
 import { subject } from './subject';
 import type { ConnectOptions } from './transport';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { VerifiedResult } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
-import { englishTranslator } from '../testing/words';
+import { englishTranslator } from '../testing/messages';
 import { commandTargetPath, describeOutcome } from './command-text';
 
 it('the target of an action starts with the account name', () => {

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { domainName } from '../domain/base/ids';
 import type { Finding } from '../domain/cluster/model/finding';
+import { englishTranslator } from '../testing/messages';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
-import { englishTranslator } from '../testing/words';
 import type { Translate } from '../ui/translate';
 import { describeFinding } from './finding-text';
 

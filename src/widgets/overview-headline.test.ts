@@ -4,9 +4,9 @@ import { localMs } from '../domain/base/time';
 import type { Summary } from '../domain/cluster/model/summary';
 import type { Leadership } from '../domain/cluster/raft/leadership';
 import type { Quorum } from '../domain/cluster/raft/quorum';
+import { englishTranslator } from '../testing/messages';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
 import { fc, test as property } from '../testing/property';
-import { englishTranslator } from '../testing/words';
 import type { Translate } from '../ui/translate';
 import { overviewHeadline, type OverviewHeadlineInput } from './overview-headline';
 

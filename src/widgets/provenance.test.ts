@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { englishTranslator } from '../testing/words';
+import { englishTranslator } from '../testing/messages';
 import type { Translate } from '../ui/translate';
 import { provenanceLabel } from './provenance';
 

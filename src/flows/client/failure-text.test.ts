@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { englishTranslator } from '../../testing/words';
+import { englishTranslator } from '../../testing/messages';
 import { describeQueryFailure } from './failure-text';
 
 const t = await englishTranslator();

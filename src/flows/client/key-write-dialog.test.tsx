@@ -5,7 +5,7 @@ import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { loadEnglishMessages } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/messages';
 import { KeyWriteDialog } from './key-write-dialog';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('BUCKET'));

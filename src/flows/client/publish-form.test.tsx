@@ -2,7 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { emptyDraft, faultsOf } from '../../domain/account/queries/publish-draft';
-import { loadEnglishMessages } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/messages';
 import { PublishForm } from './publish-form';
 
 beforeAll(loadEnglishMessages);

@@ -7,7 +7,7 @@ import { localMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
 import type { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { loadEnglishMessages } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/messages';
 import { SubjectsStatus } from './subjects-status';
 
 beforeAll(loadEnglishMessages);

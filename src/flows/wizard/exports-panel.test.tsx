@@ -2,7 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { accountId, domainName } from '../../domain/base/ids';
-import { loadEnglishMessages } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/messages';
 import { ExportsPanel } from './exports-panel';
 
 beforeAll(loadEnglishMessages);

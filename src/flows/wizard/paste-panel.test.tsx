@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { ImportedConfig } from '../../domain/config/form/import-config';
 import type { StreamConfig } from '../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/messages';
 import { PastePanel } from './paste-panel';
 
 beforeAll(loadEnglishMessages);

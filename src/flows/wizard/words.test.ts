@@ -19,7 +19,7 @@ import { Random } from '../../testing/asset-config/random';
 import { brokenStream } from '../../testing/asset-config/random-stream';
 import { streamBreakages } from '../../testing/asset-config/stream-breakages';
 import { contextOf, testbedLimits } from '../../testing/asset-config/stream-world';
-import { englishTranslator } from '../../testing/words';
+import { englishTranslator } from '../../testing/messages';
 import type { Translate } from '../../ui/translate';
 import { consumerFormTexts, consumerOptions } from './consumer/consumer-form-text';
 import { partFields } from './form/part-fields';

@@ -9,7 +9,7 @@ import { idleStatus } from '../../engine/start-engine';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
 import { rememberedUrls } from '../../state/remembered-urls';
-import { credentialsFile } from '../../testing/user-login';
+import { credentialsFile } from '../../testing/user-credentials';
 import { ConnectPage } from './connect-page';
 
 const asked: ToEngine[] = [];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { streamConfig } from '../../testing/builders';
-import { englishTranslator } from '../../testing/words';
+import { englishTranslator } from '../../testing/messages';
 import { describeStreamLimits } from './limit-text';
 
 it('lists every limit of a stream, and shows "none" only if it has no limits', async () => {

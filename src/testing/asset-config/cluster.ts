@@ -161,14 +161,14 @@ interface MonitoredJszTotals {
 }
 
 function totalsOf(jsz: unknown): Partial<JszTotals> {
-  const told = jsz as MonitoredJszTotals;
+  const reported = jsz as MonitoredJszTotals;
   return {
-    memory: told.memory,
-    storage: told.storage,
-    reservedMemory: told.reserved_memory,
-    reservedStorage: told.reserved_storage,
-    maxMemory: told.config.max_memory,
-    maxStorage: told.config.max_storage,
+    memory: reported.memory,
+    storage: reported.storage,
+    reservedMemory: reported.reserved_memory,
+    reservedStorage: reported.reserved_storage,
+    maxMemory: reported.config.max_memory,
+    maxStorage: reported.config.max_storage,
   };
 }
 
@@ -229,8 +229,8 @@ const noTotals: JszTotals = {
 };
 
 function readLimits(info: JetStreamApiResult['reply']): Limits {
-  const told = info['limits'] as Readonly<Record<string, number | boolean>>;
-  const limit = (name: string) => (Number(told[name] ?? -1) < 0 ? 'unlimited' : Number(told[name]));
+  const reported = info['limits'] as Readonly<Record<string, number | boolean>>;
+  const limit = (name: string) => (Number(reported[name] ?? -1) < 0 ? 'unlimited' : Number(reported[name]));
   const limits: AccountLimits = {
     maxMemory: limit('max_memory'),
     maxStorage: limit('max_storage'),
@@ -239,7 +239,7 @@ function readLimits(info: JetStreamApiResult['reply']): Limits {
     maxAckPending: limit('max_ack_pending'),
     memoryMaxStreamBytes: limit('memory_max_stream_bytes'),
     storageMaxStreamBytes: limit('storage_max_stream_bytes'),
-    maxBytesRequired: told['max_bytes_required'] === true,
+    maxBytesRequired: reported['max_bytes_required'] === true,
   };
   return { kind: 'flat', limits };
 }

@@ -55,8 +55,8 @@ describeLines('2.10')('consumers on %s', (line) => {
     const name = nameOfConsumer(config);
     try {
       await make();
-      const { config: told } = await world.must('APP', `CONSUMER.INFO.${stream}.${name}`);
-      return withoutZeroTime(told as Readonly<Record<string, unknown>>);
+      const { config: reported } = await world.must('APP', `CONSUMER.INFO.${stream}.${name}`);
+      return withoutZeroTime(reported as Readonly<Record<string, unknown>>);
     } finally {
       await remove(stream, name);
     }

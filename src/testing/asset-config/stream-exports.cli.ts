@@ -37,14 +37,14 @@ describeLines('2.10')('streams on %s', (line) => {
     await world.cluster.dispose();
   });
 
-  const told = async (name: string) => (await world.must('APP', `STREAM.INFO.${name}`))['config'];
+  const reported = async (name: string) => (await world.must('APP', `STREAM.INFO.${name}`))['config'];
   const remove = (name: string) => world.remove('APP', 'STREAM', name);
 
   /** The configuration that the server reports for a stream after it is created and optionally edited. */
   async function made(name: string, make: () => Promise<unknown>): Promise<unknown> {
     try {
       await make();
-      return await told(name);
+      return await reported(name);
     } finally {
       await remove(name);
     }

@@ -73,7 +73,7 @@ describe('every key in an export is in its schema', () => {
 });
 
 describe('a field that is set is either exported or reported as missing from the export', () => {
-  const said = ({ text, missing }: ExportedConfig<string>, standard: ExportedConfig<string>, field: string) =>
+  const reported = ({ text, missing }: ExportedConfig<string>, standard: ExportedConfig<string>, field: string) =>
     text !== standard.text || missing.includes(field);
 
   it.each(Object.entries(streamSamples).filter(([field]) => field !== 'name'))(
@@ -81,8 +81,8 @@ describe('a field that is set is either exported or reported as missing from the
     (field, { set, edit }) => {
       const before = streamConfig({ name: 'S' });
       const after = { ...before, ...set, ...(field in set ? {} : edit) };
-      expect(said(kubernetesStream(after), kubernetesStream(before), field)).toBe(true);
-      expect(said(terraformStream(after), terraformStream(before), field)).toBe(true);
+      expect(reported(kubernetesStream(after), kubernetesStream(before), field)).toBe(true);
+      expect(reported(terraformStream(after), terraformStream(before), field)).toBe(true);
     },
   );
 
@@ -91,8 +91,8 @@ describe('a field that is set is either exported or reported as missing from the
     (field, { set }) => {
       const before = consumerConfig({ durableName: 'C' });
       const after = { ...before, ...set };
-      expect(said(kubernetesConsumer('S', after), kubernetesConsumer('S', before), field)).toBe(true);
-      expect(said(terraformConsumer('S', after), terraformConsumer('S', before), field)).toBe(true);
+      expect(reported(kubernetesConsumer('S', after), kubernetesConsumer('S', before), field)).toBe(true);
+      expect(reported(terraformConsumer('S', after), terraformConsumer('S', before), field)).toBe(true);
     },
   );
 });

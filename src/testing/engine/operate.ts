@@ -66,7 +66,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   }
 
   /** The replicas reported by the monitoring ports of the running servers. */
-  async function copies(name: string): Promise<readonly MonitoredReplica[]> {
+  async function replicas(name: string): Promise<readonly MonitoredReplica[]> {
     const found: MonitoredReplica[] = [];
     for (const { name: server, state } of cluster().servers) {
       if (state !== 'running') continue;
@@ -81,10 +81,10 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   }
 
   /** Waits until the replicas are on exactly these servers. A server keeps listing a removed replica for a moment. */
-  async function copiesOn(name: string, servers: readonly ServerName[]): Promise<readonly MonitoredReplica[]> {
+  async function replicasOn(name: string, servers: readonly ServerName[]): Promise<readonly MonitoredReplica[]> {
     const wanted = [...servers].sort().join();
     const isThere = async () => {
-      const held = await copies(name);
+      const held = await replicas(name);
       const found = held.map(({ server }) => server).sort();
       return found.join() === wanted ? held : null;
     };
@@ -190,7 +190,19 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   }
 
   const closePages = () => pages.splice(0).forEach((page) => page.close());
-  return { ask, api, publish, copies, copiesOn, connected, permitted, refusalOf, refusedFor, run, closePages };
+  return {
+    ask,
+    api,
+    publish,
+    copies: replicas,
+    copiesOn: replicasOn,
+    connected,
+    permitted,
+    refusalOf,
+    refusedFor,
+    run,
+    closePages,
+  };
 }
 
 /** Connects a sequence of commands to the engine, as the page does. */

@@ -18,7 +18,7 @@ import type { FakeClock } from './fake-clock';
 export interface FakeTransport extends Transport {
   readonly requests: { readonly at: number; readonly subject: string; readonly body: string; readonly gzip: boolean }[];
   /** The peak number of concurrent heavy requests. */
-  readonly mostHeavy: () => number;
+  readonly peakHeavy: () => number;
   readonly redials: () => number;
   /** No server responds, but the socket stays open. */
   silent: boolean;
@@ -35,7 +35,7 @@ export function fakeTransport(cluster: ScriptedCluster, clock: FakeClock): FakeT
   let state: ConnectionState = 'live';
   let redials = 0;
   let heavy = 0;
-  let mostHeavy = 0;
+  let peakHeavy = 0;
 
   function emit({ subject, json }: ScriptedEvent): void {
     const message = replyOf(subject, json);
@@ -68,7 +68,7 @@ export function fakeTransport(cluster: ScriptedCluster, clock: FakeClock): FakeT
     const isHeavy = /"streams":true|"consumer":true/.test(body);
     if (isHeavy) {
       heavy += 1;
-      mostHeavy = Math.max(mostHeavy, heavy);
+      peakHeavy = Math.max(peakHeavy, heavy);
       await wait(transport.heavyMs);
       heavy -= 1;
     }
@@ -95,7 +95,7 @@ export function fakeTransport(cluster: ScriptedCluster, clock: FakeClock): FakeT
     requests,
     silent: false,
     heavyMs: 10,
-    mostHeavy: () => mostHeavy,
+    peakHeavy: () => peakHeavy,
     redials: () => redials,
     emit,
     setState(next) {

@@ -57,7 +57,7 @@ function subjectOf(stream: ScriptedStream): string {
 /** `CONSUMER.INFO` */
 export function consumerInfo(cluster: ScriptedCluster, stream: ScriptedStream, name: string) {
   if (!stream.consumers.includes(name)) return notFound(10014, 'consumer not found');
-  const told: ScriptedConsumer = stream.consumerStates?.get(name) ?? {};
+  const reported: ScriptedConsumer = stream.consumerStates?.get(name) ?? {};
   const standard = { ack_policy: 'explicit', deliver_policy: 'all', replay_policy: 'instant' };
   const filled = {
     ack_wait: 30_000_000_000,
@@ -69,15 +69,15 @@ export function consumerInfo(cluster: ScriptedCluster, stream: ScriptedStream, n
   return {
     stream_name: stream.name,
     name,
-    created: time(told.created ?? created),
+    created: time(reported.created ?? created),
     ts: time(cluster.now()),
-    config: { durable_name: name, name, ...standard, ...filled, ...told.config },
-    delivered: { consumer_seq: told.delivered ?? 0, stream_seq: told.delivered ?? 0 },
-    ack_floor: { consumer_seq: told.floor ?? 0, stream_seq: told.floor ?? 0 },
-    num_ack_pending: (told.delivered ?? 0) - (told.floor ?? 0),
-    num_pending: stream.lastSeq - (told.delivered ?? 0),
+    config: { durable_name: name, name, ...standard, ...filled, ...reported.config },
+    delivered: { consumer_seq: reported.delivered ?? 0, stream_seq: reported.delivered ?? 0 },
+    ack_floor: { consumer_seq: reported.floor ?? 0, stream_seq: reported.floor ?? 0 },
+    num_ack_pending: (reported.delivered ?? 0) - (reported.floor ?? 0),
+    num_pending: stream.lastSeq - (reported.delivered ?? 0),
     cluster: { name: cluster.name, ...(stream.leader === null ? {} : { leader: stream.leader }) },
-    ...told.more,
+    ...reported.more,
   };
 }
 

@@ -135,14 +135,14 @@ export function addStream(
   cluster: ScriptedCluster,
   account: string,
   name: string,
-  copies: readonly string[],
+  replicas: readonly string[],
   more: Pick<Partial<ScriptedStream>, 'consumers' | 'consumerStates' | 'description' | 'config'> = {},
 ): ScriptedStream {
   const stream: ScriptedStream = {
     account,
     name,
-    copies: [...copies],
-    leader: copies[0] ?? null,
+    copies: [...replicas],
+    leader: replicas[0] ?? null,
     leaderSince: cluster.now(),
     lastSeq: 100,
     behind: new Map(),
@@ -172,10 +172,10 @@ export function nodeOf(cluster: ScriptedCluster, name: string): ScriptedNode {
 }
 
 /** The next responding peer after the current leader, in list order. */
-export function nextLeader(cluster: ScriptedCluster, members: readonly string[], leader: string | null): string | null {
-  const start = leader === null ? -1 : members.indexOf(leader);
-  for (let i = 1; i <= members.length; i += 1) {
-    const candidate = members[(start + i) % members.length];
+export function nextLeader(cluster: ScriptedCluster, peers: readonly string[], leader: string | null): string | null {
+  const start = leader === null ? -1 : peers.indexOf(leader);
+  for (let i = 1; i <= peers.length; i += 1) {
+    const candidate = peers[(start + i) % peers.length];
     if (candidate !== undefined && candidate !== leader && cluster.nodes.get(candidate)?.up) return candidate;
   }
   return null;
@@ -190,12 +190,12 @@ function generateStream(
 ): ScriptedStream {
   const every = shape.r3Share ? 1 / shape.r3Share : Number.POSITIVE_INFINITY;
   const replicated = names.length >= 3 && Math.floor((index + 1) / every) > Math.floor(index / every);
-  const copies = pick(names, index, replicated ? 3 : 1);
+  const replicas = pick(names, index, replicated ? 3 : 1);
   return {
     account: accounts[index % accounts.length] ?? '$G',
     name: `stream-${String(index).padStart(5, '0')}`,
-    copies,
-    leader: copies[0] ?? null,
+    copies: replicas,
+    leader: replicas[0] ?? null,
     leaderSince: now - 600_000,
     lastSeq: 100 + index,
     behind: new Map(),

@@ -7,11 +7,11 @@ export function raftz(cluster: ScriptedCluster, node: ScriptedNode, body: string
   const stream = [...cluster.streams.values()].find(
     (one) => one.account === account && one.copies.includes(node.name) && groupName(one) === group,
   );
-  const data = stream === undefined ? {} : { [account]: { [group]: member(cluster, node, stream) } };
+  const data = stream === undefined ? {} : { [account]: { [group]: peer(cluster, node, stream) } };
   return { server: serverInfo(cluster, node), data };
 }
 
-function member(cluster: ScriptedCluster, node: ScriptedNode, stream: ScriptedStream) {
+function peer(cluster: ScriptedCluster, node: ScriptedNode, stream: ScriptedStream) {
   const indexOf = (name: string) => stream.lastSeq - (stream.behind.get(name) ?? 0);
   const index = indexOf(node.name);
   const isLeader = stream.leader === node.name;

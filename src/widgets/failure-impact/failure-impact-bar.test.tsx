@@ -4,9 +4,9 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
 import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
+import { rowsOf } from '../../testing/failure-impact';
+import { loadEnglishMessages } from '../../testing/messages';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
-import { rowsOf } from '../../testing/what-if';
-import { loadEnglishMessages } from '../../testing/words';
 import { FailureImpactBar } from './failure-impact-bar';
 
 beforeAll(loadEnglishMessages);

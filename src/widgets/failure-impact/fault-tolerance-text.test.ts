@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { domainName, serverName } from '../../domain/base/ids';
-import { englishTranslator } from '../../testing/words';
+import { englishTranslator } from '../../testing/messages';
 import type { Translate } from '../../ui/translate';
 import { describeFaultTolerance } from './fault-tolerance-text';
 

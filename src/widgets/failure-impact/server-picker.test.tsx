@@ -5,9 +5,9 @@ import { useState } from 'react';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serverName, type ServerName } from '../../domain/base/ids';
 import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
+import { rowsOf } from '../../testing/failure-impact';
+import { loadEnglishMessages } from '../../testing/messages';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
-import { rowsOf } from '../../testing/what-if';
-import { loadEnglishMessages } from '../../testing/words';
 import { FailureImpactLines } from './failure-impact-lines';
 import { ServerPicker } from './server-picker';
 

@@ -4,7 +4,7 @@ import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
 import type { LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { at, peerOf } from '../../testing/builders';
-import { loadEnglishMessages } from '../../testing/words';
+import { loadEnglishMessages } from '../../testing/messages';
 import { MetaLeaderHistory } from './leader-history';
 import { MetaTimeline } from './timeline';
 

@@ -6,9 +6,9 @@ import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServerName } from '../../domain/base/ids';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { aCluster, type TestCluster } from '../../testing/builders';
+import { loadEnglishMessages } from '../../testing/messages';
 import { fixtureNow, modelFixture } from '../../testing/model-fixtures';
 import { modelOf } from '../../testing/replay';
-import { loadEnglishMessages } from '../../testing/words';
 import { MetaDiagram } from './meta-diagram';
 
 beforeAll(async () => {

@@ -4,8 +4,8 @@ import { placementContext } from '../../domain/cluster/placement/constraints';
 import { explain } from '../../domain/cluster/placement/explain';
 import { placementRow } from '../../domain/cluster/placement/row';
 import type { ReportedStreamConfig } from '../../domain/replies/jsz';
+import { englishTranslator } from '../../testing/messages';
 import { oneStream, serversWith, theStream, type ServerChange } from '../../testing/placement';
-import { englishTranslator } from '../../testing/words';
 import type { Translate } from '../../ui/translate';
 import { describePlacementCell } from './explanation-text';
 

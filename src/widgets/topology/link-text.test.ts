@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
+import { englishTranslator } from '../../testing/messages';
 import { TestTopology } from '../../testing/topology';
-import { englishTranslator } from '../../testing/words';
 import { createLinkTexts, encodeLinkParam, formatRtt, linkAttributes, type TopologyLinkTexts } from './link-text';
 
 let words: TopologyLinkTexts;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { hostileNames } from '../../../testing/asset-config/hostile-texts';
-import { natsCliCommand, parseCliArguments, shellArguments } from '../../../testing/tool-words';
+import { natsCliCommand, parseCliArguments, shellArguments } from '../../../testing/cli-commands';
 import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import type { Command } from '../commands/command';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
+import { anyLargeCluster, rowsOf, smallestStoppingSets, subsetsUpTo } from '../../../testing/failure-impact';
 import { fc, test, tries } from '../../../testing/property';
 import { fold, modelOf, Replay } from '../../../testing/replay';
-import { anyLargeCluster, rowsOf, smallestStoppingSets, subsetsUpTo } from '../../../testing/what-if';
 import type { ServerName } from '../../base/ids';
 import { advanceModel, initialModelState } from '../assembly/model-state';
 import { emptyInventory } from '../inventory/inventory';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, aConsumer, at, live, type TestCluster } from '../../../testing/builders';
+import { rowsOf, subsetsUpTo } from '../../../testing/failure-impact';
 import { fc, test, tries } from '../../../testing/property';
 import { fold, modelOf, Replay } from '../../../testing/replay';
-import { rowsOf, subsetsUpTo } from '../../../testing/what-if';
 import { accountId, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { advanceModel } from '../assembly/model-state';

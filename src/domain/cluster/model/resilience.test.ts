@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { anyScenario } from '../../../testing/arbitrary';
 import { aCluster, type TestCluster } from '../../../testing/builders';
+import { anyLargeCluster, rowsOf, subsetsUpTo } from '../../../testing/failure-impact';
 import { test, tries } from '../../../testing/property';
 import { modelOf, Replay } from '../../../testing/replay';
-import { anyLargeCluster, rowsOf, subsetsUpTo } from '../../../testing/what-if';
 import { clusterName, type ServerName } from '../../base/ids';
 import { failureImpactOf, type FailureImpactCluster } from '../failure-impact/failure-impact';
 import type { ServerModel } from './cluster-model';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster } from '../../../testing/builders';
+import { anyLargeCluster } from '../../../testing/failure-impact';
 import { modelFixture } from '../../../testing/model-fixtures';
 import { placed, serversWith } from '../../../testing/placement';
 import { test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
-import { anyLargeCluster } from '../../../testing/what-if';
 import { holdersOf, placementColumns } from './columns';
 import { columnTotals, holdingsOf, measured, skewed, skewOf } from './totals';
 

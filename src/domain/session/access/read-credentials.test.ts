@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { newUser } from '../../../testing/user-login';
+import { newUser } from '../../../testing/user-credentials';
 import { maxCredentialsLength, readCredentials } from './read-credentials';
 import { userClaims, userKeys } from './user-keys';
 

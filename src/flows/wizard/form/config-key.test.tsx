@@ -7,7 +7,7 @@ import { blankDrafts } from '../../../domain/config/form/draft';
 import type { ConfigFields, EditRestriction, Shape, Shapes } from '../../../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../../../domain/config/stream/buckets';
 import { streamFields } from '../../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../../testing/words';
+import { loadEnglishMessages } from '../../../testing/messages';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { bucketFormTexts } from '../bucket/bucket-form-text';
 import { consumerFormTexts } from '../consumer/consumer-form-text';

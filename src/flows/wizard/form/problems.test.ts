@@ -3,7 +3,7 @@ import { streamName } from '../../../domain/base/ids';
 import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
 import { source } from '../../../testing/asset-config/sources';
-import { englishTranslator } from '../../../testing/words';
+import { englishTranslator } from '../../../testing/messages';
 import type { Translate } from '../../../ui/translate';
 import { streamFormTexts } from '../stream/stream-form-text';
 import { shownProblems } from './problems';

@@ -4,7 +4,7 @@ import { FormProvider, useForm } from 'react-hook-form';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { Limit } from '../../../domain/base/count';
 import { streamFields } from '../../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../../testing/words';
+import { loadEnglishMessages } from '../../../testing/messages';
 import { FormFrameProvider, type FormFrame } from './frame';
 import { UnitControl } from './unit-control';
 

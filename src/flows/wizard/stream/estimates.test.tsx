@@ -3,7 +3,7 @@ import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { minute } from '../../../domain/config/schema/duration';
 import { streamConfig, type StreamConfig } from '../../../domain/config/stream/fields';
-import { loadEnglishMessages } from '../../../testing/words';
+import { loadEnglishMessages } from '../../../testing/messages';
 import { Estimates } from './estimates';
 
 beforeAll(loadEnglishMessages);

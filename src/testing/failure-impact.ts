@@ -38,14 +38,14 @@ export const anyLargeCluster: fc.Arbitrary<TestCluster> = fc
       dead: fc.subarray(servers, { maxLength: 2 }),
     });
   })
-  .map(({ servers, streams, members, dead }) =>
+  .map(({ servers, streams, members: peers, dead }) =>
     streams
       .reduce<TestCluster>(
         (cluster, on, index) => cluster.withStream(`S${String(index)}`, on),
         aCluster()
           .withServers(...servers)
-          .withMembers(members)
-          .withMetaLeader(members[0] ?? null),
+          .withMembers(peers)
+          .withMetaLeader(peers[0] ?? null),
       )
       .kill(...dead),
   );
