@@ -164,11 +164,11 @@ describe('a pull', () => {
     lost.deliver(delivery());
     lost.become('reconnecting');
     expect(await pulling).toMatchObject({ value: { end: { kind: 'connectionLost' }, messages: [{}] } });
-    const silent = world();
-    const waiting = ask(silent, 2);
-    await silent.clock.pass(2900);
-    silent.deliver(delivery());
-    await silent.clock.pass(200);
+    const unresponsive = world();
+    const waiting = ask(unresponsive, 2);
+    await unresponsive.clock.pass(2900);
+    unresponsive.deliver(delivery());
+    await unresponsive.clock.pass(200);
     expect(await waiting).toMatchObject({ value: { end: { kind: 'silent' }, messages: [{}] } });
   });
 

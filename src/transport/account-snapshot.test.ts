@@ -63,13 +63,13 @@ function reply(): Reply {
 }
 
 const status = (code: number, text: string) => ({ headers: newHeaders(code, text) as Msg['headers'] & object });
-const piece = (size: number, number: number): Partial<Msg> => ({
+const chunk = (size: number, number: number): Partial<Msg> => ({
   data: new Uint8Array(size),
   reply: `$JS.SNAPSHOT.ACK.S.x.${String(size)}.${String(number)}`,
 });
 
 describe('receiving a snapshot', () => {
-  function receive(at: ReturnType<typeof world>, signal = new AbortController().signal, most = 9, begun = true) {
+  function receive(at: ReturnType<typeof world>, signal = new AbortController().signal, maximum = 9, begun = true) {
     const sizes: number[] = [];
     const result = receiveSnapshot(
       at.transport,
@@ -81,7 +81,7 @@ describe('receiving a snapshot', () => {
         begun: () => begun,
         chunk: ({ length }) => {
           sizes.push(length);
-          return sizes.length <= most;
+          return sizes.length <= maximum;
         },
       },
       signal,
@@ -93,9 +93,9 @@ describe('receiving a snapshot', () => {
     const at = world();
     const { result, sizes } = receive(at);
     // Chunks can arrive before the response.
-    at.come(piece(10, 1));
+    at.come(chunk(10, 1));
     await settle();
-    at.come(piece(20, 2));
+    at.come(chunk(20, 2));
     at.come({ data: new Uint8Array(5) });
     at.come(status(204, 'No Content'));
     expect(await result).toEqual(ok('received'));
@@ -114,8 +114,8 @@ describe('receiving a snapshot', () => {
   });
 
   it.each([
-    [(at: ReturnType<typeof world>) => at.come(piece(10, 2)), { code: 'gap' }],
-    [(at: ReturnType<typeof world>) => at.come({ ...piece(10, 1), data: new Uint8Array(9) }), { code: 'gap' }],
+    [(at: ReturnType<typeof world>) => at.come(chunk(10, 2)), { code: 'gap' }],
+    [(at: ReturnType<typeof world>) => at.come({ ...chunk(10, 1), data: new Uint8Array(9) }), { code: 'gap' }],
     [
       (at: ReturnType<typeof world>) => at.come(status(408, 'No Flow Response')),
       { code: 'ended', status: 408, text: 'No Flow Response' },
@@ -140,8 +140,8 @@ describe('receiving a snapshot', () => {
     const full = world();
     const receiving = receive(full, new AbortController().signal, 1);
     await settle();
-    full.come(piece(1, 1));
-    full.come(piece(1, 2));
+    full.come(chunk(1, 1));
+    full.come(chunk(1, 2));
     expect(await receiving.result).toEqual({ ok: false, error: { code: 'unwanted' } });
     const stopped = world();
     const controller = new AbortController();
@@ -154,15 +154,15 @@ describe('receiving a snapshot', () => {
 
   it('does not start without a successful response', async () => {
     expect(await receive(world(), undefined, 9, false).result).toEqual(ok(null));
-    const silent = world({ ok: false, error: { code: 'timeout' } });
-    expect(await receive(silent).result).toEqual({ ok: false, error: { code: 'timeout' } });
-    expect([silent.left(), silent.clock.timers]).toEqual([0, 0]);
+    const unresponsive = world({ ok: false, error: { code: 'timeout' } });
+    expect(await receive(unresponsive).result).toEqual({ ok: false, error: { code: 'timeout' } });
+    expect([unresponsive.left(), unresponsive.clock.timers]).toEqual([0, 0]);
   });
 });
 
 describe('the restore upload', () => {
   function send(at: ReturnType<typeof world>, size: number, deliverTo = '$JS.SNAPSHOT.RESTORE.S.x') {
-    const told: (number | 'complete')[] = [];
+    const reported: (number | 'complete')[] = [];
     const controller = new AbortController();
     const result = uploadRestoreData(
       at.transport,
@@ -170,19 +170,19 @@ describe('the restore upload', () => {
       {
         deliverTo,
         data: new Blob([new Uint8Array(size)]),
-        acknowledged: (bytes) => told.push(bytes),
-        complete: () => told.push('complete'),
+        acknowledged: (bytes) => reported.push(bytes),
+        complete: () => reported.push('complete'),
       },
       controller.signal,
     );
-    return { result, told, stop: () => controller.abort() };
+    return { result, told: reported, stop: () => controller.abort() };
   }
   const ack = (number: number, data = new Uint8Array()) => ({ subject: `_INBOX.one.${String(number)}`, data });
   const end = new TextEncoder().encode('{}');
 
   it("sends chunks within the server's limit: the first alone, then up to eight in flight, then an empty one", async () => {
     const at = world();
-    const { result, told } = send(at, 9500);
+    const { result, told: reported } = send(at, 9500);
     await expect.poll(() => at.published.length).toBe(1);
     at.come(ack(1));
     await expect.poll(() => at.published.length).toBe(9);
@@ -194,7 +194,7 @@ describe('the restore upload', () => {
     expect(at.published[0]).toMatchObject({ subject: '$JS.SNAPSHOT.RESTORE.S.x', reply: '_INBOX.one.1' });
     at.come(ack(0, end));
     expect(await result).toEqual(ok(end));
-    expect(told).toEqual([1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 9500, 'complete']);
+    expect(reported).toEqual([1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 9500, 'complete']);
     expect([at.left(), at.clock.timers]).toEqual([0, 0]);
   });
 

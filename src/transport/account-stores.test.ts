@@ -1,8 +1,8 @@
 import { MsgHdrsImpl, NatsError, type JetStreamClient } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
+import { FakeLink } from '../testing/fakes/fake-link';
 import { keyHistory, operationOf, withKeys, type StoredKey } from './account-keys';
 import { putObject } from './account-objects';
-import { FakeLink } from '../testing/fakes/fake-link';
 import type { Transport } from './transport';
 
 const place = { api: '$JS.API', bucket: 'b' };
@@ -122,7 +122,7 @@ describe('a key revision', () => {
   });
 });
 
-const untold = { begun: () => undefined, acknowledged: () => undefined };
+const unreported = { begun: () => undefined, acknowledged: () => undefined };
 const upload = { entry: 'YQ==', name: 'a', description: '', content: new Blob(['x']) };
 
 it('a failed upload leaves its chunks for the caller to clean up, because an entry may refer to them', async () => {
@@ -140,7 +140,7 @@ it('a failed upload leaves its chunks for the caller to clean up, because an ent
   };
   const { client, purged, transport } = world({ os: () => Promise.resolve(objects) });
   const begun: string[] = [];
-  const put = await putObject(transport, place, upload, { ...untold, begun: (one) => void begun.push(one) }, never);
+  const put = await putObject(transport, place, upload, { ...unreported, begun: (one) => void begun.push(one) }, never);
   expect(put).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
   expect(begun).toEqual(['$O.b.C.new']);
   expect(purged).toEqual(['$O.b.C.old']);
@@ -149,7 +149,7 @@ it('a failed upload leaves its chunks for the caller to clean up, because an ent
 describe('an object whose entry could match the chunks of other objects', () => {
   it.each(['>', '*', 'a.>', '', ['>'], 7, null])('is not replaced: %j', async (nuid) => {
     const { calls, transport } = objectsWorld({ nuid });
-    const put = await putObject(transport, place, upload, untold, never);
+    const put = await putObject(transport, place, upload, unreported, never);
     expect(put).toMatchObject({ ok: false, error: { code: 'refused' } });
     expect(calls).toEqual([]);
   });
@@ -157,7 +157,7 @@ describe('an object whose entry could match the chunks of other objects', () => 
   it('is distinguished from one with its own chunks and from a link, which has none', async () => {
     for (const info of [{ nuid: 'O2kqx8Lz' }, {}, null]) {
       const { calls, transport } = objectsWorld(info);
-      await putObject(transport, place, upload, untold, never);
+      await putObject(transport, place, upload, unreported, never);
       expect(calls).toEqual(['put a']);
     }
   });

@@ -6,7 +6,7 @@ import { watchPolicy } from './policy-watch';
 
 const login: PreparedCredentials = { authenticator: null, expires: null, secrets: ['hunter2', 'hunter'] };
 const now = localMs(1_000_000);
-const silent: LinkEnding = {
+const unresponsive: LinkEnding = {
   url: 'ws://n1:8080/',
   error: null,
   reason: '',
@@ -14,7 +14,7 @@ const silent: LinkEnding = {
   timedOut: false,
   blockedByPolicy: false,
 };
-const name = (ending: Partial<LinkEnding>, of = login) => classifyProblem({ ...silent, ...ending }, of, now);
+const name = (ending: Partial<LinkEnding>, of = login) => classifyProblem({ ...unresponsive, ...ending }, of, now);
 
 describe('the code of a connection problem', () => {
   it.each([

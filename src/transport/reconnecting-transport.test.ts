@@ -112,9 +112,9 @@ describe('a gather', () => {
   });
 
   it('is interrupted immediately when the connection is lost', async () => {
-    const silent = session.gather(question, '', { deadlineMs: 1000 });
+    const unresponsive = session.gather(question, '', { deadlineMs: 1000 });
     link.end();
-    expect(await silent).toEqual(failed('interrupted'));
+    expect(await unresponsive).toEqual(failed('interrupted'));
   });
 
   it('keeps the replies received before the connection was lost, marked as interrupted', async () => {
@@ -297,8 +297,8 @@ describe('a change request', () => {
 
 describe('a subscription', () => {
   it('survives a reconnect and ends when stopped', async () => {
-    const heard: string[] = [];
-    const stop = session.subscribe(question, { message: (message) => heard.push(text(message)) });
+    const seen: string[] = [];
+    const stop = session.subscribe(question, { message: (message) => seen.push(text(message)) });
     link.deliver('question', 'one');
     const next = new FakeLink('a');
     dial.outcomes.push(next);
@@ -307,7 +307,7 @@ describe('a subscription', () => {
     next.deliver('question', 'two');
     stop();
     next.deliver('question', 'three');
-    expect(heard).toEqual(['one', 'two']);
+    expect(seen).toEqual(['one', 'two']);
     expect(next.subscriptions.size).toBe(0);
   });
 

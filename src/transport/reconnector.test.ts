@@ -220,14 +220,14 @@ describe('listeners', () => {
 
   it('for state changes can unsubscribe while being called', async () => {
     const { kept, link } = await live();
-    const heard: string[] = [];
+    const seen: string[] = [];
     const stop = kept.states.onChange((state) => {
-      heard.push(state);
+      seen.push(state);
       stop();
     });
     link.end();
     kept.close();
     await settle();
-    expect(heard).toEqual(['reconnecting']);
+    expect(seen).toEqual(['reconnecting']);
   });
 });

@@ -189,13 +189,13 @@ describe('a cluster of three real servers', () => {
 
   it('survives a frozen server: stale first, then live on another server with the same subscriptions', async () => {
     const transport = await connected({ urls: [url('n3'), url('n1')], credentials, pingIntervalMs: 500 });
-    const heard: string[] = [];
+    const seen: string[] = [];
     const states: ConnectionState[] = [];
     transport.onState((state) => states.push(state));
     const heardOne = new Promise<void>((resolve) => {
       transport.subscribe(subject('told', 'by', 'us'), {
         message: (message) => {
-          heard.push(message.subject);
+          seen.push(message.subject);
           resolve();
         },
       });
@@ -213,7 +213,7 @@ describe('a cluster of three real servers', () => {
       expect(states.slice(-3)).toEqual(['stale', 'reconnecting', 'live']);
       void transport.request(subject('told', 'by', 'us'), '', { deadlineMs: 200 });
       await heardOne;
-      expect(heard).toEqual(['told.by.us']);
+      expect(seen).toEqual(['told.by.us']);
     } finally {
       await cluster.thaw('n3');
     }
@@ -221,15 +221,15 @@ describe('a cluster of three real servers', () => {
 
   it('interrupts pending requests when the server is killed, and reconnects after its restart', async () => {
     const transport = await connected({ urls: [url('n2')], credentials });
-    const silent = subject('silent');
-    transport.subscribe(silent, { message: () => undefined });
-    const reading = transport.gather(silent, '', { deadlineMs: 30_000 });
-    const changing = transport.change(silent, '', { deadlineMs: 30_000 });
+    const unresponsive = subject('silent');
+    transport.subscribe(unresponsive, { message: () => undefined });
+    const reading = transport.gather(unresponsive, '', { deadlineMs: 30_000 });
+    const changing = transport.change(unresponsive, '', { deadlineMs: 30_000 });
     await transport.rtt();
     await cluster.kill('n2');
     expect(await reading).toEqual({ ok: false, error: { code: 'interrupted' } });
     expect(await changing).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
-    expect(await transport.request(silent, '', { deadlineMs: 100 })).toEqual({
+    expect(await transport.request(unresponsive, '', { deadlineMs: 100 })).toEqual({
       ok: false,
       error: { code: 'notConnected' },
     });
