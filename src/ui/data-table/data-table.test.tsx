@@ -28,7 +28,7 @@ const columns: readonly Column<Row>[] = [
   },
   { id: 'size', header: 'Size', width: '6rem', align: 'end', cell: (row) => String(row.size) },
 ];
-const many: readonly Row[] = Array.from({ length: 10_000 }, (_, i) => ({
+const numerous: readonly Row[] = Array.from({ length: 10_000 }, (_, i) => ({
   name: `s${String(i).padStart(5, '0')}`,
   size: i,
 }));
@@ -50,7 +50,7 @@ function table(rows: readonly Row[], sort: Sort | null = null, onSort: (sort: So
 
 describe('the table', () => {
   it('renders only the visible rows out of 10,000 and exposes the total count', () => {
-    render(table(many));
+    render(table(numerous));
     const rows = screen.getAllByRole('row').length;
     expect(rows).toBeGreaterThan(20);
     expect(rows).toBeLessThan(60);
@@ -58,15 +58,15 @@ describe('the table', () => {
   });
 
   it('re-renders only the row that changed', () => {
-    const { rerender } = render(table(many));
+    const { rerender } = render(table(numerous));
     drawn.mockClear();
-    rerender(table(many.map((row) => (row.name === 's00003' ? { ...row, size: -1 } : row))));
+    rerender(table(numerous.map((row) => (row.name === 's00003' ? { ...row, size: -1 } : row))));
     expect(drawn.mock.calls).toEqual([['s00003']]);
   });
 
   it('exposes its sort order and requests the opposite direction on click', async () => {
     const onSort = vi.fn();
-    render(table(many, { column: 'name', direction: 'ascending' }, onSort));
+    render(table(numerous, { column: 'name', direction: 'ascending' }, onSort));
     const header = screen.getByRole('columnheader', { name: 'Name' });
     expect(header.getAttribute('aria-sort')).toBe('ascending');
     await userEvent.click(screen.getByRole('button', { name: 'Name' }));
@@ -74,17 +74,17 @@ describe('the table', () => {
   });
 
   it('scrolls to the top when the sort changes, but not when rows are added', () => {
-    const { rerender } = render(table(many));
+    const { rerender } = render(table(numerous));
     const grid = screen.getByRole('grid');
     grid.scrollTop = 4_000;
-    rerender(table([...many, { name: 's10000', size: 0 }]));
+    rerender(table([...numerous, { name: 's10000', size: 0 }]));
     expect(grid.scrollTop).toBe(4_000);
-    rerender(table(many, { column: 'name', direction: 'descending' }));
+    rerender(table(numerous, { column: 'name', direction: 'descending' }));
     expect(grid.scrollTop).toBe(0);
   });
 
   it('has one tab stop for all rows, moves with j and k and opens with Enter', async () => {
-    render(table(many));
+    render(table(numerous));
     const opened = vi.fn((event: Event) => {
       event.preventDefault();
     });
@@ -100,7 +100,7 @@ describe('the table', () => {
   });
 
   it("follows a row's link when the row is clicked anywhere", () => {
-    render(table(many.slice(0, 2)));
+    render(table(numerous.slice(0, 2)));
     const opened = vi.fn((event: Event) => {
       event.preventDefault();
     });
