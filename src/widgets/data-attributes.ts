@@ -66,9 +66,9 @@ export function streamAttributes(stream: StreamModel): DataAttributes {
 }
 
 /** Returns the highest replica lag in messages; empty while any replica's lag is unknown. */
-function furthestBehind({ replicas: copies }: StreamModel): string {
+function furthestBehind({ replicas }: StreamModel): string {
   let maxLag: Count = 0;
-  for (const { store, role } of copies) {
+  for (const { store, role } of replicas) {
     if (store.kind === 'behind') maxLag = max(maxLag, store.messages);
     else if (store.kind !== 'leader' && store.kind !== 'complete' && role !== 'single') return '';
   }

@@ -37,10 +37,10 @@ property.prop([fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' })])(
 
 property.prop([fc.string({ unit: 'binary', maxLength: 40 }), fc.integer({ min: 3, max: 20 })])(
   'a shortened text keeps its ends and cuts no character in half',
-  (text, most) => {
+  (text, maximum) => {
     const whole = literal(text);
-    const short = shorten(whole, most);
-    expect(Array.from(short).length).toBeLessThanOrEqual(Math.max(most, 0));
+    const short = shorten(whole, maximum);
+    expect(Array.from(short).length).toBeLessThanOrEqual(Math.max(maximum, 0));
     expect(short).not.toMatch(/\p{Cs}/u);
     if (short !== whole) expect(whole.startsWith(short.split('…')[0]!)).toBe(true);
   },

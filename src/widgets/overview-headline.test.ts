@@ -17,7 +17,7 @@ beforeAll(async () => {
 
 const now = localMs(1_700_000_100_000);
 const n = (...names: readonly string[]) => names.map(serverName);
-const silent = (...entries: readonly (readonly [string, number | null])[]) =>
+const unresponsive = (...entries: readonly (readonly [string, number | null])[]) =>
   entries.map(([server, ago]) => ({ server: serverName(server), since: ago === null ? null : localMs(now - ago) }));
 const single = (...entries: readonly (readonly [string, number])[]) =>
   entries.map(([server, streams]) => ({ server: serverName(server), streams }));
@@ -64,7 +64,7 @@ function markOf({ unreachable, noQuorum, unresponsive: gone }: Summary): Summary
   return unreachable + noQuorum > 0 ? 'crit' : gone.length > 0 ? 'warn' : 'ok';
 }
 
-function said(summary: Partial<Summary>, rest: Partial<OverviewHeadlineInput> = {}): string {
+function reported(summary: Partial<Summary>, rest: Partial<OverviewHeadlineInput> = {}): string {
   const input: OverviewHeadlineInput = {
     summary: { ...quiet, mark: markOf({ ...quiet, ...summary }), ...summary },
     metas: [group(led)],
@@ -86,8 +86,8 @@ const noSingles = { single: [] } as const;
 
 it('reports a missing meta group except for a standalone server', () => {
   const missing = 'No responding server is in a meta group.';
-  expect(said({}, { metas: [] })).toContain(missing);
-  expect(said({ alone: n('hub') }, { metas: [] })).not.toContain(missing);
+  expect(reported({}, { metas: [] })).toContain(missing);
+  expect(reported({ alone: n('hub') }, { metas: [] })).not.toContain(missing);
 });
 
 describe('the overview headline', () => {
@@ -111,7 +111,7 @@ describe('the overview headline', () => {
     [
       'says where all copies of a stream are that cannot be reached',
       {
-        unresponsive: silent(['n3', 14_000]),
+        unresponsive: unresponsive(['n3', 14_000]),
         unreachable: 3,
         stranded: 3,
         surviveOne: 10,
@@ -123,7 +123,7 @@ describe('the overview headline', () => {
     [
       'does not call it the only copy when several servers are silent',
       {
-        unresponsive: silent(['n3', 14_000], ['n4', 3_000]),
+        unresponsive: unresponsive(['n3', 14_000], ['n4', 3_000]),
         unreachable: 1,
         stranded: 1,
         surviveOne: 10,
@@ -133,12 +133,12 @@ describe('the overview headline', () => {
     ],
     [
       'does not say where, when a copy was on a server that is no longer known',
-      { unresponsive: silent(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
+      { unresponsive: unresponsive(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
       `Critical. n3 has not responded for 14 s. 3 streams are unavailable. | ${ten}`,
     ],
     [
       'gives no age to a server that was never heard',
-      { unresponsive: silent(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
+      { unresponsive: unresponsive(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
       `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since this page connected. | ${ten}`,
     ],
     [
@@ -148,7 +148,12 @@ describe('the overview headline', () => {
     ],
     [
       'names the servers that would each stop something',
-      { unresponsive: silent(['n3', 14_000]), surviveOne: 10, nextLoss: losses(['n2', 7], ['n4', 4]), ...noSingles },
+      {
+        unresponsive: unresponsive(['n3', 14_000]),
+        surviveOne: 10,
+        nextLoss: losses(['n2', 7], ['n4', 4]),
+        ...noSingles,
+      },
       `Degraded. n3 has not responded for 14 s. | ${ten} Losing one more server would stop replicated streams (n2: 7, n4: 4).`,
     ],
     [
@@ -158,7 +163,14 @@ describe('the overview headline', () => {
     ],
     [
       'says all that is wrong before what could be',
-      { unresponsive: silent(['n3', 14_000]), unreachable: 3, stranded: 3, noQuorum: 4, surviveOne: 10, ...noSingles },
+      {
+        unresponsive: unresponsive(['n3', 14_000]),
+        unreachable: 3,
+        stranded: 3,
+        noQuorum: 4,
+        surviveOne: 10,
+        ...noSingles,
+      },
       `Critical. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. 4 streams have lost quorum; writes fail. | ${ten}`,
     ],
     [
@@ -178,7 +190,12 @@ describe('the overview headline', () => {
     ],
     [
       'says which accounts hide streams, by their names',
-      { unresponsive: silent(['n3', 14_000]), surviveOne: 10, unseenAccounts: [accountId('ACC123')], ...noSingles },
+      {
+        unresponsive: unresponsive(['n3', 14_000]),
+        surviveOne: 10,
+        unseenAccounts: [accountId('ACC123')],
+        ...noSingles,
+      },
       `Degraded. n3 has not responded for 14 s. | ${ten} Streams of ORDERS on servers that are not responding are not visible.`,
     ],
     [
@@ -203,29 +220,34 @@ describe('the overview headline', () => {
     ],
     [
       'names as many servers as a sentence can hold',
-      { unresponsive: silent(...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => [name, 9_000] as const)), ...noSingles },
+      {
+        unresponsive: unresponsive(...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => [name, 9_000] as const)),
+        ...noSingles,
+      },
       `Degraded. a, b, c and d (+2) have not responded for up to 9 s. | ${stillGood}`,
     ],
     [
       'shows a hostile name as it is',
-      { unresponsive: silent(['a\u202Eb', 2_000]), ...noSingles },
+      { unresponsive: unresponsive(['a\u202Eb', 2_000]), ...noSingles },
       `Degraded. a\\u202eb has not responded for 2 s. | ${stillGood}`,
     ],
   ];
-  it.each(table)('%s', (_, summary, words) => {
-    expect(said(summary)).toBe(words);
+  it.each(table)('%s', (_, summary, texts) => {
+    expect(reported(summary)).toBe(texts);
   });
 
   it('makes no claims while the cluster state is unknown', () => {
-    const worst = { ...quiet, unresponsive: silent(['n3', 1]), noQuorum: 7 };
-    expect(said(worst, { stale: 'link' })).toMatch(/^Disconnected from the cluster\. Its current state is unknown/);
-    expect(said(worst, { stale: 'engine' })).toMatch(/^The background worker is not responding\. .* state is unknown/);
-    expect(said({ ...quiet, servers: 0, streams: 0 })).toBe('No server has responded yet.');
+    const worst = { ...quiet, unresponsive: unresponsive(['n3', 1]), noQuorum: 7 };
+    expect(reported(worst, { stale: 'link' })).toMatch(/^Disconnected from the cluster\. Its current state is unknown/);
+    expect(reported(worst, { stale: 'engine' })).toMatch(
+      /^The background worker is not responding\. .* state is unknown/,
+    );
+    expect(reported({ ...quiet, servers: 0, streams: 0 })).toBe('No server has responded yet.');
   });
 
   it('does not mistake streams that are still loading for no streams', () => {
     const before = { ...noSingles, streams: 0, replicated: 0, surviveOne: 0 };
-    expect(said({ ...before, reading: { read: 0, of: 0 } })).toBe('Still checking. Streams are loading (0%).');
+    expect(reported({ ...before, reading: { read: 0, of: 0 } })).toBe('Still checking. Streams are loading (0%).');
   });
 });
 
@@ -243,7 +265,7 @@ describe('the verdict', () => {
     ['Still checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, []],
     [healthy, {}, [{ phase: 'quiet' }]],
   ])('is "%s" for %j with findings %j', (head, summary, findings) => {
-    expect(said(summary, { findings }).split(' | ')[0]).toBe(head);
+    expect(reported(summary, { findings }).split(' | ')[0]).toBe(head);
   });
 });
 
@@ -276,8 +298,8 @@ describe('the meta group in the headline', () => {
       `Needs attention. The leader of the meta group without a domain is unknown. | ${good}`,
     ],
     ['that there is none', [], `Needs attention. No responding server is in a meta group. | ${good}`],
-  ])('reports %s', (_, metas, words) => {
-    expect(said(noSingles, { metas })).toBe(words);
+  ])('reports %s', (_, metas, texts) => {
+    expect(reported(noSingles, { metas })).toBe(texts);
   });
 });
 
@@ -302,7 +324,7 @@ property.prop([anySummary])(
   'whatever is counted, no sentence says zero, claims more than is known, or leaves a gap',
   (any) => {
     const summary = {
-      unresponsive: silent(...any.unresponsive),
+      unresponsive: unresponsive(...any.unresponsive),
       uncertain: any.uncertain,
       surviveOne: any.survive,
       replicated: any.uncertain + any.survive + any.lost,
@@ -315,18 +337,18 @@ property.prop([anySummary])(
       streams: any.uncertain + any.survive + any.lost + any.unreachable + 1,
       single: [],
     };
-    const text = said(summary);
+    const text = reported(summary);
     expect(text).not.toMatch(/\b0 (of|stream|replicated)|\{\{|undefined|NaN|sentence\./);
     if (any.uncertain + any.lost > 0) expect(text).not.toMatch(/(All \d+|\| 1) replicated streams? tolerate/);
     if (summary.unresponsive.length !== 1) expect(text).not.toContain('only replica is on');
     if (summary.unresponsive.length > 0) expect(text).not.toContain('any one server');
-    for (const [count, words] of [
+    for (const [count, texts] of [
       [any.unreachable, 'unavailable'],
       [any.noQuorum, 'lost quorum'],
       [any.electing, 'electing'],
       [any.unknown, 'in an unknown state'],
     ] as const)
-      expect(text.includes(words), words).toBe(count > 0);
+      expect(text.includes(texts), texts).toBe(count > 0);
   },
 );
 
@@ -335,7 +357,7 @@ test.each(fixtureNames)('every number for the fixture %s matches a count of its 
   const streams = [...model.streams.values()];
   const stale = model.link === 'live' ? null : ('link' as const);
   const lists = { metas: [...model.metas.values()], accounts: [...model.accounts.values()] };
-  const text = said(model.summary, { ...lists, findings: model.findings, stale, now: fixtureNow });
+  const text = reported(model.summary, { ...lists, findings: model.findings, stale, now: fixtureNow });
   const number = (pattern: RegExp) => Number(pattern.exec(text)?.[1] ?? 0);
   const counted = (health: string) =>
     stale === null ? streams.filter((stream) => stream.health === health).length : 0;

@@ -79,15 +79,15 @@ const maxHeadSentences = 3;
 
 function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadlineInput): readonly string[] {
   const fell = summary.unresponsive.filter(({ since }) => since !== null);
-  const unheard = summary.unresponsive.flatMap(({ server, since }) => (since === null ? [server] : []));
-  const never = [...unheard, ...summary.unnamedPeers];
+  const unseen = summary.unresponsive.flatMap(({ server, since }) => (since === null ? [server] : []));
+  const never = [...unseen, ...summary.unnamedPeers];
   const { leaving } = summary;
   const longest = fell[0]?.since ?? now;
   const age = formatAge(Math.max(now - longest, 0));
   const servers = listed(fell.map(({ server }) => server));
-  const silent = fell.length === 1 ? 'overview:sentence.silent' : 'overview:sentence.silentSeveral';
+  const unresponsive = fell.length === 1 ? 'overview:sentence.silent' : 'overview:sentence.silentSeveral';
   return [
-    ...(fell.length === 0 ? [] : [t(silent, { servers, age })]),
+    ...(fell.length === 0 ? [] : [t(unresponsive, { servers, age })]),
     ...(leaving.length === 0
       ? []
       : [t('overview:sentence.leaving', { count: leaving.length, servers: listed(leaving) })]),
@@ -96,16 +96,16 @@ function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadline
 }
 
 function isAnyLost({
-  unresponsive: silent,
-  unnamedPeers: strangers,
+  unresponsive,
+  unnamedPeers,
   leaving,
 }: Pick<Summary, 'unresponsive' | 'unnamedPeers' | 'leaving'>): boolean {
-  return silent.length + strangers.length + leaving.length > 0;
+  return unresponsive.length + unnamedPeers.length + leaving.length > 0;
 }
 
 function stopped(t: Translate, summary: Summary): readonly string[] {
-  const { unreachable, noQuorum, leaderless, unresponsive: silent } = summary;
-  const server = literal(silent[0]?.server ?? '');
+  const { unreachable, noQuorum, leaderless, unresponsive } = summary;
+  const server = literal(unresponsive[0]?.server ?? '');
   return [
     ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable, server })]),
     ...(noQuorum === 0 ? [] : [t('overview:sentence.noQuorum', { count: noQuorum })]),
@@ -117,9 +117,9 @@ function stopped(t: Translate, summary: Summary): readonly string[] {
  * A server never holds two replicas of a stream. So if only one server is not responding, a stream with all replicas
  * there has just one.
  */
-function whereUnreachable({ unreachable, stranded, unresponsive: silent }: Summary): 'onlyThere' | 'allThere' | 'gone' {
-  if (stranded < unreachable || silent.length === 0) return 'gone';
-  return silent.length === 1 ? 'onlyThere' : 'allThere';
+function whereUnreachable({ unreachable, stranded, unresponsive }: Summary): 'onlyThere' | 'allThere' | 'gone' {
+  if (stranded < unreachable || unresponsive.length === 0) return 'gone';
+  return unresponsive.length === 1 ? 'onlyThere' : 'allThere';
 }
 
 function waiting(t: Translate, { electing }: Summary): readonly string[] {
@@ -183,9 +183,9 @@ function metaNextLoss(t: Translate, { summary, metas }: OverviewHeadlineInput): 
   return [t(key, { servers: listed(summary.metaNextLoss, 'or') })];
 }
 
-function notKnown(t: Translate, { unknownServers: unheard, unknown }: Summary): readonly string[] {
+function notKnown(t: Translate, { unknownServers: unseen, unknown }: Summary): readonly string[] {
   return [
-    ...(unheard.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unheard) })]),
+    ...(unseen.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unseen) })]),
     ...(unknown === 0 ? [] : [t('overview:sentence.unknown', { count: unknown })]),
   ];
 }

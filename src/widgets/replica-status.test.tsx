@@ -11,31 +11,31 @@ import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-st
 import type { StoreStatus } from '../domain/cluster/raft/store-status';
 import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from './replica-status';
 
-const words = i18next.createInstance();
+const texts = i18next.createInstance();
 const now = new Date(2026, 10, 21, 1, 4, 0).getTime();
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now });
-  await words
+  await texts
     .use(initReactI18next)
     .init({ lng: 'en', resources: { en: english }, interpolation: { escapeValue: false } });
 });
 afterEach(cleanup);
 
 /** Returns the mark and the text, such as `busy: 158 entries behind`. */
-function seen(lamp: ReactNode): string {
-  const { container } = render(<I18nextProvider i18n={words}>{lamp}</I18nextProvider>);
+function seen(status: ReactNode): string {
+  const { container } = render(<I18nextProvider i18n={texts}>{status}</I18nextProvider>);
   const mark = container.querySelector('[data-mark]')?.getAttribute('data-mark');
   const text = `${mark ?? 'no mark'}: ${container.textContent}`;
   cleanup();
   return text;
 }
 
-const answering: Presence = { kind: 'answering' };
-const silent: Presence = { kind: 'silent', since: localMs(now - 14_000), missed: 7, announced: null };
-const contact = (lamp: ContactStatus, presence: Presence = answering) =>
-  seen(<ContactIndicator lamp={lamp} presence={presence} />);
-const log = (lamp: LogStatus) => seen(<RaftLogIndicator lamp={lamp} />);
+const responding: Presence = { kind: 'answering' };
+const unresponsive: Presence = { kind: 'silent', since: localMs(now - 14_000), missed: 7, announced: null };
+const contact = (status: ContactStatus, presence: Presence = responding) =>
+  seen(<ContactIndicator status={status} presence={presence} />);
+const log = (status: LogStatus) => seen(<RaftLogIndicator status={status} />);
 const state = {
   messages: 328_917,
   bytes: 1,
@@ -48,8 +48,8 @@ const state = {
   lost: 0,
   consumers: 0,
 } as const;
-const store = (lamp: StoreStatus, presence: Presence = answering, own: ReplicaModel['state'] = state) =>
-  seen(<StreamDataIndicator copy={{ store: lamp, presence, state: own }} />);
+const store = (status: StoreStatus, presence: Presence = responding, own: ReplicaModel['state'] = state) =>
+  seen(<StreamDataIndicator replica={{ store: status, presence, state: own }} />);
 const asOf = localMs(now - 14_000);
 
 describe('the last-seen indicator', () => {
@@ -62,8 +62,8 @@ describe('the last-seen indicator', () => {
   });
 
   it('shows a server as not responding regardless of when its leader last saw it', () => {
-    expect(contact({ kind: 'fresh', age: 300 }, silent)).toBe('unknown: not responding (14 s)');
-    expect(contact({ kind: 'self' }, { ...silent, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
+    expect(contact({ kind: 'fresh', age: 300 }, unresponsive)).toBe('unknown: not responding (14 s)');
+    expect(contact({ kind: 'self' }, { ...unresponsive, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
     expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never seen');
     expect(contact({ kind: 'fresh', age: 300 }, { kind: 'unknown' })).toBe('unknown: unknown');
   });
@@ -72,19 +72,19 @@ describe('the last-seen indicator', () => {
     const self = { kind: 'self' } as const;
     expect(contact(self, { kind: 'answering', leaving: { since: asOf } })).toBe('busy: lame duck mode (14 s)');
     expect(contact(self, { kind: 'answering', leaving: { since: null } })).toBe('busy: responding, offline to peers');
-    expect(contact(self, { ...silent, announced: 'lameduck' })).toBe('unknown: lame duck, no response (14 s)');
+    expect(contact(self, { ...unresponsive, announced: 'lameduck' })).toBe('unknown: lame duck, no response (14 s)');
   });
 
   it("warns about a server that is not responding, but not when the console's own connection is down", () => {
     const ink = (presence: Presence) => {
       const { container } = render(
-        <I18nextProvider i18n={words}>
-          <ContactIndicator lamp={{ kind: 'self' }} presence={presence} />
+        <I18nextProvider i18n={texts}>
+          <ContactIndicator status={{ kind: 'self' }} presence={presence} />
         </I18nextProvider>,
       );
       return /text-\w+-ink/.exec(container.innerHTML)?.[0];
     };
-    expect(ink(silent)).toBe('text-warn-ink');
+    expect(ink(unresponsive)).toBe('text-warn-ink');
     expect(ink({ kind: 'neverHeard' })).toBe('text-warn-ink');
     expect(ink({ kind: 'unknown' })).toBe('text-unknown-ink');
   });
@@ -133,19 +133,19 @@ describe('the stream data indicator', () => {
 
   it('shows the message count of a replica that cannot be compared, and does not call it in sync', () => {
     expect(store({ kind: 'unknown' })).toBe('unknown: 328,917 messages, lag unknown');
-    expect(store({ kind: 'unknown' }, silent)).toBe('unknown: 328,917 messages when last seen');
+    expect(store({ kind: 'unknown' }, unresponsive)).toBe('unknown: 328,917 messages when last seen');
     expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last seen');
-    expect(store({ kind: 'unknown' }, silent, null)).toBe('unknown: unknown');
+    expect(store({ kind: 'unknown' }, unresponsive, null)).toBe('unknown: unknown');
   });
 });
 
 it('unknown values are never shown as zero or in sync', () => {
   const unknown = [
     contact({ kind: 'unknown' }),
-    contact({ kind: 'self' }, silent),
+    contact({ kind: 'self' }, unresponsive),
     log({ kind: 'unknown', lastEntries: null }),
     store({ kind: 'unknown' }),
-    store({ kind: 'unknown' }, silent, null),
+    store({ kind: 'unknown' }, unresponsive, null),
     store({ kind: 'atMost', messages: 5, asOf }),
   ];
   for (const text of unknown) {

@@ -14,10 +14,10 @@ import { Status } from './status';
  * it.
  */
 export function ContactIndicator({
-  lamp: status,
+  status,
   presence,
 }: {
-  readonly lamp: ContactStatus;
+  readonly status: ContactStatus;
   readonly presence: Presence;
 }) {
   const { t } = useTranslation();
@@ -50,7 +50,7 @@ function contactMark(status: ContactStatus): HealthMark {
 }
 
 /** Status 2: the Raft log, in entries and never messages. */
-export function RaftLogIndicator({ lamp: status }: { readonly lamp: LogStatus }) {
+export function RaftLogIndicator({ status }: { readonly status: LogStatus }) {
   const { t } = useTranslation();
   switch (status.kind) {
     case 'leader':
@@ -81,9 +81,9 @@ export function RaftLogIndicator({ lamp: status }: { readonly lamp: LogStatus })
  * responding shows an upper bound and its time; one without a leader to compare with shows its message count.
  */
 export function StreamDataIndicator({
-  copy: replica,
+  replica,
 }: {
-  readonly copy: Pick<ReplicaModel, 'store' | 'state' | 'presence'>;
+  readonly replica: Pick<ReplicaModel, 'store' | 'state' | 'presence'>;
 }) {
   const { t } = useTranslation();
   const { store: status, state, presence } = replica;

@@ -6,9 +6,9 @@ import { Crown } from './crown';
 import { Name } from './name';
 
 /** Shows all replicas on one line, each with its status mark. The leader comes first, with a crown. */
-export function ReplicaSummary({ copies }: { readonly copies: readonly ReplicaModel[] }) {
+export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly ReplicaModel[] }) {
   const { t } = useTranslation();
-  const leaderFirst = copies.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
+  const leaderFirst = replicas.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
   return (
     // Long names shrink; the marks never do.
     <span className="flex min-w-0 gap-2.5">

@@ -237,7 +237,7 @@ function Storage({ server }: { readonly server: ServerModel }) {
   if (totals === null || totalsAt === null) return <Status mark="unknown" word={t('model:mark.unknown')} />;
   const used = formatBytes(totals.storage);
   if (server.presence.kind !== 'answering') return <>{t('servers:storageAt', { used, time: formatClock(totalsAt) })}</>;
-  const label = usageWords(t, totals.storage, totals.reservedStorage, totals.maxStorage);
+  const label = describeUsage(t, totals.storage, totals.reservedStorage, totals.maxStorage);
   return (
     <span className="flex items-center gap-3" title={provenanceLabel(t, { by: server.name, at: totalsAt })}>
       <span className="w-20 shrink-0 text-text-2">{used}</span>
@@ -253,7 +253,7 @@ function Storage({ server }: { readonly server: ServerModel }) {
 }
 
 /** `1.2 GiB used · 4 GiB reserved · limit 10 GiB`. All values are bytes. */
-export function usageWords(t: Translate, used: Count, reserved: Limit, limit: Limit): string {
+export function describeUsage(t: Translate, used: Count, reserved: Limit, limit: Limit): string {
   return joinFacts([
     t('servers:usage.used', { bytes: formatBytes(used) }),
     reserved === 'unlimited'

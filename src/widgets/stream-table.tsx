@@ -163,9 +163,9 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       width: 'minmax(14.5rem, 3fr)',
       priority: 2,
       compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
-      cell: ({ replicas: copies, offline }) => {
+      cell: ({ replicas, offline }) => {
         if (offline !== null) return <Name text={offline} className="truncate text-text-2" />;
-        return copies.length === 0 ? unknownText : <ReplicaSummary copies={copies} />;
+        return replicas.length === 0 ? unknownText : <ReplicaSummary copies={replicas} />;
       },
     },
     number('messages', t('streams:messages'), (stream) => stream.state?.messages ?? null, { priority: 2 }),

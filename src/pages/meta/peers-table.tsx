@@ -81,14 +81,14 @@ function peerColumns(
       header: t('meta:contact'),
       width: 'minmax(10rem, 1fr)',
       priority: 2,
-      cell: (peer) => <ContactIndicator lamp={peer.contact} presence={peer.presence} />,
+      cell: (peer) => <ContactIndicator status={peer.contact} presence={peer.presence} />,
     },
     {
       id: 'log',
       header: t('meta:log'),
       width: 'minmax(12rem, 1fr)',
       priority: 2,
-      cell: (peer) => <RaftLogIndicator lamp={peer.log} />,
+      cell: (peer) => <RaftLogIndicator status={peer.log} />,
     },
   ];
 }

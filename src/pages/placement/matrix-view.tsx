@@ -120,7 +120,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
             )}
           </div>
           <div className="flex flex-wrap items-center gap-x-4">
-            <Legend heat={heat} most={maxHeatValue} />
+            <Legend heat={heat} peak={maxHeatValue} />
             {filter !== '' && (
               <span className="type-small ml-auto text-text-2">{t('placement:shown', { count: shown.length })}</span>
             )}

@@ -2,7 +2,7 @@ import { approximate, type Count, type Limit } from '../../domain/base/count';
 import { isNearlyFull } from '../../domain/cluster/model/storage';
 import { Bar } from '../../ui/bar';
 import { useTranslation } from '../../ui/translate';
-import { usageWords } from '../../widgets/server-table';
+import { describeUsage } from '../../widgets/server-table';
 
 interface UsageProps {
   /** All three are in bytes. */
@@ -14,7 +14,7 @@ interface UsageProps {
 /** Shows a server's used, reserved and maximum storage as text and a bar. */
 export function Usage({ used, reserved, limit }: UsageProps) {
   const { t } = useTranslation();
-  const usageText = usageWords(t, used, reserved, limit);
+  const usageText = describeUsage(t, used, reserved, limit);
   return (
     <span className="flex flex-col gap-1 pb-1">
       <span>{usageText}</span>

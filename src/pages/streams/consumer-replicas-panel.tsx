@@ -51,14 +51,14 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(7rem, 2fr)',
-      cell: (replica) => <ContactIndicator lamp={replica.contact} presence={replica.presence} />,
+      cell: (replica) => <ContactIndicator status={replica.contact} presence={replica.presence} />,
     },
     {
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(7rem, 2fr)',
       priority: 2,
-      cell: (replica) => <RaftLogIndicator lamp={replica.log} />,
+      cell: (replica) => <RaftLogIndicator status={replica.log} />,
     },
     {
       id: 'asOf',

@@ -29,11 +29,11 @@ export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
             <ReplicaAge replica={replica} />
           </div>
           <Label text={t('streams:contact')} />
-          <ContactIndicator lamp={replica.contact} presence={replica.presence} />
+          <ContactIndicator status={replica.contact} presence={replica.presence} />
           <Label text={t('streams:log')} />
-          <RaftLogIndicator lamp={replica.log} />
+          <RaftLogIndicator status={replica.log} />
           <Label text={t('streams:store')} />
-          <StreamDataIndicator copy={replica} />
+          <StreamDataIndicator replica={replica} />
         </li>
       ))}
     </ul>

@@ -52,19 +52,19 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(9rem, 2fr)',
-      cell: (replica) => <ContactIndicator lamp={replica.contact} presence={replica.presence} />,
+      cell: (replica) => <ContactIndicator status={replica.contact} presence={replica.presence} />,
     },
     {
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(8rem, 2fr)',
-      cell: (replica) => <RaftLogIndicator lamp={replica.log} />,
+      cell: (replica) => <RaftLogIndicator status={replica.log} />,
     },
     {
       id: 'store',
       header: t('streams:store'),
       width: 'minmax(11rem, 3fr)',
-      cell: (replica) => <StreamDataIndicator copy={replica} />,
+      cell: (replica) => <StreamDataIndicator replica={replica} />,
     },
     {
       id: 'asOf',

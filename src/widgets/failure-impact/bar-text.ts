@@ -17,7 +17,7 @@ export function describeImpactBar(
   chosen: number,
   streamsKnown: boolean,
 ): readonly string[] {
-  const { metas, streams, unresponsive: silent, notKnown } = consequence;
+  const { metas, streams, unresponsive, notKnown } = consequence;
   const stops = metas.some(({ fate }) => fate === 'stops');
   const moves = streams.moves.length + metas.filter((meta) => meta.moves !== null).length;
   return [
@@ -30,7 +30,7 @@ export function describeImpactBar(
         : []),
     ...(streams.unreachable.length > 0 ? [t('what-if:bar.unreachable', { count: streams.unreachable.length })] : []),
     ...(moves > 0 ? [t('what-if:bar.moves', { count: moves })] : []),
-    ...(silent.length > 0 ? [t('what-if:bar.notResponding', { count: silent.length })] : []),
+    ...(unresponsive.length > 0 ? [t('what-if:bar.notResponding', { count: unresponsive.length })] : []),
     ...(notKnown.length > 0 ? [t('what-if:bar.unknown', { count: notKnown.length })] : []),
   ];
 }

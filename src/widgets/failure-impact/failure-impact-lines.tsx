@@ -13,7 +13,7 @@ interface ImpactLine {
   readonly id: string;
   readonly label: string;
   readonly mark: MarkValue;
-  readonly words: string;
+  readonly texts: string;
   /** What is unaffected, or other details. */
   readonly rest: ReactNode;
 }
@@ -36,7 +36,7 @@ export function FailureImpactLines({ consequence, streamsKnown }: FailureImpactL
             id: 'streams',
             label: t('what-if:streams'),
             mark: 'unknown' as const,
-            words: t('what-if:streamsUnread'),
+            texts: t('what-if:streamsUnread'),
             rest: null,
           },
         ]),
@@ -44,7 +44,7 @@ export function FailureImpactLines({ consequence, streamsKnown }: FailureImpactL
   ];
   return (
     <ul className="flex flex-col">
-      {lines.map(({ id, label, mark, words, rest }) => (
+      {lines.map(({ id, label, mark, texts, rest }) => (
         <li
           key={id}
           data-testid="what-if-line"
@@ -55,7 +55,7 @@ export function FailureImpactLines({ consequence, streamsKnown }: FailureImpactL
           <Mark tone={mark} className="mt-1" label={t(`model:mark.${mark}`)} />
           <h3 className="type-label pt-0.5 text-text-3">{label}</h3>
           <div className="col-start-2 text-pretty @lg:col-start-3">
-            <span className={mark === 'ok' ? undefined : toneText[mark]}>{words}</span>
+            <span className={mark === 'ok' ? undefined : toneText[mark]}>{texts}</span>
             {rest !== null && <span className="text-text-2"> · {rest}</span>}
           </div>
         </li>
@@ -71,7 +71,7 @@ function metaLine(t: Translate, { domain, fate, after, moves }: MetaImpact): Imp
     id: `meta ${domain}`,
     label: domain === '' ? t('what-if:meta.title') : t('what-if:meta.titleDomain', { domain: literal(domain) }),
     mark: metaMarks[fate],
-    words: t(`what-if:meta.${fate}`),
+    texts: t(`what-if:meta.${fate}`),
     rest: (
       <>
         <QuorumText quorum={after} />
@@ -91,7 +91,7 @@ function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } 
     id: 'streams',
     label: t('what-if:streams'),
     mark: stops.length > 0 ? 'crit' : notKnown.length > 0 ? 'unknown' : 'ok',
-    words: t('what-if:stop', { count: stops.length }),
+    texts: t('what-if:stop', { count: stops.length }),
     rest: joinFacts(rest),
   };
 }
@@ -104,7 +104,7 @@ function dataLine(t: Translate, { streams: { unreachable, notKnown } }: FailureI
     id: 'data',
     label: t('what-if:data'),
     mark: count > 0 ? 'crit' : notKnown.length > 0 ? 'unknown' : 'ok',
-    words: count === 0 ? t('what-if:reachable') : t('what-if:unreachable', values),
+    texts: count === 0 ? t('what-if:reachable') : t('what-if:unreachable', values),
     rest: single === 0 ? null : t('what-if:single', { count: single }),
   };
 }
@@ -115,7 +115,7 @@ function consumerLine(t: Translate, { streams: { stops } }: FailureImpact): Impa
     id: 'consumers',
     label: t('what-if:consumers'),
     mark: count > 0 ? 'crit' : complete ? 'ok' : 'unknown',
-    words: complete ? t('what-if:consumersStop', { count }) : t('what-if:consumersAtLeast', { count }),
+    texts: complete ? t('what-if:consumersStop', { count }) : t('what-if:consumersAtLeast', { count }),
     rest: t('what-if:consumersOwn'),
   };
 }
@@ -131,7 +131,7 @@ function leaderLine(t: Translate, { streams: { moves } }: FailureImpact): Impact
     id: 'leaders',
     label: t('what-if:leaders'),
     mark: moves.length > 0 ? 'busy' : 'ok',
-    words: t('what-if:moves', { count: moves.length }),
+    texts: t('what-if:moves', { count: moves.length }),
     rest: null,
   };
 }
@@ -141,7 +141,7 @@ function connectionLine(t: Translate, { connections, remaining }: FailureImpact)
     id: 'connections',
     label: t('what-if:connections'),
     mark: connections === null ? 'unknown' : connections === 0 ? 'ok' : remaining === 0 ? 'crit' : 'busy',
-    words: connections === null ? t('what-if:connectUnknown') : t('what-if:connect', { count: connections }),
+    texts: connections === null ? t('what-if:connectUnknown') : t('what-if:connect', { count: connections }),
     rest: t('what-if:connectTo', { count: remaining }),
   };
 }

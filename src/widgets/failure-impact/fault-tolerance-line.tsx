@@ -13,8 +13,8 @@ interface FaultToleranceLineProps {
 /** Shows the cluster's fault tolerance: how many servers can fail, and whether any one zone can. */
 export function FaultToleranceLine({ summary, known, href }: FaultToleranceLineProps) {
   const { t } = useTranslation();
-  const words = known ? describeFaultTolerance(t, summary) : [];
-  if (words.length === 0) return null;
+  const texts = known ? describeFaultTolerance(t, summary) : [];
+  if (texts.length === 0) return null;
   return (
     <div
       data-testid="resilience"
@@ -22,7 +22,7 @@ export function FaultToleranceLine({ summary, known, href }: FaultToleranceLineP
       className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1.5"
     >
       <ul className="flex min-w-0 flex-wrap gap-1.5">
-        {words.map((statement) => (
+        {texts.map((statement) => (
           // Looks like a chip, but wraps: server names can be long.
           <li
             key={statement}

@@ -17,20 +17,22 @@ const healthy: Known = {
   metaNextLoss: [],
   resilience: { responding: 5, survives: 1, metas: [], single: 0, zones: [], metasNotKnown: 0 },
 };
-const said = (change: Partial<Known>, resilience: Partial<Known['resilience']> = {}) =>
+const reported = (change: Partial<Known>, resilience: Partial<Known['resilience']> = {}) =>
   describeFaultTolerance(t, { ...healthy, ...change, resilience: { ...healthy.resilience, ...resilience } }).join('; ');
 
 describe("the cluster's fault tolerance summary", () => {
   it('says how many servers can fail and which zone must not', () => {
     const zones = [{ kind: 'az', of: 3, stopping: [{ name: 'az:a', streams: 3, metas: 0 }] }];
-    expect(said({}, { zones })).toBe('Fault tolerance: any 1 of 5 servers; Does not tolerate losing zone az:a');
-    expect(said({}, { zones: [{ kind: 'az', of: 3, stopping: [] }] })).toContain('Tolerates losing any one zone (az)');
+    expect(reported({}, { zones })).toBe('Fault tolerance: any 1 of 5 servers; Does not tolerate losing zone az:a');
+    expect(reported({}, { zones: [{ kind: 'az', of: 3, stopping: [] }] })).toContain(
+      'Tolerates losing any one zone (az)',
+    );
   });
 
   it('excludes R1 streams from what it promises', () => {
-    expect(said({}, { single: 4 })).toBe('Fault tolerance: any 1 of 5 servers (excluding 4 R1 streams)');
+    expect(reported({}, { single: 4 })).toBe('Fault tolerance: any 1 of 5 servers (excluding 4 R1 streams)');
     const zones = [{ kind: 'az', of: 3, stopping: [] }];
-    expect(said({}, { responding: 4, single: 1, zones })).toBe(
+    expect(reported({}, { responding: 4, single: 1, zones })).toBe(
       'Fault tolerance: any 1 of the 4 remaining servers (excluding 1 R1 stream); Tolerates losing any one zone (az)',
     );
   });
@@ -38,7 +40,7 @@ describe("the cluster's fault tolerance summary", () => {
   it('names the servers that must not fail, and the fault tolerance of the meta group', () => {
     const nextLoss = [{ server: serverName('n2'), stops: 1 }];
     const metas = [{ domain: domainName(''), survives: 2, of: 5 }];
-    expect(said({ nextLoss }, { survives: 0, metas })).toBe(
+    expect(reported({ nextLoss }, { survives: 0, metas })).toBe(
       'Single point of failure: n2; Meta group tolerates losing 2 of 5 peers',
     );
   });
@@ -47,18 +49,18 @@ describe("the cluster's fault tolerance summary", () => {
     const nextLoss = [{ server: serverName('n2'), stops: 1 }];
     const stopping = ['EAST', 'WEST'].map((name) => ({ name, streams: 1, metas: 0 }));
     const zones = [{ kind: 'cluster', of: 2, stopping }];
-    expect(said({ nextLoss, metaNextLoss: [serverName('n3')] }, { survives: 0, zones })).toBe(
+    expect(reported({ nextLoss, metaNextLoss: [serverName('n3')] }, { survives: 0, zones })).toBe(
       'Single points of failure: n2, n3; Does not tolerate losing any of these clusters: EAST, WEST',
     );
-    expect(said({}, { survives: 0 })).toBe('Fault tolerance: none');
+    expect(reported({}, { survives: 0 })).toBe('Fault tolerance: none');
   });
 
   it('counts only further failures while a server is not responding', () => {
-    expect(said({}, { responding: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
+    expect(reported({}, { responding: 4 })).toBe('Fault tolerance: any 1 of the 4 remaining servers');
   });
 
   it('notes unknown quorums, and is empty while no server responds', () => {
-    expect(said({ uncertain: 2 })).toContain('Groups with unknown quorum are not counted');
-    expect(said({}, { responding: 0, survives: 0 })).toBe('');
+    expect(reported({ uncertain: 2 })).toContain('Groups with unknown quorum are not counted');
+    expect(reported({}, { responding: 0, survives: 0 })).toBe('');
   });
 });

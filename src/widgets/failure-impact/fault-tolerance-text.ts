@@ -11,9 +11,9 @@ const maxNamesShown = 4;
 
 /** The cluster's fault tolerance as separate statements: servers, the meta group, each kind of zone, and what is unknown. */
 export function describeFaultTolerance(t: Translate, summary: FaultToleranceInput): readonly string[] {
-  const { responding: answering, survives, metas, zones, metasNotKnown } = summary.resilience;
-  if (answering === 0) return [];
-  if (survives >= answering) return [t('what-if:survive.nothing')];
+  const { responding, survives, metas, zones, metasNotKnown } = summary.resilience;
+  if (responding === 0) return [];
+  if (survives >= responding) return [t('what-if:survive.nothing')];
   // Mention the meta group only if there is just one and it tolerates more than the cluster as a whole.
   const meta = metas.length === 1 && metas[0] !== undefined && metas[0].survives > survives ? [metas[0]] : [];
   return [

@@ -90,7 +90,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
         store.kind === 'leader' ? (
           <Status mark="ok" word={t('lag:leader')} />
         ) : (
-          <StreamDataIndicator copy={{ store, presence, state: null }} />
+          <StreamDataIndicator replica={{ store, presence, state: null }} />
         ),
     },
     {
@@ -98,7 +98,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       header: t('lag:board.entries'),
       width: 'minmax(10rem, 2fr)',
       priority: 3,
-      cell: ({ log }) => <RaftLogIndicator lamp={log} />,
+      cell: ({ log }) => <RaftLogIndicator status={log} />,
     },
     {
       id: 'since',

@@ -39,8 +39,8 @@ describe('the lag summary', () => {
   });
 
   it("is not healthy while any replica's state is unknown, and counts those replicas", () => {
-    const silent = healthy.kill('n3');
-    expect(describeLagBoard(t, boardAfter(healthy, silent, silent))).toEqual({
+    const unresponsive = healthy.kill('n3');
+    expect(describeLagBoard(t, boardAfter(healthy, unresponsive, unresponsive))).toEqual({
       mark: 'unknown',
       text: 'No replica is known to be behind. The lag of 1 replica is unknown.',
     });
@@ -77,8 +77,8 @@ it('rows are machine-readable: unknown values are absent, never 0', () => {
     'data-entries-behind': '50',
     'data-peak': 700,
   });
-  const silent = healthy.kill('n3');
-  const [dark] = boardAfter(healthy, silent, silent).rows;
+  const unresponsive = healthy.kill('n3');
+  const [dark] = boardAfter(healthy, unresponsive, unresponsive).rows;
   expect(lagRowAttributes(dark!)).toMatchObject({
     'data-server': 'n3',
     'data-presence': 'silent',

@@ -8,15 +8,15 @@ import { literal, shorten } from '../literal';
 
 /** Summarises the board in one sentence: how many replicas lag, which lags most, and how many are unknown. */
 export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {
-  const { rows, behind, unknown, replicaCount: copies } = board;
-  if (copies === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
+  const { rows, behind, unknown, replicaCount: replicas } = board;
+  if (replicas === 0) return { mark: 'unknown', text: t('lag:board.noReplicated') };
   const unknownLag = unknown === 0 ? '' : t('lag:board.unknown', { count: unknown });
   const [worst] = rows;
   if (behind === 0 || !worst) {
     if (unknown > 0) return { mark: 'unknown', text: joinSentences([t('lag:board.noneKnown'), unknownLag]) };
-    return { mark: 'ok', text: t('lag:board.inSync', { count: copies }) };
+    return { mark: 'ok', text: t('lag:board.inSync', { count: replicas }) };
   }
-  const knownLag = t('lag:board.behind', { count: behind, of: copies, ...namesOf(worst) });
+  const knownLag = t('lag:board.behind', { count: behind, of: replicas, ...namesOf(worst) });
   return { mark: worst.mark, text: joinSentences([knownLag, unknownLag]) };
 }
 

@@ -9,7 +9,7 @@ export interface SeriesLine {
   readonly label: string;
   readonly look: SeriesStyle;
   /** The peak and the latest value; `null` if unknown. */
-  readonly most: number | null;
+  readonly peak: number | null;
   readonly now: number | null;
   /** `false` if its history was dropped. */
   readonly kept: boolean;
@@ -39,7 +39,7 @@ export function SeriesLegend({ lines, top }: { readonly lines: readonly SeriesLi
   );
 }
 
-function Named({ line: { label, look, now, most: highest, kept } }: { readonly line: SeriesLine }) {
+function Named({ line: { label, look, now, peak: highest, kept } }: { readonly line: SeriesLine }) {
   const { t } = useTranslation();
   const word = !kept ? t('lag:history.dropped') : now === null ? t('lag:history.unknownNow') : formatCount(now);
   const peak = kept && highest !== null ? t('lag:history.peak', { amount: formatCount(highest) }) : '';

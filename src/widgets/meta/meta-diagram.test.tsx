@@ -55,17 +55,17 @@ function show(model: ClusterModel, { picks = true, compact = false } = {}) {
 
 const drawn = (cluster: TestCluster) => modelOf(cluster.poll(0), 100);
 const nameOf = (element: HTMLElement) => element.getAttribute('aria-label');
-const member = (name: RegExp) => screen.getByRole('checkbox', { name });
-const many = (count: number) =>
+const peer = (name: RegExp) => screen.getByRole('checkbox', { name });
+const numerous = (count: number) =>
   aCluster().withServers(...Array.from({ length: count }, (_, index) => `nats-server-${String(index)}`));
 
 describe('the meta group diagram', () => {
   it('shows whether each peer responds, when it was last seen and its lag', () => {
     show(modelFixture('oneSilent'));
-    expect(member(/^n1: leader, responding/).textContent).toContain('leader');
-    expect(nameOf(member(/^n3/))).toBe('n3: follower, not responding (15 s)');
-    expect(member(/^n5/).textContent).toContain('41 entries behind');
-    expect(nameOf(member(/^n2/))).toBe('n2: follower, seen 0.4 s ago, in sync');
+    expect(peer(/^n1: leader, responding/).textContent).toContain('leader');
+    expect(nameOf(peer(/^n3/))).toBe('n3: follower, not responding (15 s)');
+    expect(peer(/^n5/).textContent).toContain('41 entries behind');
+    expect(nameOf(peer(/^n2/))).toBe('n2: follower, seen 0.4 s ago, in sync');
   });
 
   it("leaves the leader's position empty while there is no leader", () => {
@@ -82,21 +82,21 @@ describe('the meta group diagram', () => {
 
   it('marks peers whose servers have never been seen', () => {
     show(drawn(aCluster().withServers('n1', 'n2', 'n3').withMembers(['n1', 'n2', 'n3', 'old-server'])));
-    expect(member(/^old-server/).textContent).toContain('no server responds as this peer');
-    expect(member(/^old-server/).getAttribute('data-ghost')).toBe('true');
+    expect(peer(/^old-server/).textContent).toContain('no server responds as this peer');
+    expect(peer(/^old-server/).getAttribute('data-ghost')).toBe('true');
   });
 
   it('shows every name in full, regardless of length and number of peers', () => {
     const long = 'a-very-long-name-of-a-server.with.a.domain.example';
     show(drawn(aCluster().withServers('n1', long)));
-    expect(member(/^a-very-long/).textContent).toContain(long);
+    expect(peer(/^a-very-long/).textContent).toContain(long);
     cleanup();
-    show(drawn(many(40)));
-    expect(member(/^nats-server-39/).textContent).toContain('nats-server-39');
+    show(drawn(numerous(40)));
+    expect(peer(/^nats-server-39/).textContent).toContain('nats-server-39');
   });
 
   it('shows a large group as compact marks on the overview, each a labelled link', () => {
-    show(drawn(many(40)), { picks: false, compact: true });
+    show(drawn(numerous(40)), { picks: false, compact: true });
     const link = screen.getByRole('link', { name: /^nats-server-39: follower/ });
     expect(link.textContent).toBe('');
     expect(link.getAttribute('href')).toBe('#/servers/nats-server-39');
@@ -121,17 +121,17 @@ describe('the meta group diagram', () => {
 describe('selection in the diagram', () => {
   it('toggles peers on click', async () => {
     show(modelFixture('healthy'));
-    await userEvent.click(member(/^n2/));
-    await userEvent.click(member(/^n5/));
+    await userEvent.click(peer(/^n2/));
+    await userEvent.click(peer(/^n5/));
     expect(chosen()).toEqual(['n2', 'n5']);
-    expect(member(/^n2/).getAttribute('aria-checked')).toBe('true');
-    await userEvent.click(member(/^n2/));
+    expect(peer(/^n2/).getAttribute('aria-checked')).toBe('true');
+    await userEvent.click(peer(/^n2/));
     expect(chosen()).toEqual(['n5']);
   });
 
   it('toggles a whole zone, including the leader if it is in that zone', async () => {
     show(modelFixture('healthy'));
-    await userEvent.click(member(/^n5/));
+    await userEvent.click(peer(/^n5/));
     await userEvent.click(screen.getByRole('button', { name: /az:a/ }));
     expect(chosen().toSorted()).toEqual(['n1', 'n2', 'n5']);
     expect(screen.getByRole('button', { name: /az:a/ }).getAttribute('aria-pressed')).toBe('true');
@@ -148,7 +148,7 @@ describe('selection in the diagram', () => {
   it('is a single tab stop, with arrow keys, Home and End moving between peers', async () => {
     show(modelFixture('healthy'));
     await userEvent.tab();
-    expect(document.activeElement).toBe(member(/^n1/));
+    expect(document.activeElement).toBe(peer(/^n1/));
     await userEvent.keyboard('{End} ');
     expect(chosen()).toEqual(['n5']);
     await userEvent.keyboard('{ArrowRight} ');

@@ -3,7 +3,7 @@ import { useState, type KeyboardEvent } from 'react';
 export interface RovingFocus {
   /** The peer that holds the tab stop; `null` if none has had focus yet. */
   readonly active: string | null;
-  readonly setActive: (member: string) => void;
+  readonly setActive: (peer: string) => void;
   readonly onKeyDown: (event: KeyboardEvent<HTMLElement>) => void;
 }
 
@@ -16,13 +16,13 @@ const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, A
 export function useRovingFocus(): RovingFocus {
   const [active, setActive] = useState<string | null>(null);
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const members = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-member]')];
-    const at = members.findIndex((member) => member === event.target);
+    const peers = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-member]')];
+    const at = peers.findIndex((peer) => peer === event.target);
     if (at === -1) return;
     const step = steps[event.key];
-    const ends: Readonly<Record<string, number>> = { Home: 0, End: members.length - 1 };
-    const to = step === undefined ? ends[event.key] : (at + step + members.length) % members.length;
-    const next = to === undefined ? undefined : members[to];
+    const ends: Readonly<Record<string, number>> = { Home: 0, End: peers.length - 1 };
+    const to = step === undefined ? ends[event.key] : (at + step + peers.length) % peers.length;
+    const next = to === undefined ? undefined : peers[to];
     if (next === undefined) return;
     event.preventDefault();
     setActive(next.dataset['member'] ?? null);

@@ -88,9 +88,11 @@ function statusItems(t: Translate, cell: PlacementCell | null): readonly KeyValu
   const replica = cell?.replica ?? null;
   if (replica === null) return [];
   return [
-    { label: t('placement:contact'), value: <ContactIndicator lamp={replica.contact} presence={replica.presence} /> },
-    { label: t('placement:log'), value: <RaftLogIndicator lamp={replica.log} /> },
-    ...(replica.state === null ? [] : [{ label: t('placement:store'), value: <StreamDataIndicator copy={replica} /> }]),
+    { label: t('placement:contact'), value: <ContactIndicator status={replica.contact} presence={replica.presence} /> },
+    { label: t('placement:log'), value: <RaftLogIndicator status={replica.log} /> },
+    ...(replica.state === null
+      ? []
+      : [{ label: t('placement:store'), value: <StreamDataIndicator replica={replica} /> }]),
     { label: t('placement:asOf'), value: replica.asOf === null ? unknownText : <Age at={replica.asOf} ago /> },
   ];
 }

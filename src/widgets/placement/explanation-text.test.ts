@@ -17,7 +17,7 @@ beforeAll(async () => {
 const model = oneStream(['n1', 'n2', 'n3']);
 
 /** The explanation shown at one of n1 to n5 for a stream placed on n1, n2 and n3. */
-function said(
+function reported(
   server: string,
   config: Partial<ReportedStreamConfig> = {},
   changes: Readonly<Record<string, ServerChange>> = {},
@@ -29,20 +29,20 @@ function said(
 
 describe('the explanation of a replica', () => {
   it('says that the stream has no placement constraints', () => {
-    expect(said('n1')).toBe(
+    expect(reported('n1')).toBe(
       'The stream has no placement constraints: any JetStream server in cluster C1 can hold a replica.\nOther eligible servers: n4 and n5.',
     );
   });
 
   it('names the required cluster and tags', () => {
     const tags = { tags: ['ssd', 'az:a'] };
-    expect(said('n1', { placementCluster: 'C1', placementTags: ['ssd', '!hdd'] }, { n1: tags })).toBe(
+    expect(reported('n1', { placementCluster: 'C1', placementTags: ['ssd', '!hdd'] }, { n1: tags })).toBe(
       'Matches the stream’s placement: in cluster C1 · has tag ssd · does not have tag hdd\nNo other server is eligible to take over this replica.',
     );
   });
 
   it('says when the replica would not be placed there today', () => {
-    expect(said('n1', { placementTags: ['gpu'] })).toContain('Would not be placed here now: missing tag gpu');
+    expect(reported('n1', { placementTags: ['gpu'] })).toContain('Would not be placed here now: missing tag gpu');
   });
 
   it('counts the eligible servers that do not fit into the sentence', () => {
@@ -61,7 +61,7 @@ describe('the explanation of a replica', () => {
         { tags: [`az:${String(index)}`], totals: { uniqueTag: 'az:' } },
       ]),
     );
-    expect(said('n1', {}, zones)).toContain('No other replica is in az:0, as unique_tag requires.');
+    expect(reported('n1', {}, zones)).toContain('No other replica is in az:0, as unique_tag requires.');
   });
 });
 
@@ -71,10 +71,10 @@ describe('the explanation of an empty cell', () => {
       totals: { haAssets, maxStorage: 2 ** 30, storage: 0, reservedStorage: 0 },
     });
     const changes = { n4: totals(3), n5: totals(30) };
-    expect(said('n4', {}, changes)).toBe(
+    expect(reported('n4', {}, changes)).toBe(
       'n4 is eligible for a replica and has 1.00 GiB free.\nThe stream already has its 3 replicas on other servers.\nThis server is the preferred candidate.',
     );
-    expect(said('n5', {}, changes)).toContain('n4 is preferred because it has fewer HA assets (3 versus 30).');
+    expect(reported('n5', {}, changes)).toContain('n4 is preferred because it has fewer HA assets (3 versus 30).');
   });
 
   const obstacles: readonly (readonly [string, Partial<ReportedStreamConfig>, ServerChange, string])[] = [
@@ -93,28 +93,31 @@ describe('the explanation of an empty cell', () => {
     ],
     ['no membership', {}, { metaRole: 'notMember' }, 'not a peer of the meta group'],
   ];
-  for (const [what, config, change, words] of obstacles)
+  for (const [what, config, change, texts] of obstacles)
     it(`says what stands in the way: ${what}`, () => {
-      const text = said('n4', config, { n4: change });
+      const text = reported('n4', config, { n4: change });
       expect(text).toMatch(/^No replica on n4: /);
-      expect(text).toContain(words);
+      expect(text).toContain(texts);
     });
 
   it('names the replica that already occupies its zone', () => {
     const zone = (name: string) => ({ tags: [name], totals: { uniqueTag: 'az:' } });
     const changes = { n1: zone('az:a'), n2: zone('az:b'), n3: zone('az:c'), n4: zone('az:a'), n5: zone('az:d') };
-    expect(said('n4', {}, changes)).toContain(
+    expect(reported('n4', {}, changes)).toContain(
       'az:a already has a replica on n1 (this server could only replace that one)',
     );
   });
 
   it('says when the server is unknown', () => {
-    expect(said('n9')).toBe('Server n9 is unknown.');
+    expect(reported('n9')).toBe('Server n9 is unknown.');
   });
 });
 
 it('names from the cluster are shown literally and are not interpolated', () => {
-  const text = said('n1', { placementCluster: '<b>C1</b>\u202e', placementTags: ['{{server}}', '$t(model:crown)'] });
+  const text = reported('n1', {
+    placementCluster: '<b>C1</b>\u202e',
+    placementTags: ['{{server}}', '$t(model:crown)'],
+  });
   expect(text).toContain('<b>C1</b>\\u202e');
   expect(text).toContain('{{server}}');
   expect(text).toContain('$t(model:crown)');

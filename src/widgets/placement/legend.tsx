@@ -18,7 +18,7 @@ const swatches: readonly (readonly [CellState, string])[] = [
 const ramp = ['bg-raised', 'bg-ramp-1', 'bg-ramp-2', 'bg-ramp-3', 'bg-ramp-4', 'bg-ramp-5'];
 
 /** Explains the colours and outlines. A heat map changes only the meaning of the fill. */
-export const Legend = memo(function Legend({ heat, most: maxHeat }: { readonly heat: Heat; readonly most: number }) {
+export const Legend = memo(function Legend({ heat, peak: maxHeat }: { readonly heat: Heat; readonly peak: number }) {
   const { t } = useTranslation();
   const shown = heat === 'role' ? swatches : swatches.slice(4);
   return (

@@ -17,7 +17,7 @@ afterEach(cleanup);
 function twin(name: FixtureName, server?: string) {
   const { rows, columns } = placed(modelFixture(name));
   const lines = linesOf(arrange(rows, { group: 'account', sort: 'name', descending: false, search: '' }), true, null);
-  const words = renderHook(() => useMatrixLabels('account', 'role', () => null)).result.current;
+  const texts = renderHook(() => useMatrixLabels('account', 'role', () => null)).result.current;
   const selected = server === undefined ? null : cellRefOn(lines[1], server as never);
   const { container } = render(
     <MatrixAriaGrid
@@ -25,7 +25,7 @@ function twin(name: FixtureName, server?: string) {
       first={0}
       servers={columns.map(({ name }) => name)}
       selected={selected}
-      words={words}
+      texts={texts}
       activeId="here"
     />,
   );
@@ -37,9 +37,9 @@ describe('the accessible text version of the matrix', () => {
     const { container, rows } = twin('oneSilent');
     const cells = [...container.querySelectorAll('[data-testid="placement-cell"]')];
     expect(cells).toHaveLength(rows.reduce((sum, row) => sum + row.cells.length, 0));
-    const silent = cells.filter((cell) => cell.getAttribute('data-server') === 'n3');
-    expect(silent.length).toBeGreaterThan(0);
-    for (const cell of silent) {
+    const unresponsive = cells.filter((cell) => cell.getAttribute('data-server') === 'n3');
+    expect(unresponsive.length).toBeGreaterThan(0);
+    for (const cell of unresponsive) {
       expect(cell.getAttribute('data-state')).toBe('silent');
       expect(cell.textContent).toBe('n3: server not responding');
     }

@@ -18,14 +18,14 @@ export interface MatrixAriaGridProps {
   /** The servers, in column order. */
   readonly servers: readonly ServerName[];
   readonly selected: MatrixCellRef | null;
-  readonly words: MatrixLabels;
+  readonly texts: MatrixLabels;
   /** The element ID of the selected cell. */
   readonly activeId: string;
 }
 
 /** Renders the visible lines as an ARIA grid, for screen readers and tests. Empty cells are omitted. */
 export const MatrixAriaGrid = memo(function MatrixTwin(props: MatrixAriaGridProps) {
-  const { lines, first, servers, selected, words, activeId } = props;
+  const { lines, first, servers, selected, texts, activeId } = props;
   const { t } = useTranslation();
   return (
     <div role="rowgroup">
@@ -41,7 +41,7 @@ export const MatrixAriaGrid = memo(function MatrixTwin(props: MatrixAriaGridProp
       {lines.map((line, index) =>
         line.kind === 'group' ? (
           <div role="row" key={`group ${line.group.key}`} aria-rowindex={first + index + 2}>
-            <span role="rowheader">{words.group(line.group)}</span>
+            <span role="rowheader">{texts.group(line.group)}</span>
           </div>
         ) : (
           <AriaRow
@@ -52,7 +52,7 @@ export const MatrixAriaGrid = memo(function MatrixTwin(props: MatrixAriaGridProp
             number={first + index}
             servers={servers}
             active={isAt(line, selected) ? (selected?.server ?? null) : null}
-            words={words}
+            texts={texts}
             activeId={activeId}
           />
         ),
@@ -69,12 +69,12 @@ interface AriaRowProps {
   readonly number: number;
   readonly servers: readonly ServerName[];
   readonly active: string | null;
-  readonly words: MatrixLabels;
+  readonly texts: MatrixLabels;
   readonly activeId: string;
 }
 
 const AriaRow = memo(function TwinRow(props: AriaRowProps) {
-  const { row, consumer, cells, number, servers, active, words, activeId } = props;
+  const { row, consumer, cells, number, servers, active, texts, activeId } = props;
   const { stream, survival } = row;
   const isStream = consumer === null;
   const marks = { 'data-account': stream.accountName, 'data-stream': stream.name };
@@ -114,7 +114,7 @@ const AriaRow = memo(function TwinRow(props: AriaRowProps) {
       })}
       {isStream && (
         <span role="gridcell" aria-colindex={servers.length + 2}>
-          {words.survival(survival, false)}
+          {texts.survival(survival, false)}
         </span>
       )}
     </div>

@@ -69,8 +69,8 @@ export class CellCodes {
   }
 }
 
-function shareOf({ replica: copy }: PlacementCell): number {
-  return copy?.store.kind === 'behind' ? Math.round((copy.store.catchUp?.share ?? 0) * 255) : 0;
+function shareOf({ replica }: PlacementCell): number {
+  return replica?.store.kind === 'behind' ? Math.round((replica.store.catchUp?.share ?? 0) * 255) : 0;
 }
 
 export function stateOf(code: number): CellState {

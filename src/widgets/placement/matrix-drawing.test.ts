@@ -23,7 +23,7 @@ const sceneAt = (zoom: Zoom): Scene => ({
   geometry: geometry(400, columns.length, 2),
   palette,
 });
-const words = { cell: () => '', group: () => '', survival: () => '', value: null };
+const texts = { cell: () => '', group: () => '', survival: () => '', value: null };
 const view: MatrixViewport = {
   scrollTop: 0,
   scrollLeft: 0,
@@ -63,7 +63,7 @@ describe('the matrix canvas', () => {
   it('is painted once per frame, regardless of the number of zoom steps', () => {
     const { drawing, drawings } = start();
     for (const zoom of ['8', '4', '2'] as const) {
-      drawing.show(sceneAt(zoom), words);
+      drawing.show(sceneAt(zoom), texts);
       drawing.look({ ...view, scrollTop: Number(zoom) });
     }
     expect(drawings()).toBe(1);
@@ -72,7 +72,7 @@ describe('the matrix canvas', () => {
 
   it('is not repainted for a scroll to the current position', () => {
     const { drawing, drawings } = start();
-    drawing.show(sceneAt('4'), words);
+    drawing.show(sceneAt('4'), texts);
     drawing.look(view);
     expect(drawings()).toBe(1);
     drawing.look({ ...view });

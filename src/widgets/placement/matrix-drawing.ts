@@ -21,9 +21,9 @@ export class MatrixDrawing {
     this.#context = canvas.getContext('2d', { alpha: false });
   }
 
-  show(scene: Scene, words: MatrixLabels): void {
+  show(scene: Scene, texts: MatrixLabels): void {
     this.#scene = scene;
-    this.#words = words;
+    this.#words = texts;
     this.#ask();
   }
 
@@ -42,9 +42,9 @@ export class MatrixDrawing {
   /** Draws immediately instead of on the next frame. */
   draw(): void {
     this.stop();
-    const [context, scene, words, view] = [this.#context, this.#scene, this.#words, this.#view];
-    if (context === null || scene === null || words === null || view === null) return;
-    drawMatrix(context, this.#buffer(context, scene, view), scene, words, view);
+    const [context, scene, texts, view] = [this.#context, this.#scene, this.#words, this.#view];
+    if (context === null || scene === null || texts === null || view === null) return;
+    drawMatrix(context, this.#buffer(context, scene, view), scene, texts, view);
   }
 
   #ask(): void {
@@ -80,14 +80,14 @@ function drawMatrix(
   context: CanvasRenderingContext2D,
   { image, data }: Buffer,
   scene: Scene,
-  words: MatrixLabels,
+  texts: MatrixLabels,
   view: MatrixViewport,
 ): void {
   paintPixels({ data, width: image.width, height: image.height }, scene, view);
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.putImageData(image, 0, 0);
   context.setTransform(view.scale, 0, 0, view.scale, 0, 0);
-  drawText(context, scene, view, words);
+  drawText(context, scene, view, texts);
 }
 
 /** The maximum canvas height in browsers, in canvas pixels. */
@@ -99,7 +99,7 @@ const maxCanvasHeight = 16_000;
  */
 export async function renderMatrixPng(
   scene: Scene,
-  words: MatrixLabels,
+  texts: MatrixLabels,
   heads: readonly string[],
   scale: number,
 ): Promise<Blob | null> {
@@ -126,7 +126,7 @@ export async function renderMatrixPng(
   context.fillRect(0, 0, canvas.width, canvas.height);
   context.putImageData(image, 0, Math.round(head * scale));
   context.setTransform(scale, 0, 0, scale, 0, head * scale);
-  drawText(context, drawn, view, words);
+  drawText(context, drawn, view, texts);
 
   context.fillStyle = palette['text-2'].css;
   context.font = '400 12px "IBM Plex Sans Variable", system-ui, sans-serif';

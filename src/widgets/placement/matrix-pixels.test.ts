@@ -67,11 +67,11 @@ describe('cell codes', () => {
     lines.forEach((line, number) => {
       if (line.kind === 'group') throw new Error('no heads were asked for');
       const [from, to] = [codes.starts[number] ?? 0, codes.starts[number + 1] ?? 0];
-      const said = [...codes.codes.slice(from, to)].map((code, at) => [
+      const reported = [...codes.codes.slice(from, to)].map((code, at) => [
         columns[codes.columns[from + at] ?? -1]?.name,
         stateOf(code),
       ]);
-      expect(said).toEqual(line.cells.map(({ server, state }) => [server, state]));
+      expect(reported).toEqual(line.cells.map(({ server, state }) => [server, state]));
     });
   });
 
@@ -86,9 +86,9 @@ describe('cell codes', () => {
     const all = new CellCodes(lines, names, 'bytes', maxHeat(rows, 'bytes', noRate), noRate);
     all.fill(0, lines.length - 1);
     const { codes } = all;
-    const silent = [...codes].filter((code) => stateOf(code) === 'silent');
-    expect(silent.length).toBeGreaterThan(0);
-    expect(new Set(silent.map(levelOf))).toEqual(new Set([null]));
+    const unresponsive = [...codes].filter((code) => stateOf(code) === 'silent');
+    expect(unresponsive.length).toBeGreaterThan(0);
+    expect(new Set(unresponsive.map(levelOf))).toEqual(new Set([null]));
     expect(Math.max(...[...codes].map((code) => levelOf(code) ?? -1))).toBe(5);
   });
 
@@ -124,13 +124,13 @@ describe('the painted matrix', () => {
     });
 
   it('shows the replica that needs attention when many share a pixel', () => {
-    const many = Array.from({ length: 4_000 }, (_, index) => rowIn(index === 1_234 ? 'silent' : 'follower'));
-    const drawn = scene(many, 'fit', 100);
+    const numerous = Array.from({ length: 4_000 }, (_, index) => rowIn(index === 1_234 ? 'silent' : 'follower'));
+    const drawn = scene(numerous, 'fit', 100);
     const at = paint(drawn, { height: 100 });
-    const silent = Array.from({ length: 100 }, (_, y) => at(drawn.geometry.left, y)).flatMap((ink, y) =>
+    const unresponsive = Array.from({ length: 100 }, (_, y) => at(drawn.geometry.left, y)).flatMap((ink, y) =>
       ink === 'unknown' ? [y] : [],
     );
-    expect(silent).toEqual([Math.round((1_234 * 100) / 4_000)]);
+    expect(unresponsive).toEqual([Math.round((1_234 * 100) / 4_000)]);
   });
 
   it('never paints an unhealthy replica as healthy, at any row height', () => {
@@ -179,7 +179,7 @@ describe('the matrix geometry', () => {
     expect(columnAt(wide, wide.left - 1, 0)).toBe(-1);
     expect(columnAt(wide, wide.left, 0)).toBe(0);
     expect(columnAt(wide, wide.left + wide.cellsWidth, 0)).toBe(-1);
-    const many = geometry(400, 60, 3);
-    expect(columnAt(many, many.left, many.columnWidth * 3)).toBe(3);
+    const numerous = geometry(400, 60, 3);
+    expect(columnAt(numerous, numerous.left, numerous.columnWidth * 3)).toBe(3);
   });
 });

@@ -27,7 +27,7 @@ export function drawText(
   context: CanvasRenderingContext2D,
   scene: Scene,
   view: MatrixViewport,
-  words: MatrixLabels,
+  texts: MatrixLabels,
 ): void {
   const { tops, lines, rowHeight } = scene.layout;
   const first = lineAt(tops, view.scrollTop);
@@ -39,15 +39,15 @@ export function drawText(
   for (const index of headsWithin(scene.layout, first, last)) {
     const line = lines[index];
     if (line?.kind === 'group' && tops[index] !== tops[index + 1])
-      groupHead(pen, line.group, middleOf(index), scene, words);
+      groupHead(pen, line.group, middleOf(index), scene, texts);
   }
   if (rowHeight < textRow) return;
   for (let index = first; index <= last; index += 1) {
     const line = lines[index];
     if (line === undefined || line.kind === 'group') continue;
     drawNames(pen, line, middleOf(index), scene);
-    drawCells(pen, index, line, middleOf(index), scene, view, words);
-    drawSurvival(pen, line, middleOf(index), scene, words);
+    drawCells(pen, index, line, middleOf(index), scene, view, texts);
+    drawSurvival(pen, line, middleOf(index), scene, texts);
   }
 }
 
@@ -56,14 +56,14 @@ function groupHead(
   group: RowGroup,
   middle: number,
   { palette, layout }: Scene,
-  words: MatrixLabels,
+  texts: MatrixLabels,
 ): void {
   const { context } = pen;
   const size = layout.rowHeight >= textRow ? 13 : 11;
   context.textAlign = 'left';
   pen.use(`500 ${size}px ${sans}`);
   context.fillStyle = palette.text.css;
-  const text = words.group(group);
+  const text = texts.group(group);
   context.fillText(text, 12, middle);
   const after = 12 + pen.width(text) + 8;
   pen.use(`400 ${size}px ${sans}`);
@@ -109,7 +109,7 @@ function drawCells(
   middle: number,
   { geometry, palette, codes, layout }: Scene,
   view: MatrixViewport,
-  words: MatrixLabels,
+  texts: MatrixLabels,
 ): void {
   const { context } = pen;
   const { columnWidth, left, cellsWidth } = geometry;
@@ -130,8 +130,8 @@ function drawCells(
     const leads = state === 'leader';
     if (leads) crown(context, x + (columnWidth < minLabelColumnWidth ? columnWidth / 2 - 4.5 : 9), middle - 4);
     if (columnWidth < minLabelColumnWidth) return;
-    const value = words.value === null || line.kind === 'consumer' ? null : words.value(line.row, cell);
-    const text = value ?? cellText(cell, words);
+    const value = texts.value === null || line.kind === 'consumer' ? null : texts.value(line.row, cell);
+    const text = value ?? cellText(cell, texts);
     if (text === '') return;
     pen.use(`400 ${size}px ${sans}`);
     context.fillText(pen.cut(text, columnWidth - (leads ? 30 : 16)), x + (leads ? 23 : 9), middle + 0.5);
@@ -139,11 +139,11 @@ function drawCells(
 }
 
 /** A lagging replica shows its lag, a healthy follower nothing, and any other replica its state. */
-function cellText(cell: PlacementCell, words: MatrixLabels): string {
+function cellText(cell: PlacementCell, texts: MatrixLabels): string {
   const store = cell.replica?.store;
   if ((cell.state === 'catchingUp' || cell.state === 'behind') && store?.kind === 'behind')
     return joinValueAndUnit(formatCountParts(store.messages));
-  return words.cell(cell);
+  return texts.cell(cell);
 }
 
 function drawSurvival(
@@ -151,7 +151,7 @@ function drawSurvival(
   line: Exclude<MatrixLine, { kind: 'group' }>,
   middle: number,
   { geometry, palette, layout }: Scene,
-  words: MatrixLabels,
+  texts: MatrixLabels,
 ): void {
   const { context } = pen;
   if (line.kind === 'consumer') return;
@@ -162,7 +162,7 @@ function drawSurvival(
   context.textAlign = 'left';
   pen.use(`400 ${size}px ${sans}`);
   context.fillStyle = palette[survivalInk(survival, line.row.cells.length)].css;
-  context.fillText(pen.cut(words.survival(survival, short), geometry.right - 14), x + 10, middle);
+  context.fillText(pen.cut(texts.survival(survival, short), geometry.right - 14), x + 10, middle);
 }
 
 function survivalInk(survival: FaultTolerance, replicaCount: number) {

@@ -97,7 +97,7 @@ export function Matrix(props: MatrixProps) {
   const palette = usePalette();
   const activeId = useId();
 
-  const words = useMatrixLabels(group, heat, rateOf);
+  const texts = useMatrixLabels(group, heat, rateOf);
   const servers = useServers(columns);
   const longest = servers.reduce((maxValue, name) => Math.max(maxValue, widthInCharacters(name)), 0);
   const geometry = useMemo(
@@ -170,12 +170,12 @@ export function Matrix(props: MatrixProps) {
     if (element !== null && kept !== null) element.scrollTop = (layout.tops[kept.line] ?? 0) - kept.y;
   }, [layout.rowHeight, layout.tops]);
   useLayoutEffect(() => {
-    if (scene !== null) drawing.current?.show(scene, words);
+    if (scene !== null) drawing.current?.show(scene, texts);
     look();
     settleSoon();
     // `look` and `settleSoon` read the values listed here.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
-  }, [scene, words, marks, line, viewHeight]);
+  }, [scene, texts, marks, line, viewHeight]);
 
   const onScroll = () => {
     look();
@@ -250,7 +250,7 @@ export function Matrix(props: MatrixProps) {
     toPng: async () => {
       if (scene === null) return null;
       const heads = columns.map(({ name }) => literal(name));
-      return renderMatrixPng(scene, words, heads, devicePixelRatio);
+      return renderMatrixPng(scene, texts, heads, devicePixelRatio);
     },
   }));
 
@@ -303,7 +303,7 @@ export function Matrix(props: MatrixProps) {
               first={range.first}
               servers={servers}
               selected={selected}
-              words={words}
+              texts={texts}
               activeId={activeId}
             />
           </div>

@@ -132,9 +132,9 @@ function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) 
   const { t } = useTranslation();
   return (
     <span className="flex min-w-0 gap-3">
-      {cells.map(({ server, state, replica: copy }) => (
+      {cells.map(({ server, state, replica }) => (
         <span key={server} className="inline-flex min-w-4 items-center gap-1">
-          <Mark tone={copy?.mark ?? 'busy'} size={10} />
+          <Mark tone={replica?.mark ?? 'busy'} size={10} />
           <Name text={server} className="truncate" />
           <span className={state === 'follower' ? 'sr-only' : 'shrink-0 text-text-3'}>
             {t(`placement:legend.${state}`)}

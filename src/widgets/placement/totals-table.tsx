@@ -38,10 +38,10 @@ export function TotalsTable({ totals, hrefOf, empty }: TotalsTableProps) {
       rowKey={(row) => row.totals.column.name}
       rowHref={(row) => hrefOf(row.totals.column)}
       rowTone={(row) => (row.totals.responding ? 'normal' : 'silent')}
-      rowData={({ totals: { column, copies, leaders } }) => ({
+      rowData={({ totals: { column, copies: replicas, leaders } }) => ({
         'data-testid': 'placement-totals',
         'data-server': column.name,
-        'data-copies': copies,
+        'data-copies': replicas,
         'data-leaders': leaders,
       })}
       empty={empty}

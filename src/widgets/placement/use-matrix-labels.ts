@@ -12,12 +12,12 @@ import type { MatrixLabels } from './matrix-text';
 /** Returns the matrix's localised texts. */
 export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): MatrixLabels {
   const { t } = useTranslation();
-  const words = useMemo(() => new LabelCache(t), [t]);
+  const texts = useMemo(() => new LabelCache(t), [t]);
   return useMemo(
     () => ({
-      cell: (cell) => words.cell(cell),
+      cell: (cell) => texts.cell(cell),
       group: (one) => groupLabel(t, group, one),
-      survival: (survival, short) => words.survival(survival, short),
+      survival: (survival, short) => texts.survival(survival, short),
       value:
         heat === 'role'
           ? null
@@ -26,7 +26,7 @@ export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): Ma
               return value === null ? null : heatText(heat, value);
             },
     }),
-    [t, words, group, heat, rateOf],
+    [t, texts, group, heat, rateOf],
   );
 }
 

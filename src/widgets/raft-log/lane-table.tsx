@@ -57,7 +57,7 @@ export function LaneTable({ log }: { readonly log: RaftLog }) {
 }
 
 function columnsOf(t: Translate) {
-  const listed = (words: readonly string[]) => (words.length === 0 ? unknownText : formatList(words, 'comma'));
+  const listed = (texts: readonly string[]) => (texts.length === 0 ? unknownText : formatList(texts, 'comma'));
   const index = (id: 'first' | 'applied' | 'committed' | 'last' | 'term') => ({
     id,
     isNumber: true,

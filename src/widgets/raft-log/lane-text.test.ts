@@ -25,7 +25,7 @@ beforeAll(async () => {
 const asOf = at(0);
 const time = formatClock(asOf);
 const leader = aLane('n1', { role: 'leader', entries: { kind: 'leader' }, messages: { kind: 'leader' } });
-const silent = (messages: LaneSpec['messages']) =>
+const unresponsive = (messages: LaneSpec['messages']) =>
   aLane('n3', {
     presence: { kind: 'silent', since: asOf, missed: 3, announced: null },
     mark: 'unknown',
@@ -87,7 +87,7 @@ describe('progress labels', () => {
 
   it('are empty for a replica that is in sync, is the leader or is not responding', () => {
     expect(
-      [behind(0), leader, silent({ kind: 'atMost', messages: 5, asOf })].map((lane) =>
+      [behind(0), leader, unresponsive({ kind: 'atMost', messages: 5, asOf })].map((lane) =>
         describeCatchUpProgress(t, lane),
       ),
     ).toEqual(['', '', '']);
@@ -107,7 +107,7 @@ describe('the status mark of a lane', () => {
     const unknown = { kind: 'unknown', why: 'noWord' } as const;
     expect(
       [{ kind: 'atMost', messages: 5, asOf } as const, { kind: 'unwritten', asOf } as const, unknown].map((messages) =>
-        gapMark(silent(messages)),
+        gapMark(unresponsive(messages)),
       ),
     ).toEqual(['unknown', 'unknown', 'unknown']);
   });
@@ -121,7 +121,7 @@ describe('the summary above the lanes', () => {
 
   it('names the worst replica and counts the others', () => {
     const gaining = behind(400, { catchUp: { share: 0.6, rate: 200, left: 2_000 }, trend: 'gaining' });
-    expect(summary(gaining, silent({ kind: 'atMost', messages: 2_093, asOf }))).toEqual({
+    expect(summary(gaining, unresponsive({ kind: 'atMost', messages: 2_093, asOf }))).toEqual({
       mark: 'unknown',
       text: `n3 is not responding. Its replica is up to 2,093 messages behind (last reported ${time}). 1 other replica is behind or has unknown lag.`,
     });
@@ -155,8 +155,8 @@ describe('the summary above the lanes', () => {
     const lanes = [
       behind(1, { trend: 'still' }),
       behind(2),
-      silent({ kind: 'unwritten', asOf }),
-      silent({ kind: 'unknown', why: 'noWord' }),
+      unresponsive({ kind: 'unwritten', asOf }),
+      unresponsive({ kind: 'unknown', why: 'noWord' }),
     ];
     expect(lanes.map((lane) => summary(lane).text)).toEqual([
       'n2 is 1 message behind and not storing messages.',
@@ -205,7 +205,7 @@ describe('the details of a lane', () => {
       'data-last-seq': '500',
       'data-state': 'busy',
     });
-    const marks = laneAttributes({ ...silent({ kind: 'unwritten', asOf }), raft: null, state: null });
+    const marks = laneAttributes({ ...unresponsive({ kind: 'unwritten', asOf }), raft: null, state: null });
     for (const name of ['entries', 'first', 'applied', 'committed', 'last', 'term', 'first-seq', 'last-seq'] as const)
       if (name !== 'entries') expect(marks[`data-${name}`], name).toBeNull();
     expect([marks['data-messages'], marks['data-messages-behind']]).toEqual(['unwritten', null]);

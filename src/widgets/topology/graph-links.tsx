@@ -64,7 +64,7 @@ interface StrokesProps {
   readonly thin: boolean;
 }
 
-function Strokes({ link: { state, endStatuses: words, outlier }, line, thin }: StrokesProps) {
+function Strokes({ link: { state, endStatuses: texts, outlier }, line, thin }: StrokesProps) {
   switch (state) {
     case 'both':
       return (
@@ -83,7 +83,7 @@ function Strokes({ link: { state, endStatuses: words, outlier }, line, thin }: S
       const middle = along(line, 0.5);
       const first = { ...line, x2: middle.x, y2: middle.y };
       const second = { ...line, x1: middle.x, y1: middle.y };
-      const [seen, unseen] = words[0] === 'listed' ? [first, second] : [second, first];
+      const [seen, unseen] = texts[0] === 'listed' ? [first, second] : [second, first];
       const stroke = state === 'oneWay' ? 'stroke-warn stroke-2' : 'stroke-line-strong';
       return (
         <>

@@ -183,14 +183,14 @@ describe('the topology diagram', () => {
   });
 
   test('leaves room for the label on the box of servers with an unknown cluster', () => {
-    const words = 'Unknown cluster';
+    const texts = 'Unknown cluster';
     const model = withNameless(mesh(3));
-    const ring = layOut(model, 820, words).rings.find(({ cluster }) => cluster.name === null);
-    expect(2 * (ring?.halfWidth ?? 0)).toBeGreaterThanOrEqual(words.length * 7 + 24);
+    const ring = layOut(model, 820, texts).rings.find(({ cluster }) => cluster.name === null);
+    expect(2 * (ring?.halfWidth ?? 0)).toBeGreaterThanOrEqual(texts.length * 7 + 24);
   });
 
   test('leaves twice the room for wide characters', () => {
-    const halfWidth = (words: string) => layOut(withNameless(mesh(3)), 820, words).rings.at(-1)?.halfWidth;
+    const halfWidth = (texts: string) => layOut(withNameless(mesh(3)), 820, texts).rings.at(-1)?.halfWidth;
     expect(halfWidth('集'.repeat(10))).toBe(halfWidth('x'.repeat(20)));
     const plate = (prefix: string) => places(layOut(mesh(1, prefix).model(), 820))[0]?.half;
     expect(plate('服务器')).toEqual(plate('server'));

@@ -13,7 +13,7 @@ export function LinkDetails({ link }: { readonly link: TopologyLink }) {
   const { t } = useTranslation();
   const { sentence, farEnd, state } = useLinkTexts();
   const {
-    endStatuses: words,
+    endStatuses: texts,
     from,
     rtt,
     slowest,
@@ -34,7 +34,7 @@ export function LinkDetails({ link }: { readonly link: TopologyLink }) {
         {([literal(from), farEnd(link)] as const).map((name, end) => (
           <li key={name} className="flex gap-4">
             <bdi className="min-w-24 shrink-0 text-text-2">{name}</bdi>
-            <span>{t(`topology:end.${words[end === 0 ? 0 : 1]}`)}</span>
+            <span>{t(`topology:end.${texts[end === 0 ? 0 : 1]}`)}</span>
           </li>
         ))}
       </ul>

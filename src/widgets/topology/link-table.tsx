@@ -27,14 +27,14 @@ const severity = ['crit', 'warn', 'busy', 'unknown', 'ok'] as const;
 /** Lists all links: the graph's accessible equivalent, with exact numbers. */
 export function LinkTable({ links, selected, hrefOf, sort, onSort, filter, empty }: LinkTableProps) {
   const { t } = useTranslation();
-  const words = useLinkTexts();
+  const texts = useLinkTexts();
   const columns = useColumns();
   // Links with issues come first unless a column is sorted: a hundred servers have 4,950 links.
   const rows = useMemo(() => links.toSorted((a, b) => severity.indexOf(a.mark) - severity.indexOf(b.mark)), [links]);
   const text = useMemo(
     () => (link: TopologyLink) =>
-      joinFacts([words.name(link), words.state(link), t(`topology:kind.${link.kind}`), ...link.accounts]),
-    [words, t],
+      joinFacts([texts.name(link), texts.state(link), t(`topology:kind.${link.kind}`), ...link.accounts]),
+    [texts, t],
   );
   return (
     <DataTable

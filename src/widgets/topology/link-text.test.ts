@@ -4,9 +4,9 @@ import { englishTranslator } from '../../testing/messages';
 import { TestTopology } from '../../testing/topology';
 import { createLinkTexts, encodeLinkParam, formatRtt, linkAttributes, type TopologyLinkTexts } from './link-text';
 
-let words: TopologyLinkTexts;
+let texts: TopologyLinkTexts;
 beforeAll(async () => {
-  words = createLinkTexts(await englishTranslator());
+  texts = createLinkTexts(await englishTranslator());
 });
 
 const three = new TestTopology().mesh('C1', ['n1', 'n2', 'n3']);
@@ -22,8 +22,8 @@ function linkOf(topology: TestTopology, kind: LinkKind, from: string): TopologyL
   return found;
 }
 
-const said = (link: TopologyLink) => [words.name(link), words.state(link), words.sentence(link)];
-const route = (topology: TestTopology) => said(linkOf(topology, 'route', 'n1'));
+const reported = (link: TopologyLink) => [texts.name(link), texts.state(link), texts.sentence(link)];
+const route = (topology: TestTopology) => reported(linkOf(topology, 'route', 'n1'));
 
 describe('a route', () => {
   test('reported by both ends has no direction', () => {
@@ -43,13 +43,13 @@ describe('a route', () => {
   });
 
   test('to a server that is not responding is known only from the other end, until that end drops it', () => {
-    const silent = three.server('n2', { presence: 'silent' });
-    expect(route(silent)).toEqual([
+    const unresponsive = three.server('n2', { presence: 'silent' });
+    expect(route(unresponsive)).toEqual([
       'n1 – n2',
       'one end not reporting',
       'Reported by n1. There is no current report from n2.',
     ]);
-    expect(route(silent.link('n1', 'n2', { seenBy: 'to' }))).toEqual([
+    expect(route(unresponsive.link('n1', 'n2', { seenBy: 'to' }))).toEqual([
       'n1 – n2',
       'closed',
       'n1 no longer reports this link, and n2 is not responding.',
@@ -69,19 +69,19 @@ describe('a route', () => {
 
 describe('a gateway', () => {
   test('has a direction, with the dialling server first', () => {
-    expect(words.name(linkOf(joined, 'gateway', 'w1'))).toBe('w1 → e1');
+    expect(texts.name(linkOf(joined, 'gateway', 'w1'))).toBe('w1 → e1');
   });
 
   test('that is missing points to any server of the other cluster', () => {
     const cut = joined.link('e1', 'w1', { seenBy: 'nobody' });
-    expect(words.name(linkOf(cut, 'gateway', 'e1'))).toBe('e1 → a server in WEST');
+    expect(texts.name(linkOf(cut, 'gateway', 'e1'))).toBe('e1 → a server in WEST');
   });
 });
 
 describe('a leaf node', () => {
   test('of another account is reported by its hub only, and nothing more can be known', () => {
     const hub = three.join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'], pool: 1 });
-    expect(said(linkOf(hub, 'leaf', 'edge'))).toEqual([
+    expect(reported(linkOf(hub, 'leaf', 'edge'))).toEqual([
       'edge → n1',
       'up, external end',
       'Reported by n1. The other end is outside this system account and cannot be polled.',
@@ -90,21 +90,21 @@ describe('a leaf node', () => {
 
   test('without a reported name is labelled as unnamed', () => {
     const old = three.server('n1', { names: false }).join('leaf', 'edge', 'n1', { seenBy: 'to', accounts: ['APP'] });
-    expect(words.farEnd(linkOf(old, 'leaf', 'n1'))).toBe('unnamed');
-    expect(words.name(linkOf(old, 'leaf', 'n1'))).toBe('n1 → unnamed server');
+    expect(texts.farEnd(linkOf(old, 'leaf', 'n1'))).toBe('unnamed');
+    expect(texts.name(linkOf(old, 'leaf', 'n1'))).toBe('n1 → unnamed server');
   });
 });
 
 test('a sentence about a link with an unnamed end names neither end', () => {
   const link = linkOf(joined, 'gateway', 'e1');
-  expect(words.sentence({ ...link, to: null, state: 'ended', endStatuses: ['absent', 'silent'] })).toBe(
+  expect(texts.sentence({ ...link, to: null, state: 'ended', endStatuses: ['absent', 'silent'] })).toBe(
     'One end no longer reports this link, and the other is not responding.',
   );
 });
 
 test('names are shown literally, with hidden characters escaped', () => {
   const odd = new TestTopology().mesh('C1', ['a\u202Eb', 'n2']);
-  expect(words.name(linkOf(odd, 'route', 'a\u202Eb'))).toBe('a\\u202eb – n2');
+  expect(texts.name(linkOf(odd, 'route', 'a\u202Eb'))).toBe('a\\u202eb – n2');
 });
 
 test('each link has a unique URL, whatever its servers are named', () => {

@@ -51,14 +51,14 @@ function farCluster({ kind, toCluster }: TopologyLink): string | null {
 }
 
 function linkSentence(t: Translate, link: TopologyLink): string {
-  const { state, endStatuses: words, outlier, rtt } = link;
+  const { state, endStatuses: texts, outlier, rtt } = link;
   if (state === 'both' && outlier !== null)
     return t('topology:detail.slow', { rtt: formatRtt(rtt), usual: formatRtt(outlier) });
   if (state === 'both' || state === 'missing' || state === 'unknown') return t(`topology:detail.${state}`);
   // Each sentence starts with the end that reports the link, or that has stopped reporting it.
-  const startsAtFrom = words[0] === (state === 'ended' ? 'absent' : 'listed');
+  const startsAtFrom = texts[0] === (state === 'ended' ? 'absent' : 'listed');
   const [from, to] = startsAtFrom ? [link.from, link.to] : [link.to, link.from];
-  if (from !== null && state === 'oneEnd' && words.includes('outside'))
+  if (from !== null && state === 'oneEnd' && texts.includes('outside'))
     return t('topology:detail.outside', { from: literal(from) });
   if (from === null || to === null) return t(`topology:unnamedDetail.${state}`);
   return t(`topology:detail.${state}`, { from: literal(from), to: literal(to) });
