@@ -74,10 +74,10 @@ describe('value types', () => {
   });
 
   it('have a limit on the number of rows', () => {
-    const many = Array<number>(100_001).fill(1);
-    expect(mismatch(() => list(size)(many))).toBe('more than 100000 rows');
-    expect(list(size)(many.slice(1))).toHaveLength(100_000);
-    const fieldsOfMany = Object.fromEntries(many.map((_, index) => [`f${String(index)}`, 1]));
+    const numerous = Array<number>(100_001).fill(1);
+    expect(mismatch(() => list(size)(numerous))).toBe('more than 100000 rows');
+    expect(list(size)(numerous.slice(1))).toHaveLength(100_000);
+    const fieldsOfMany = Object.fromEntries(numerous.map((_, index) => [`f${String(index)}`, 1]));
     expect(mismatch(() => entries((_, value) => value)(fieldsOfMany))).toBe('more than 100000 rows');
   });
 });

@@ -67,10 +67,10 @@ function pathsOf(value: unknown, path: Path = []): Path[] {
 function replaced(value: unknown, [key, ...rest]: Path, by: unknown): unknown {
   if (key === undefined) return by;
   if (typeof value !== 'object' || value === null) return by;
-  const copy: Record<string, unknown> | unknown[] = Array.isArray(value) ? [...(value as unknown[])] : { ...value };
-  const target = copy as Record<string | number, unknown>;
+  const replica: Record<string, unknown> | unknown[] = Array.isArray(value) ? [...(value as unknown[])] : { ...value };
+  const target = replica as Record<string | number, unknown>;
   target[key] = replaced(target[key], rest, by);
-  return copy;
+  return replica;
 }
 
 function samplesOf(family: Family<unknown>, recorded: string | null): readonly unknown[] {

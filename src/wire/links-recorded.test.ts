@@ -55,10 +55,10 @@ describe.each(linkRecordings)('links as reported by nats-server $version', ({ ve
   });
 
   it('distinguish and name both ends of a leaf node connection, except on 2.9', () => {
-    const said = leafs.flatMap(({ server, leafs: rows }) =>
+    const reported = leafs.flatMap(({ server, leafs: rows }) =>
       rows.map(({ remote, spoke, account }) => [server.name, remote, spoke, account].map(String).join(' ')),
     );
-    expect(said.sort()).toEqual(
+    expect(reported.sort()).toEqual(
       is29
         ? ['leaf1 null null APP', 'leaf1 null null SYS', 'n1-c1 null null APP', 'n2-c1 null null SYS']
         : ['leaf1 n1-c1 true APP', 'leaf1 n2-c1 true SYS', 'n1-c1 leaf1 false APP', 'n2-c1 leaf1 false SYS'],

@@ -125,16 +125,16 @@ describe('JSZ', () => {
   it("reports the server's stream and consumer limits, from 2.11 on", () => {
     const ofStreams = { max_duplicate_window: 60_000_000_000, default_max_consumers: 1000 };
     const limits = { ...ofStreams, max_ack_pending: 500, max_request_batch: 100 };
-    const told = (data: object) => {
+    const reported = (data: object) => {
       const decoded = jszReply.decode(reply(data));
       return decoded.ok ? decoded.value.totals.limits : decoded;
     };
-    expect(told({ limits })).toEqual({
+    expect(reported({ limits })).toEqual({
       ...{ duplicateWindow: 60_000_000_000, maxConsumers: 1000 },
       ...{ maxAckPending: 500, maxRequestBatch: 100 },
     });
-    expect(told({ limits: {} })).toEqual(limitsOf());
-    expect(told({})).toBeNull();
+    expect(reported({ limits: {} })).toEqual(limitsOf());
+    expect(reported({})).toBeNull();
   });
 
   it('keeps sequences beyond 2^53 exact', () => {

@@ -45,8 +45,8 @@ describe("a stream's state", () => {
   it('counts messages lost from storage', () => {
     expect(streamState({ ...state, lost: { msgs: [4, 5], bytes: 200 } })).toMatchObject({ lost: 2 });
     expect(streamState({ ...state, lost: { msgs: null, bytes: 0 } })).toMatchObject({ lost: 0 });
-    const many = Array.from({ length: 200_000 }, (_, seq) => seq);
-    expect(streamState({ ...state, lost: { msgs: many, bytes: 0 } })).toMatchObject({ lost: 200_000 });
+    const numerous = Array.from({ length: 200_000 }, (_, seq) => seq);
+    expect(streamState({ ...state, lost: { msgs: numerous, bytes: 0 } })).toMatchObject({ lost: 200_000 });
     expect(() => streamState({ ...state, lost: { msgs: 'many' } })).toThrow(Mismatch);
   });
 

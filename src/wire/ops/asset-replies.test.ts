@@ -117,11 +117,11 @@ describe('consumer info from the leader', () => {
 
   it('has the pause state and the pinned client of each group', () => {
     const groups = ',"priority_groups":[{"group":"b","pinned_client_id":"x","pinned_ts":"2026-01-02T03:04:05Z"}]';
-    const told = read(
+    const reported = read(
       `,"paused":true,"pause_remaining":1500000000${groups}`,
       ',"pause_until":"2040-01-02T03:04:05Z","priority_policy":"pinned_client","priority_groups":["a","b"],"direct":true',
     );
-    expect(told).toMatchObject({
+    expect(reported).toMatchObject({
       value: {
         facts: {
           paused: true,

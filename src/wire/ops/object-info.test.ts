@@ -89,9 +89,9 @@ describe("an object's entry", () => {
   });
 
   it('with 10 MB of metadata and headers is truncated and reports how much was omitted', () => {
-    const many = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`key ${index}`, 'x'.repeat(5000)]));
+    const numerous = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`key ${index}`, 'x'.repeat(5000)]));
     const lines = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`h${index}`, ['y'.repeat(5000)]]));
-    const body = bytes(JSON.stringify({ name: 'big', nuid: 'x', metadata: many, headers: lines }));
+    const body = bytes(JSON.stringify({ name: 'big', nuid: 'x', metadata: numerous, headers: lines }));
     expect(body.byteLength).toBeGreaterThan(10_000_000);
     const read = objectInfo.read(body);
     const object = read.ok ? read.value.object : null;
