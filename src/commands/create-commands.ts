@@ -18,7 +18,10 @@ type AccountPort = {
   readonly connectAccount: AccountConnections['connect'];
   readonly disconnectAccount: AccountConnections['disconnect'];
   readonly clients: (server: ServerId) => Promise<ClientList | null>;
-  readonly inside: (request: AccountQueryRequest, signal: AbortSignal) => Promise<Result<unknown, AccountQueryFailure>>;
+  readonly accountQuery: (
+    request: AccountQueryRequest,
+    signal: AbortSignal,
+  ) => Promise<Result<unknown, AccountQueryFailure>>;
 } & Pick<AccountConnections, 'connections' | 'stop'>;
 
 /** Notifies when a plan's request is sent. */
@@ -46,7 +49,8 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     connections: () => senders.connections(),
     clients: (server) => clientsOf(deps, server),
     // Loaded on the first query, because most sessions only view the model.
-    inside: async (request, signal) => (await import('./account/run-query')).runAccountQuery(deps, request, signal),
+    accountQuery: async (request, signal) =>
+      (await import('./account/run-query')).runAccountQuery(deps, request, signal),
     stop: () => {
       state.stopped = true;
       state.driver?.stop();

@@ -49,7 +49,7 @@ export interface Commands extends CommandPort {
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly AccountConnectionInfo[];
   clients(server: ServerId): Promise<ClientList | null>;
-  inside(request: AccountQueryRequest, signal: AbortSignal): Promise<Result<unknown, AccountQueryFailure>>;
+  accountQuery(request: AccountQueryRequest, signal: AbortSignal): Promise<Result<unknown, AccountQueryFailure>>;
   /** Closes the account connections. */
   stop(): void;
   /** Controls a server's evacuation. Resolves with the reason for a refusal, or `null` on success. */

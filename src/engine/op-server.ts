@@ -100,9 +100,9 @@ export class OpServer {
         const port = await this.#session?.commands();
         return port ? ok(await port.clients(server)) : err({ code: 'notAvailable' });
       },
-      inside: async (request, signal) => {
+      accountQuery: async (request, signal) => {
         const port = await this.#session?.commands();
-        return port ? ok(await port.inside(request, signal)) : err({ code: 'notAvailable' });
+        return port ? ok(await port.accountQuery(request, signal)) : err({ code: 'notAvailable' });
       },
       disconnectAccount: async (account) => {
         await (await this.#session?.commands())?.disconnectAccount(account);

@@ -178,7 +178,7 @@ export interface Ops {
   /** A server's clients, fetched on each call. `null`: the server did not respond. */
   readonly clients: { readonly args: ServerId; readonly value: ClientList | null };
   /** Runs one of the `AccountQueries`, which read the content of an account's streams. */
-  readonly inside: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
+  readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
   /** `null`: success. */
   readonly evacuate: { readonly args: EvacuationRequest; readonly value: EvacuationRefusal | null };
 }

@@ -24,7 +24,7 @@ export function useRunAccountQuery(): RunAccountQuery {
   const engine = useEngine();
   return useMemo(
     () => async (name, args, signal) => {
-      const answer = await engine.request('inside', { name, args }, signal);
+      const answer = await engine.request('accountQuery', { name, args }, signal);
       if (!answer.ok) return answer;
       return answer.value.ok
         ? ok(trust<AccountQueries[typeof name]['value']>(answer.value.value))
@@ -84,7 +84,7 @@ function useAnswer<Name extends AccountQueryName>(
   const ask = useRunAccountQuery();
   return useQuery<AccountQueryResult<Name>>(
     {
-      queryKey: ['inside', name, args],
+      queryKey: ['accountQuery', name, args],
       queryFn: ({ signal }) => ask(name, args, signal),
       refetchInterval: ({ state: { data } }) =>
         every ?? (data?.ok === false && isRetryableFailure(data.error) ? transientRetryDelay : false),
@@ -115,5 +115,5 @@ export function isRetryableFailure(failure: AccountQueryFailure | OpError): bool
 
 /** Marks a query's results as outdated, so that the components showing them refetch. */
 export function invalidateAccountQuery(name: AccountQueryName): void {
-  void queries.invalidateQueries({ queryKey: ['inside', name] });
+  void queries.invalidateQueries({ queryKey: ['accountQuery', name] });
 }

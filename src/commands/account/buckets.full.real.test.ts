@@ -424,16 +424,16 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       await js.publish('$O.files.C.BROKENOFF', new Uint8Array(size), { timeout: 5000 });
     const none = { uploads: 0, bytes: 0 };
     const young = { old: none, young: { uploads: 1, bytes: 2010 }, isCut: false };
-    expect(await value('ownerlessPieces', bucket)).toEqual(young);
+    expect(await value('orphanedChunks', bucket)).toEqual(young);
     expect(await value('removeOwnerless', bucket)).toEqual({ left: 0 });
-    expect(await value('ownerlessPieces', bucket)).toEqual(young);
+    expect(await value('orphanedChunks', bucket)).toEqual(young);
 
     // As if an hour had passed.
     const { deps, senders } = await ownSenders();
     expect(await removeOrphanedChunks({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
     senders.stop();
     expect((await manager.streams.info('OBJ_files')).state.messages).toBe(messages);
-    expect(await value('ownerlessPieces', bucket)).toEqual({ old: none, young: none, isCut: false });
+    expect(await value('orphanedChunks', bucket)).toEqual({ old: none, young: none, isCut: false });
   });
 
   it('chunks from an upstream stream belong to its uploads and are not removed', async () => {
@@ -448,7 +448,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       await waitFor(async () => (await held()) > 0, { what: `pieces in ${name}` });
       const none = { uploads: 0, bytes: 0 };
       const bucket = { stream: stream(name) };
-      expect(await value('ownerlessPieces', bucket)).toEqual({ old: none, young: none, isCut: false });
+      expect(await value('orphanedChunks', bucket)).toEqual({ old: none, young: none, isCut: false });
       const { deps, senders } = await ownSenders();
       expect(await removeOrphanedChunks({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
       senders.stop();

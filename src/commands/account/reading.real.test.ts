@@ -97,7 +97,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   });
 
   async function ask<Name extends AccountQueryName>(page: TestPage, name: Name, args: AccountQueries[Name]['args']) {
-    const reported = await page.call('inside', { name, args });
+    const reported = await page.call('accountQuery', { name, args });
     if (!reported.ok) throw new Error(reported.error.code);
     if (!reported.value.ok) throw new Error(JSON.stringify(reported.value.error));
     return reported.value.value as AccountQueries[Name]['value'];
@@ -329,7 +329,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   it('missing streams and invalid requests return the matching error', async () => {
     const { page } = await connected((rows) => rows.length > 0);
     const tell = async (name: AccountQueryName, args: unknown) => {
-      const reported = await page.call('inside', { name, args });
+      const reported = await page.call('accountQuery', { name, args });
       return reported.ok ? reported.value : reported;
     };
     const refused = { ok: false, error: { kind: 'refused', code: 10059 } };
@@ -377,7 +377,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
   it('falls back to the leader and misses no messages', async () => {
     const { page } = await connected((rows) => rows.length === 1);
     const args = { stream: keyOf('ONE'), order: 'newest', from: null, filter: '', limit: 100 };
-    const reported = await page.call('inside', { name: 'messagePage', args });
+    const reported = await page.call('accountQuery', { name: 'messagePage', args });
     expect(reported).toMatchObject({ ok: true, value: { ok: true, value: { from: 'leader', ended: 'end' } } });
     const { messages } = (reported.ok && reported.value.ok ? reported.value.value : null) as MessagePage;
     expect(messages.map(({ seq }) => seq)).toEqual(Array.from({ length: 30 }, (_, index) => 30 - index));

@@ -31,18 +31,18 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
 
   it("a stream's configuration is read, and a missing stream fails with the server's error", async () => {
     const { page, row } = await connected((rows) => rows.length === 1);
-    const reported = await page.call('inside', { name: 'streamConfig', args: { stream: row('ONE')?.key } });
+    const reported = await page.call('accountQuery', { name: 'streamConfig', args: { stream: row('ONE')?.key } });
     expect(reported).toMatchObject({
       ok: true,
       value: { ok: true, value: { config: { name: 'ONE', maxAge: 3_600_000_000_000 }, unknown: [] } },
     });
-    const missing = await page.call('inside', { name: 'streamConfig', args: { stream: stream('APP', 'NONE') } });
+    const missing = await page.call('accountQuery', { name: 'streamConfig', args: { stream: stream('APP', 'NONE') } });
     expect(missing).toMatchObject({ ok: true, value: { ok: false, error: { kind: 'refused', code: 10059 } } });
   });
 
   it('an inaccessible account API is distinguished from an error response', async () => {
     const { page } = await connected((rows) => rows.length === 1);
-    const answer = await page.call('inside', { name: 'streamConfig', args: { stream: stream('NOBODY', 'ONE') } });
+    const answer = await page.call('accountQuery', { name: 'streamConfig', args: { stream: stream('NOBODY', 'ONE') } });
     expect(answer).toEqual({ ok: true, value: { ok: false, error: { kind: 'noAccess' } } });
   });
 
@@ -55,7 +55,7 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
     const { page } = await connected((rows) => rows.length > 0);
     const place = { account: accountId('APP'), domain: domainName('') };
     let last: unknown;
-    const reported = async () => (last = await page.call('inside', { name: 'accountStreams', args: place }));
+    const reported = async () => (last = await page.call('accountQuery', { name: 'accountStreams', args: place }));
     // A stream that missed the request is absent from the response.
     const complete = { ok: true, value: { ok: true, value: { complete: true } } };
     await expect.poll(reported, { timeout: 30_000 }).toMatchObject(complete);
@@ -63,7 +63,7 @@ describeLines('2.14')('inside an account of a server of %s', (line) => {
     expect(found.streams.map(({ name }) => name)).toEqual(expect.arrayContaining([...names, 'ONE']));
     expect(found.total).toBe(found.streams.length);
     expect(found.streams.find(({ name }) => name === 'MANY7')?.config).toMatchObject({ subjects: ['MANY7'] });
-    const limits = await page.call('inside', { name: 'accountLimits', args: place });
+    const limits = await page.call('accountQuery', { name: 'accountLimits', args: place });
     expect(limits).toMatchObject({
       value: { ok: true, value: { kind: 'flat', limits: { maxStreams: 'unlimited', maxBytesRequired: false } } },
     });

@@ -16,10 +16,10 @@ const scanIntervalMs = 60_000;
 export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
-  const answer = useAccountQuery('ownerlessPieces', { stream }, { every: scanIntervalMs });
+  const answer = useAccountQuery('orphanedChunks', { stream }, { every: scanIntervalMs });
   const { state } = useJob('upload', stream).view;
   // An upload adds or removes chunks.
-  useEffect(() => invalidateAccountQuery('ownerlessPieces'), [state]);
+  useEffect(() => invalidateAccountQuery('orphanedChunks'), [state]);
   const [isRemoving, setRemoving] = useState(false);
   const [left, setLeft] = useState(0);
   if (answer?.ok !== true) return null;
@@ -30,7 +30,7 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
   const remove = async () => {
     const removed = await ask('removeOwnerless', { stream });
     if (removed.ok) setLeft(removed.value.left);
-    invalidateAccountQuery('ownerlessPieces');
+    invalidateAccountQuery('orphanedChunks');
     return removed;
   };
   return (

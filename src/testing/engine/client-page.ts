@@ -38,7 +38,7 @@ export async function clientPage(
     if (!connected.ok) throw new Error(JSON.stringify(connected.error));
   }
   const askOnce: Ask = async (name, args) => {
-    const answer = await page.call('inside', { name, args });
+    const answer = await page.call('accountQuery', { name, args });
     if (!answer.ok) throw new Error(JSON.stringify(answer.error));
     return answer.value as never;
   };
