@@ -1,0 +1,81 @@
+import type { Page } from '@playwright/test';
+import { readCatalogues } from '../../scripts/messages/catalogues.mjs';
+import { expectClean } from '../support/axe';
+import { goTo, openHealthy } from '../support/console';
+import { mainPages } from '../support/main-pages';
+import { expect, test } from './test';
+
+const catalogues = readCatalogues('src/app/i18n');
+const chinese = new Set(catalogues.get('zh-CN')!.values());
+
+/** English messages that are not also Chinese ones. Single lower-case words are left out: data can be spelled like them. */
+const english = new Set(
+  [...catalogues.get('en')!.values()].filter((text) => !chinese.has(text) && /[A-Z ]/.test(text)),
+);
+
+/** The texts on the page that are English messages, message keys or unfilled placeholders. */
+async function untranslated(page: Page): Promise<string[]> {
+  const texts = await page
+    .locator('body *')
+    .evaluateAll((elements) =>
+      elements.flatMap((element) => [
+        ...[...element.childNodes]
+          .filter(({ nodeType }) => nodeType === Node.TEXT_NODE)
+          .map((node) => node.textContent ?? ''),
+        element.getAttribute('aria-label') ?? '',
+        element.getAttribute('title') ?? '',
+      ]),
+    );
+  return texts.map((text) => text.trim()).filter((text) => english.has(text) || text.includes('{{'));
+}
+
+test.describe('in a Chinese browser', () => {
+  test.use({ locale: 'zh-CN' });
+
+  test('every main page is Chinese and fits a phone', async ({ page, start }) => {
+    await page.goto((await start()).demoUrl);
+    await expect(page.getByRole('combobox', { name: '语言' })).toHaveValue('zh-CN');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    expect(await untranslated(page)).toEqual([]);
+    await page.getByRole('button', { name: '以管理员身份打开' }).click();
+    await expect(page.getByTestId('overview-sentence')).toHaveText(/^健康。/);
+    await expectClean(page);
+    await page.setViewportSize({ width: 390, height: 844 });
+    for (const [path, shown] of Object.values(mainPages)) {
+      await goTo(page, path);
+      await expect(page.locator(shown).first()).toBeAttached();
+      expect(await untranslated(page), path).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth), path).toBe(390);
+    }
+  });
+
+  test('the console starts in English when the Chinese messages cannot be loaded', async ({ page, start }) => {
+    await page.route('**/assets/chinese-*.js', (route) => route.fulfill({ status: 404 }));
+    await page.goto((await start()).demoUrl);
+    const language = page.getByRole('combobox', { name: 'Language' });
+    await expect(language).toHaveValue('en');
+    await language.selectOption('zh-CN');
+    await expect(page.getByRole('alert')).toHaveText(catalogues.get('en')!.get('shell:languageFailed')!);
+    await expect(language).toHaveValue('en');
+  });
+});
+
+test('the language changes without ending the session, and the choice is remembered', async ({ page, start }) => {
+  const loaded: string[] = [];
+  page.on('request', (request) => loaded.push(request.url()));
+  await openHealthy(page, await start());
+  const headline = page.getByTestId('overview-sentence');
+  await expect(headline).toHaveText(/^Healthy\./);
+  expect(await untranslated(page)).toContain('Overview');
+  expect(loaded.filter((url) => url.includes('/chinese-'))).toEqual([]);
+  const [worker] = page.workers();
+
+  await page.getByRole('combobox', { name: 'Language' }).selectOption('zh-CN');
+  await expect(headline).toHaveText(/^健康。/);
+  await expect.poll(() => untranslated(page)).toEqual([]);
+  expect(page.workers()[0]).toBe(worker);
+
+  await page.reload();
+  await page.getByRole('combobox', { name: '语言' }).selectOption('en');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+});

@@ -1,0 +1,51 @@
+import { expect, test, type Page } from '@playwright/test';
+import { languages } from '../../src/ui/locale';
+import { goTo, openHealthy } from '../support/console';
+import { mainPages } from '../support/main-pages';
+import { startWorld } from '../support/world';
+
+/**
+ * Screenshots of the main pages on the demo's real cluster, in each language, theme and width. All of them go to
+ * `.cache/screenshots`, for review; the documentation keeps those that match `documented`.
+ */
+const documented = /^overview-|^(stream|consumer|wizard)-(en-1440-dark|zh-CN-1440-light|zh-CN-390-dark|en-390-light)$/;
+
+const viewports = [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+];
+
+test('the main pages', async ({ page }) => {
+  const world = await startWorld({ traffic: true });
+  try {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openHealthy(page, world);
+    await expect(page.getByTestId('overview-sentence')).toHaveText(/^Healthy\./, { timeout: 60_000 });
+    for (const language of languages) {
+      await page.setViewportSize(viewports[0]!);
+      await page.getByRole('combobox', { name: /^(Language|语言)$/ }).selectOption(language);
+      await expect(page.locator('html')).toHaveAttribute('lang', language);
+      for (const viewport of viewports) {
+        await page.setViewportSize(viewport);
+        for (const [name, [path, shown]] of Object.entries(mainPages)) {
+          await goTo(page, path);
+          await expect(page.locator(shown).first()).toBeAttached();
+          await saveInBothThemes(page, `${name}-${language}-${viewport.width}`);
+        }
+      }
+    }
+  } finally {
+    await world.dispose();
+  }
+});
+
+async function saveInBothThemes(page: Page, name: string) {
+  for (const theme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme: theme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+    await page.evaluate(() => document.fonts.ready);
+    const file = `${name}-${theme}`;
+    await page.screenshot({ path: `.cache/screenshots/${file}.png` });
+    if (documented.test(file)) await page.screenshot({ path: `docs/screenshots/${file}.png` });
+  }
+}
