@@ -46,7 +46,7 @@ test('sign-in until the streams of many accounts have loaded', async ({ browser 
     expect(said.indexOf('ok')).toBe(said.length - 1);
     await context.close();
   }
-  report(`log-in click until ${accounts * streamsEach} streams of ${accounts} accounts are read, real`, 'ms', took, {
+  report(`sign-in until ${accounts * streamsEach} streams in ${accounts} accounts are read, real`, 'ms', took, {
     max: 3_000,
   });
 });

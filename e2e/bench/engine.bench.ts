@@ -29,5 +29,5 @@ test('the background worker crashes', async ({ browser }) => {
   } finally {
     await world.dispose();
   }
-  report('engine dies: until nothing is green', 'ms', took, { p95: 4_500 });
+  report('background worker crashed until nothing is shown as healthy', 'ms', took, { p95: 4_500 });
 });

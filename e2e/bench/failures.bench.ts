@@ -53,22 +53,29 @@ const failures: readonly (readonly ['one' | 'super', readonly Failure[]])[] = [
   [
     'one',
     [
-      { what: 'kill -9: signal to pixel', by: 'kill', servers: [...all, ...all], ...row },
-      { what: 'SIGTERM: signal to pixel', by: 'stop', servers: others, ...row },
-      { what: 'SIGSTOP: signal to pixel', by: 'freeze', servers: others, ...row },
+      { what: 'server killed (kill -9) until shown', by: 'kill', servers: [...all, ...all], ...row },
+      { what: 'server stopped (SIGTERM) until shown', by: 'stop', servers: others, ...row },
+      { what: 'server frozen (SIGSTOP) until shown', by: 'freeze', servers: others, ...row },
       {
-        what: 'SIGSTOP of the connected server: until nobody is green',
+        what: 'connected server frozen until no server is shown as healthy',
         by: 'freeze',
         servers: ['n1', 'n1'],
         ...everybody,
       },
-      { what: 'kill -9: signal to all links', by: 'kill', servers: ['n5', 'n5', 'n5'], ...links },
-      { what: 'kill -9: signal to all copies', by: 'kill', servers: ['n3', 'n4', 'n5'], ...copies },
+      { what: 'server killed until shown on all links', by: 'kill', servers: ['n5', 'n5', 'n5'], ...links },
+      { what: 'server killed until shown on all replicas', by: 'kill', servers: ['n3', 'n4', 'n5'], ...copies },
     ],
   ],
   [
     'super',
-    [{ what: 'kill -9, super-cluster: signal to all links', by: 'kill', servers: ['n3-c2', 'n3-c2'], ...links }],
+    [
+      {
+        what: 'server killed until shown on all links, super-cluster',
+        by: 'kill',
+        servers: ['n3-c2', 'n3-c2'],
+        ...links,
+      },
+    ],
   ],
 ];
 
@@ -96,8 +103,8 @@ for (const [topology, each] of failures)
           fromSignal.push(signal);
           fromAdvisory.push(advisory);
         }
-        report('kill -9 of a stream leader: until it leads no more', 'ms', fromSignal, limit);
-        report('the same, advisory of the next one to pixel', 'ms', fromAdvisory, { p95: 300 });
+        report('stream leader killed until no longer shown as leader', 'ms', fromSignal, limit);
+        report('election advisory until the new stream leader is shown', 'ms', fromAdvisory, { p95: 300 });
       });
   });
 

@@ -63,21 +63,21 @@ test('a bucket with 100,000 keys, idle and with 1,000 changes per second', async
   const before = await heap(page);
   const state = page.getByTestId('keys-state');
   const opened = Date.now();
-  await measured(browser, page, 'keys, 100,000: open', async () => {
+  await measured(browser, page, '100,000 keys: open', async () => {
     await goTo(page, 'kv/APP/big');
     await expect(state).toHaveAttribute('data-complete', 'true', { timeout: 60_000 });
     await expect(state).toHaveAttribute('data-count', String(keys));
   });
-  report('keys, 100,000: until all are listed', 'ms', [Date.now() - opened]);
-  report('keys, 100,000: memory of the page', 'KiB', [(await heap(page)) - before]);
+  report('100,000 keys: until all are listed', 'ms', [Date.now() - opened]);
+  report('100,000 keys: page memory', 'KiB', [(await heap(page)) - before]);
   const grid = page.getByRole('grid', { name: 'Keys' });
-  await measured(browser, page, 'keys, 100,000: scroll', async () => {
+  await measured(browser, page, '100,000 keys: scroll', async () => {
     for (let step = 1; step <= 40; step += 1) {
       await grid.evaluate((element, part) => element.scrollTo(0, (element.scrollHeight * part) / 41), step);
       await expect(page.getByTestId('key-row').first()).toBeVisible();
     }
   });
-  await measured(browser, page, 'keys, 100,000: filter and sort', async () => {
+  await measured(browser, page, '100,000 keys: filter and sort', async () => {
     await page.keyboard.press('/');
     await page.keyboard.type('4711');
     await expect(page.getByTestId('key-row').first()).toContainText('4711');
@@ -94,16 +94,16 @@ test('a bucket with 100,000 keys, idle and with 1,000 changes per second', async
     }
   });
   const stop = await change();
-  await measured(browser, page, 'keys, 100,000: 1,000 changes a second', async () => {
+  await measured(browser, page, '100,000 keys: 1,000 changes per second', async () => {
     // A fixed measurement window, not a wait for a condition.
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
   });
   await goTo(page, 'kv/APP/big?sort=-revision');
-  await measured(browser, page, 'keys, 100,000: the same, the newest first', async () => {
+  await measured(browser, page, '100,000 keys: 1,000 changes per second, newest first', async () => {
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
   });
   await page.getByTestId('key-row').first().click();
   await expect(page.getByTestId('key-value')).not.toHaveAttribute('data-revision', '');
   await stop();
-  report('keys, 100,000: memory of the page, after the changes', 'KiB', [(await heap(page)) - before]);
+  report('100,000 keys: page memory after the changes', 'KiB', [(await heap(page)) - before]);
 });

@@ -34,7 +34,7 @@ test('replica lag page: main thread during polling', async ({ browser, page }) =
   const tasks = mainThreadTasks(await browser.stopTracing());
   clearInterval(writing);
   console.log(`${await sentence.getAttribute('data-behind')} replicas behind`);
-  report(`lag board, main thread: CPU time of a task, ${streams} streams`, 'ms', tasks, { max: 100 });
+  report(`task time, replica lag page, ${streams} streams`, 'ms', tasks, { max: 100 });
 });
 
 /** Adds 300 messages and varies the lag of the last replica. */

@@ -12,7 +12,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => world.dispose());
 
-test('sign-in until fully loaded', async ({ browser }) => {
+test('sign-in to complete view', async ({ browser }) => {
   const fromClick: number[] = [];
   const fromSocket: number[] = [];
   for (let n = 0; n < tries; n++) {
@@ -29,8 +29,8 @@ test('sign-in until fully loaded', async ({ browser }) => {
     fromSocket.push(shown - Math.min(...opened));
     await context.close();
   }
-  report('log-in click to full picture, 30 streams', 'ms', fromClick);
-  report('socket open to full picture, 30 streams', 'ms', fromSocket);
+  report('sign-in to complete view, 30 streams', 'ms', fromClick);
+  report('socket open to complete view, 30 streams', 'ms', fromSocket);
 });
 
 test('bytes on the wire', async ({ page }) => {
@@ -45,7 +45,7 @@ test('bytes on the wire', async ({ page }) => {
     const minutes = (Date.now() - from) / 60_000;
     perMinute.push((after!.out_bytes - before!.out_bytes) / 1024 / minutes);
   }
-  report('received at rest, 30 streams, before compression', 'KiB/min', perMinute);
+  report('received while idle, 30 streams, before compression', 'KiB/min', perMinute);
 });
 
 test('main thread during polling', async ({ browser, page }) => {

@@ -6,5 +6,5 @@ import { mainThreadTasks } from './trace';
 export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<void>) {
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
   await run();
-  report(`${what}: CPU time of a task`, 'ms', mainThreadTasks(await browser.stopTracing()), { max: 100 });
+  report(`task time, ${what}`, 'ms', mainThreadTasks(await browser.stopTracing()), { max: 100 });
 }

@@ -76,7 +76,7 @@ test('a stream of 1,000,000 messages and 100,000 subjects', async ({ browser, pa
     await goTo(page, 'streams/APP/BIG/subjects');
     await expect(page.getByTestId('subjects-status')).toContainText('100,000 subjects');
   });
-  await measured(browser, page, 'subjects: go into one, search and scroll', async () => {
+  await measured(browser, page, 'subjects: open one, search and scroll', async () => {
     await page.getByTestId('subject-row').first().click();
     await expect(page.getByTestId('subject-row')).not.toHaveCount(1);
     await page.getByTestId('subject-row').first().click();

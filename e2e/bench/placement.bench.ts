@@ -21,7 +21,7 @@ test.beforeEach(async ({ page }) => {
 });
 test.afterEach(() => world.dispose());
 
-test('placement: time to first render', async ({ page }) => {
+test('placement matrix: first draw', async ({ page }) => {
   // The first visit loads the page's code.
   await untilDrawn(page);
   const took: number[] = [];
@@ -30,14 +30,14 @@ test('placement: time to first render', async ({ page }) => {
     await expect(page.getByTestId('stream-row').first()).toBeVisible({ timeout: 20_000 });
     took.push(await untilDrawn(page));
   }
-  report(`placement, model to first drawing, ${streams} streams`, 'ms', took, { p95: 300 });
+  report(`placement matrix: first draw, ${streams} streams`, 'ms', took, { p95: 300 });
 });
 
 for (const [what, move] of [
   ['scrolling', scroll],
   ['zooming', zoom],
 ] as const)
-  test(`placement: frames while ${what}`, async ({ browser, page }) => {
+  test(`placement matrix: frame time while ${what}`, async ({ browser, page }) => {
     await untilDrawn(page);
     const busy = startWriting();
     await browser.startTracing(page, { categories });
@@ -45,12 +45,12 @@ for (const [what, move] of [
     const work = mainThreadFrames(await browser.stopTracing());
     clearInterval(busy);
     const late = frames.filter((ms) => ms > 20).length;
-    report(`placement, time between frames while ${what}, ${streams} streams`, 'ms', frames, { p99: 20 });
-    report(`placement, main thread in a frame while ${what}, ${streams} streams`, 'ms', work, { p95: 16 });
+    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, { p99: 20 });
+    report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work, { p95: 16 });
     console.log(`${late} of ${frames.length} frames over 20 ms: ${((100 * late) / frames.length).toFixed(2)} %`);
   });
 
-test('placement: main thread during polling', async ({ browser, page }) => {
+test('placement matrix: main thread during polling', async ({ browser, page }) => {
   await untilDrawn(page);
   const busy = startWriting();
   await browser.startTracing(page, { categories });
@@ -58,7 +58,7 @@ test('placement: main thread during polling', async ({ browser, page }) => {
   await new Promise((resolve) => setTimeout(resolve, 65_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
   clearInterval(busy);
-  report(`placement, main thread: CPU time of a task, ${streams} streams`, 'ms', tasks, { max: 100 });
+  report(`task time, placement matrix, ${streams} streams`, 'ms', tasks, { max: 100 });
 });
 
 /** Every fourth stream is written to, so that its row changes with each poll. */

@@ -18,7 +18,7 @@ for (const [streams, limit] of [
   [1_000, { p95: 2_000 }],
   [10_000, {}],
 ] as const) {
-  test(`sign-in until fully loaded, ${streams} streams`, async ({ browser }) => {
+  test(`sign-in to complete view, ${streams} streams`, async ({ browser }) => {
     world = await start(streams);
     const took: number[] = [];
     for (let n = 0; n < tries; n++) {
@@ -32,7 +32,7 @@ for (const [streams, limit] of [
       await chosen;
       await context.close();
     }
-    report(`log-in click to full picture, ${streams} streams`, 'ms', took, limit);
+    report(`sign-in to complete view, ${streams} streams`, 'ms', took, limit);
   });
 
   test(`main thread during polling, ${streams} streams`, async ({ browser, page }) => {

@@ -22,5 +22,5 @@ export async function reportMainThread(browser: Browser, page: Page, streams: nu
   // A fixed measurement window, not a wait for a condition.
   await new Promise((resolve) => setTimeout(resolve, 30_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
-  report(`main thread: CPU time of a task, ${streams} streams`, 'ms', tasks, { max: 100 });
+  report(`task time, stream list, ${streams} streams`, 'ms', tasks, { max: 100 });
 }

@@ -41,11 +41,11 @@ for (const line of testedLines('2.10', '2.9')) {
         }
         await page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
       }
-      report(`meta step-down, ${line}: click to pixel`, 'ms', fromClick, line === newestLine ? { p95: 400 } : {});
+      report(`meta step-down, ${line}: click until shown`, 'ms', fromClick, line === newestLine ? { p95: 400 } : {});
       // 2.9 publishes no advisory for meta leader elections.
       if (fromAdvisory.length > 0) {
-        report(`meta step-down, ${line}: advisory to pixel`, 'ms', fromAdvisory, { p95: 300 });
-        report(`meta step-down, ${line}: advisory to drawing`, 'ms', drawnAfter, { p95: 300 });
+        report(`meta step-down, ${line}: advisory until shown`, 'ms', fromAdvisory, { p95: 300 });
+        report(`meta step-down, ${line}: advisory until drawn`, 'ms', drawnAfter, { p95: 300 });
       }
       await advisories.close();
     } finally {

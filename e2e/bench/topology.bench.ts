@@ -44,8 +44,8 @@ for (const [path, mark, names] of [
       const left = Date.now();
       removed.push(Math.max(0, (await gone) - left));
     }
-    report(`a server joins: listed to drawn, ${path}`, 'ms', joined, limit);
-    report(`a server is removed: until it is gone, ${path}`, 'ms', removed, limit);
+    report(`server joined, from listed until drawn, ${path}`, 'ms', joined, limit);
+    report(`server removed until no longer shown, ${path}`, 'ms', removed, limit);
   });
 
 test('a route is cut', async ({ page }) => {
@@ -62,7 +62,7 @@ test('a route is cut', async ({ page }) => {
     took.push((await saidAt(marks, ['n4'], since, { 'data-link-state': 'missing' })) - since);
     world.cluster.joinRoute('n4', 'n5');
   }
-  report('a route is cut: until it is missing', 'ms', took, limit);
+  report('route cut until shown as missing', 'ms', took, limit);
 });
 
 interface Jsz {

@@ -49,7 +49,7 @@ function mainThread(trace: Buffer): readonly TraceEvent[] {
     .map(({ pid, tid }) => events.filter((event) => event.ph === 'X' && event.pid === pid && event.tid === tid))
     .map((own) => ({ own, work: sum(tasksOf(own).map(cpu)) }));
   const [busiest] = renderers.sort((a, b) => b.work - a.work);
-  if (busiest === undefined || busiest.work === 0) throw new Error('the trace has no task of a main thread');
+  if (busiest === undefined || busiest.work === 0) throw new Error('the trace has no main thread task');
   return busiest.own;
 }
 

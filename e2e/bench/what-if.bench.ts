@@ -32,7 +32,7 @@ for (const servers of [9, 60]) {
     }
     const tasks = mainThreadTasks(await browser.stopTracing());
     clearInterval(writing);
-    report(`what if, main thread: CPU time of a task, ${streams} streams on ${servers} servers`, 'ms', tasks, {
+    report(`task time, failure impact, ${streams} streams on ${servers} servers`, 'ms', tasks, {
       max: 100,
     });
     const worst = tasks.toSorted((a, b) => b - a).slice(0, 5);

@@ -38,6 +38,6 @@ test('memory used by the lag history', () => {
     expect(store.use.bytes).toBeLessThanOrEqual(lagBudget);
     if (poll % 10 === 9) used.push((held() - before) / 1024);
   }
-  report('history of lag, 30,000 copies behind, by its own count', 'KiB', [store.use.bytes / 1024]);
-  report('history of lag, 30,000 copies behind, as the process counts', 'KiB', used, { max: 24 * 1024 });
+  report('lag history memory, 30,000 lagging replicas: own estimate', 'KiB', [store.use.bytes / 1024]);
+  report('lag history memory, 30,000 lagging replicas: measured', 'KiB', used, { max: 24 * 1024 });
 });
