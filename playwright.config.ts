@@ -4,23 +4,23 @@ const executablePath = process.env['CHROMIUM_PATH'];
 
 export default defineConfig({
   testDir: 'e2e',
-  // What has to be seen once in a while: with `CI=true`.
+  // Some tests run only in the full suite (`CI=true`).
   ...(process.env['CONCLAVE_FULL'] === '1' ? {} : { grepInvert: /@full/ }),
   // Tests that wait for elections and polls leave room for others.
   workers: 4,
   projects: [
-    // The page alone, before a made-up cluster that each test starts for itself: it keeps a core busy.
+    // The page against a simulated cluster that each test starts. Keeps one core busy.
     { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true, workers: 2 },
     // Real servers, which the tests of a file share or start one after the other.
     { name: 'clusters', testMatch: '**/e2e/*.e2e.ts' },
-    // What has a limit in time: `npm test` runs it with nothing beside it.
+    // Tests with time limits. `npm test` runs nothing else at the same time.
     { name: 'alone', testMatch: '**/e2e/alone/*.e2e.ts', workers: 1 },
   ],
   retries: 0,
   forbidOnly: true,
-  // The last resort, as what is waited for has limits of its own; the checks of accessibility take a minute of two cores.
+  // A last resort, since waits have their own timeouts. The accessibility checks take a minute on two cores.
   timeout: 240_000,
-  // On a busy machine; what has a limit of its own says so.
+  // Allows for a busy machine. Assertions with a time limit set their own timeout.
   expect: { timeout: 15_000 },
   reporter: [['list']],
   use: {
@@ -28,7 +28,7 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),
-      // Any own --disable-features replaces the driver's list, which would switch off storage partitioning.
+      // A custom --disable-features replaces the driver's list, which would switch off storage partitioning.
       args: [
         ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
         '--disable-features=Translate',

@@ -5,8 +5,8 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { documentPolicy } from './scripts/serve/headers.mjs';
 
 /**
- * What a document or a worker needs at once comes in one piece: packed by itself, each of fifty small ones is larger. What
- * the console alone may hold stays apart from it.
+ * Puts what a document or worker needs at startup in one chunk, which compresses better than fifty small ones. Code that
+ * only the console may contain stays out of it.
  */
 const codeSplitting: Rolldown.CodeSplittingOptions = {
   groups: [{ name: 'first', tags: ['$initial'], test: /^(?!.*(\.html|\/src\/(flows|app\/entries|engine\/full)\b))/ }],

@@ -1,17 +1,17 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 
 const real = '**/*.real.test.{ts,mjs}';
-/** What is seen once in a while only: with `CI=true`. */
+/** Tests that run only in the full suite (`CI=true`). */
 const seldom = process.env['CONCLAVE_FULL'] ? [] : ['**/*.full.real.test.ts'];
 
-/** Files leave nothing behind: a world of its own for each takes a second to make. */
+/** Test files clean up after themselves: isolating them would cost a second each. */
 const shared = { isolate: false, pool: 'forks' } as const;
 
 export default defineConfig({
   test: {
     environment: 'node',
     maxWorkers: 4,
-    // The last resort: what is waited for has deadlines of its own, up to 30 s, which say what did not come.
+    // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
     testTimeout: 60_000,
     hookTimeout: 120_000,
     setupFiles: ['scripts/test/vitest-file.mjs'],
@@ -25,9 +25,9 @@ export default defineConfig({
           ...shared,
         },
       },
-      // Apart, since a process that changes between documents and none loads everything again.
+      // Separate, because a process that switches between DOM and Node environments reloads every module.
       { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], ...shared } },
-      // Clusters that elect and are polled: they wait most of the time. With more at once, busy groups lose their leaders.
+      // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,
         test: { name: 'real', include: [real], exclude: [...configDefaults.exclude, ...seldom], maxWorkers: 3 },

@@ -1,5 +1,5 @@
-// Runs before the first paint, so that no page flashes in the other theme. The choice wins over the system, which may
-// change while the page is open.
+// Runs before the first paint, to avoid a flash of the wrong theme. The user's choice overrides the system setting, which
+// may change while the page is open.
 (() => {
   const system = matchMedia('(prefers-color-scheme: light)');
   const apply = () => {
@@ -7,7 +7,7 @@
     try {
       chosen = localStorage.getItem('conclave.theme');
     } catch {
-      // Storage is blocked in this frame: the system decides.
+      // Storage is blocked in this frame: use the system setting.
     }
     const known = chosen === 'light' || chosen === 'dark';
     document.documentElement.dataset.theme = known ? chosen : system.matches ? 'light' : 'dark';

@@ -62,7 +62,7 @@ const results = existsSync(file)
       .map((line) => JSON.parse(line))
   : [];
 const columns = /** @type {const} */ (['median', 'p95', 'p99', 'max']);
-console.log(`\n${'what'.padEnd(60)} ${['n', ...columns].map((name) => name.padStart(8)).join(' ')}`);
+console.log(`\n${'measurement'.padEnd(60)} ${['n', ...columns].map((name) => name.padStart(8)).join(' ')}`);
 for (const { name, unit, n, limit, ...values } of results) {
   const numbers = columns.map((column) => values[column].toFixed(1).padStart(8)).join(' ');
   const limits = columns.flatMap((column) => (limit[column] === undefined ? [] : [`${column} <= ${limit[column]}`]));

@@ -5,5 +5,5 @@ const token =
 /** Advisories only report changes; subscribing to them changes nothing. */
 const events = /ADVISORY\.[A-Z_.]+/g;
 
-/** @param {string} code @returns {string | undefined} the first token in it of a subject that changes something */
+/** @param {string} code @returns {string | undefined} the first token of a mutating subject in the code */
 export const changingSubject = (code) => token.exec(code.replace(events, ''))?.[1];

@@ -25,7 +25,7 @@ const budgets = {
 
 const problems = [];
 if (!existsSync(`${dist}/.vite/manifest.json`)) {
-  console.error('dist/ holds no build: run `npm run build` first');
+  console.error('dist/ has no build: run `npm run build` first');
   process.exit(1);
 }
 /** @type {Record<string, { file: string, imports?: string[], dynamicImports?: string[], css?: string[] }>} */
@@ -40,7 +40,7 @@ for (const entry of ['full', 'read']) {
   if (file === undefined) problems.push(`no worker engine-${entry}-*.js was built`);
   else
     budget(
-      `engine-${entry}, to look`,
+      `engine-${entry}, read-only`,
       workerClosure(`assets/${file}`, (name) => isCommands(name) || isView(name)),
       budgets.engine,
     );
@@ -64,7 +64,7 @@ for (const key of Object.keys(manifest).filter((name) => name.endsWith('.html') 
   if (holds !== (key === chart)) problems.push(`${key} ${holds ? 'loads' : 'does not load'} recharts`);
 }
 for (const file of assets.filter((name) => name.endsWith('.js'))) {
-  if (read(`assets/${file}`).includes('demo/credentials')) problems.push(`assets/${file} holds the demo's log-in`);
+  if (read(`assets/${file}`).includes('demo/credentials')) problems.push(`assets/${file} contains the demo's sign-in`);
 }
 for (const document of ['wall.html', 'embed.html']) readOnly(document, closure(document, true).files);
 for (const file of assets.filter((name) => name.startsWith('engine-read-') && name.endsWith('.js'))) {
@@ -72,7 +72,7 @@ for (const file of assets.filter((name) => name.startsWith('engine-read-') && na
 }
 // What the console loads for a read-only user: everything except the commands, which load with the first plan.
 for (const file of assets.filter((name) => name.startsWith('engine-full-') && name.endsWith('.js'))) {
-  readOnly('engine-full, to look', workerClosure(`assets/${file}`, isCommands));
+  readOnly('engine-full, read-only', workerClosure(`assets/${file}`, isCommands));
 }
 // Positive control: the search must find mutating subjects in the full engine.
 const fullEngine = assets.find((name) => name.startsWith('engine-full-'));
@@ -80,7 +80,7 @@ if (
   fullEngine !== undefined &&
   workerClosure(`assets/${fullEngine}`).every((file) => changingSubject(read(file)) === undefined)
 ) {
-  problems.push('the search for changing subjects does not find them in engine-full either');
+  problems.push('the search for mutating subjects is broken: it finds none in engine-full');
 }
 
 for (const problem of problems) console.error(`problem: ${problem}`);
@@ -158,11 +158,11 @@ function readOnly(name, files) {
     if (found !== undefined) problems.push(`${name} reaches ${found} in ${file}`);
     // The full engine's own chunks reference it for shared code.
     if (!name.startsWith('engine-full') && /engine-full-/.test(read(file)))
-      problems.push(`${name} names the full engine in ${file}`);
+      problems.push(`${name} references the full engine in ${file}`);
   }
 }
 
-/** @param {string} file below dist */
+/** @param {string} file relative to dist */
 function read(file) {
   return readFileSync(`${dist}/${file}`, 'utf8');
 }

@@ -19,8 +19,8 @@ try {
 async function theRunningOne() {
   const running = [];
   for (const number of knownDemos()) if (await isRunning(number)) running.push(number);
-  if (running.length > 1) throw new Error(`demos ${running.join(' and ')} run: say which one with --demo`);
+  if (running.length > 1) throw new Error(`demos ${running.join(' and ')} are running: choose one with --demo`);
   const [number] = running;
-  if (number === undefined) throw new Error('no demo runs; start one with: npm start');
+  if (number === undefined) throw new Error('no demo is running; start one with: npm start');
   return number;
 }

@@ -43,7 +43,7 @@ async function startDemo() {
   const data = `${folder}/${topology === 'super' ? 'super-cluster' : 'cluster'}`;
   if (options.fresh) rmSync(data, { recursive: true, force: true });
 
-  await step('packages', ensureDependencies, (installed) => (installed ? 'installed' : 'as in the lock file'));
+  await step('packages', ensureDependencies, (installed) => (installed ? 'installed' : 'up to date'));
   const binary = await step(
     'nats-server',
     () => ensureNatsServer({ say: (line) => process.stdout.write(`${line}; `) }),
@@ -98,7 +98,7 @@ async function startDemo() {
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
     await fillDemo(cluster);
     running = await traffic?.(cluster);
-    return 'all servers are new; log in again in the page';
+    return 'all servers were recreated; sign in again on the page';
   };
   perform = async ({ action, server }) => {
     if (action === 'reset') return reset();
@@ -148,7 +148,7 @@ function understood(words) {
   }
 }
 
-/** @returns {Promise<number>} 0, for any that is free, when the wanted one is taken */
+/** @returns {Promise<number>} 0 (any free port) if the requested one is in use */
 function pagePort() {
   return new Promise((resolve) => {
     const probe = createServer();

@@ -17,7 +17,7 @@ import { Tally } from './test/tally.mjs';
 requireNode();
 
 const full = process.env['CI'] === 'true' || process.argv.includes('--full');
-/** @type {Record<string, string>} what the tests are told by the environment */
+/** @type {Record<string, string>} environment variables for the tests */
 const env = full ? { CONCLAVE_FULL: '1' } : {};
 const tally = new Tally();
 

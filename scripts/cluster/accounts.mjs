@@ -12,7 +12,7 @@ import { isAtLeast } from './version.mjs';
 /**
  * @typedef {object} Logins
  * @property {Login} admin in `$SYS`, unrestricted
- * @property {Login} observer in `MON`, reads through WebSocket only (absent below 2.10: see `usesImports`)
+ * @property {Login} observer in `MON`, read-only, WebSocket only (absent below 2.10: see `usesImports`)
  * @property {Login} orders in `ORDERS`, unrestricted
  * @property {Login} app in `APP`, unrestricted
  */
@@ -57,8 +57,8 @@ const OBSERVER_EVENTS = [
 
 /**
  * @param {string} version such as `2.15.1`
- * @returns {boolean} whether this server can import into `$SYS`. 2.9 takes it for a cycle and does not start, and there
- *   an observer in an account of its own would not be held by it either
+ * @returns {boolean} whether this server can import into `$SYS`. 2.9 reports an import cycle and does not start; nor
+ *   would it restrict an observer in a separate account
  */
 export function usesImports(version) {
   return isAtLeast(version, 2, 10);
@@ -67,7 +67,7 @@ export function usesImports(version) {
 /**
  * The demo's accounts: `$SYS`, which administers `ORDERS` and `APP` through imports, and `MON` for observers.
  * @param {string} version of the servers, such as `2.15.1`
- * @param {Partial<Record<LoginName, string>>} [passwords] random ones are made for those left out
+ * @param {Partial<Record<LoginName, string>>} [passwords] omitted ones are generated
  * @returns {Accounts}
  */
 export function demoAccounts(version, passwords = {}) {

@@ -26,21 +26,21 @@ import { isAtLeast, serverVersion } from './version.mjs';
 /**
  * @typedef {object} ClusterOptions
  * @property {string} binary path of the nats-server
- * @property {'one' | 'super' | 'single'} [topology] one cluster, two that are joined by gateways, with a leaf node, or none: see
+ * @property {'one' | 'super' | 'single'} [topology] one cluster, a super-cluster with a leaf node, or standalone servers: see
  *   `superCluster` and `singleServers`
- * @property {string[]} [names] of the servers; those of the topology unless told
- * @property {string} [clusterName] of one cluster, `C1` unless told
- * @property {string} [dir] where data, configuration and logs go; it stays. A temporary folder, in memory where it has room, removed, unless told
+ * @property {string[]} [names] server names; defaults to those of the topology
+ * @property {string} [clusterName] for the `one` topology; defaults to `C1`
+ * @property {string} [dir] for data, configuration and logs; kept afterwards. Defaults to a temporary folder, in memory if there is room
  * @property {string[]} [allowedOrigins] origins from which a page may connect, such as `http://127.0.0.1:4173`
- * @property {'demo' | Accounts} [accounts] those of the demo unless told
- * @property {Partial<Record<import('./accounts.mjs').LoginName, string>>} [passwords] random ones unless told
- * @property {boolean} [separateRoutes] each route through a relay of its own, for `cutRoute`; direct ones unless told
- * @property {import('./config.mjs').Certificate} [certificate] of the WebSocket listeners, which are then reached by `wss:`
+ * @property {'demo' | Accounts} [accounts] defaults to the demo accounts
+ * @property {Partial<Record<import('./accounts.mjs').LoginName, string>>} [passwords] random by default
+ * @property {boolean} [separateRoutes] sends each route through its own relay, for `cutRoute`; off by default
+ * @property {import('./config.mjs').Certificate} [certificate] for the WebSocket listeners, which then use `wss:`
  * @property {string} [extraConfig] lines added to every server's configuration
  * @property {string} [jetstream] lines added to every server's `jetstream` block, such as `limits { max_ack_pending: 500 }`
- * @property {Record<string, string[]>} [tags] by server name; `az:a`, `az:b`, `az:c` in turn unless told
- * @property {Partial<import('./ports.mjs').ServerPorts>} [ports] of the first server, the next ones count on from there; a taken
- *   one is replaced by a random one. Random ones unless told
+ * @property {Record<string, string[]>} [tags] by server name; defaults to `az:a`, `az:b`, `az:c` in turn
+ * @property {Partial<import('./ports.mjs').ServerPorts>} [ports] of the first server, incremented for the others. A port
+ *   that is in use or omitted is replaced by a random one
  */
 
 const REMOVED_NAME_IS_REFUSED_MS = 5 * 60_000;
@@ -195,10 +195,10 @@ export class Cluster {
 
   /**
    * Adds a server and waits until it is a current peer of the meta group or, for a leaf node, until it responds.
-   * @param {string} name where there is more than one cluster, it tells which one is joined: see `superCluster`
+   * @param {string} name in a super-cluster, determines which cluster the server joins: see `superCluster`
    */
   async add(name) {
-    if (this.#servers.some((server) => server.name === name)) throw new Error(`there is a server ${name} already`);
+    if (this.#servers.some((server) => server.name === name)) throw new Error(`server ${name} already exists`);
     this.#refuseRemovedName(name);
     const server = await this.#enlist(name);
     try {
@@ -241,8 +241,8 @@ export class Cluster {
    * Queries a server's HTTP monitoring endpoint.
    * @param {string} name
    * @param {string} path such as `/jsz?streams=true`
-   * @param {number} [timeoutMs] milliseconds, 10,000 unless told: a loaded machine is no dead server
-   * @returns {Promise<any>} the answer, parsed; rejects when the server does not answer
+   * @param {number} [timeoutMs] defaults to 10,000, so that a busy machine is not mistaken for a dead server
+   * @returns {Promise<any>} the parsed response; rejects if the server does not respond
    */
   async monitor(name, path, timeoutMs = 10_000) {
     return this.#find(name).monitor(path, timeoutMs);
@@ -250,8 +250,8 @@ export class Cluster {
 
   /**
    * Waits until all running servers agree on a meta leader that is itself running.
-   * @param {number} [timeoutMs] milliseconds, 30,000 unless told
-   * @returns {Promise<string>} the leader's name; where there is no meta group, that of the first server
+   * @param {number} [timeoutMs] defaults to 30,000
+   * @returns {Promise<string>} the leader's name, or the first server's if there is no meta group
    */
   async waitForMetaLeader(timeoutMs = 30_000) {
     const [first] = this.#servers;
@@ -263,7 +263,7 @@ export class Cluster {
    * Waits until every running server reports healthy (it follows the meta leader and has recovered all its streams and
    * consumers) and is a peer of the meta group. Until then requests may be dropped without an error, especially after a
    * start with existing data. A server that the meta leader does not see is restarted, which fixes it.
-   * @param {number} [timeoutMs] milliseconds, 30,000 unless told
+   * @param {number} [timeoutMs] defaults to 30,000
    */
   async waitUntilHealthy(timeoutMs = 30_000) {
     if (this.#servers.some(({ place }) => place.kind === 'member')) await this.#waitUntilHeard(timeoutMs);
@@ -352,7 +352,7 @@ export class Cluster {
    */
   #routesBetween(a, b) {
     const [from, to] = [this.#find(a), this.#find(b)];
-    if (this.#routes === undefined) throw new Error('routes can be cut only where `separateRoutes` was asked for');
+    if (this.#routes === undefined) throw new Error('cutting a route requires `separateRoutes`');
     if (from === to || from.place.cluster !== to.place.cluster) throw new Error(`no route joins ${a} and ${b}`);
     return this.#routes;
   }
@@ -369,7 +369,7 @@ export class Cluster {
   #refuseRemovedName(name) {
     const left = REMOVED_NAME_IS_REFUSED_MS - (performance.now() - (this.#removedAt.get(name) ?? -Infinity));
     if (left <= 0 || !isAtLeast(this.version, 2, 12)) return;
-    throw new Error(`the meta group takes ${name} back in ${Math.ceil(left / 1000)} s only: use another name`);
+    throw new Error(`${name} cannot rejoin the meta group for another ${Math.ceil(left / 1000)} s: use another name`);
   }
 
   #saveState() {

@@ -7,13 +7,13 @@
  * @typedef {object} ServerConfig
  * @property {Server} server
  * @property {readonly Server[]} others all servers, this one included
- * @property {readonly string[]} clusters names; more than one are joined by gateways
- * @property {import('./accounts.mjs').Logins} logins with which a leaf node binds accounts
+ * @property {readonly string[]} clusters names; multiple clusters are joined by gateways
+ * @property {import('./accounts.mjs').Logins} logins credentials that a leaf node uses to bind accounts
  * @property {string[]} allowedOrigins origins from which a page may connect
- * @property {import('./routes.mjs').RouteAddresses | undefined} [routes] where each route has an address of its own
- * @property {Certificate | undefined} [certificate] of the WebSocket listener; unencrypted unless told
- * @property {string | undefined} [extra] more lines, at the top level
- * @property {string | undefined} [jetstream] more lines of its `jetstream` block
+ * @property {import('./routes.mjs').RouteAddresses | undefined} [routes] set if each route has its own address
+ * @property {Certificate | undefined} [certificate] for the WebSocket listener; unencrypted by default
+ * @property {string | undefined} [extra] additional top-level lines
+ * @property {string | undefined} [jetstream] additional lines for the `jetstream` block
  */
 
 /**
@@ -98,5 +98,5 @@ function leafRemotes({ others, clusters: [hub = ''], logins }) {
 const urls = (servers, clusterName, kind) =>
   servers.filter(({ place }) => place.cluster === clusterName).map(({ ports }) => `nats://127.0.0.1:${ports[kind]}`);
 
-/** @param {unknown} value @returns {string} as JSON, which the configuration can be written in */
+/** @param {unknown} value @returns {string} JSON, which is valid configuration syntax */
 const quote = (value) => JSON.stringify(value);

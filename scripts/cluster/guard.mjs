@@ -34,6 +34,6 @@ async function endEverything() {
       if (!(error instanceof ForeignProcessError)) throw error;
     }
   }
-  await waitFor(() => !processes.some(isRunning), { what: 'the servers have ended' });
+  await waitFor(() => !processes.some(isRunning), { what: 'the servers have exited' });
   if (onEnd === 'remove') rmSync(folder, { recursive: true, force: true });
 }

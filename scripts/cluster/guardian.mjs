@@ -11,7 +11,7 @@ const program = fileURLToPath(new URL('./guard.mjs', import.meta.url));
 /**
  * Starts the process that kills a folder's servers when this process exits for any reason. See `guard.mjs`.
  * @param {string} folder
- * @param {'keep' | 'remove'} onEnd what becomes of the folder then
+ * @param {'keep' | 'remove'} onEnd what to do with the folder afterwards
  */
 export function startGuardian(folder, onEnd) {
   const guard = spawn(process.execPath, [program, folder, onEnd], {
@@ -22,7 +22,7 @@ export function startGuardian(folder, onEnd) {
   guard.unref();
   /** @type {import('node:net').Socket} */ (/** @type {unknown} */ (guard.stdin)).unref();
   return {
-    /** @param {import('./process.mjs').ProcessIdentity[]} processes all that it has to end */
+    /** @param {import('./process.mjs').ProcessIdentity[]} processes the processes to terminate */
     watch: (processes) => void guard.stdin.write(`${JSON.stringify(processes)}\n`),
     /** Has the guardian kill any remaining servers, then waits for it to exit. */
     async end() {
@@ -42,5 +42,5 @@ export function startGuardian(folder, onEnd) {
 export async function endLeftOvers(folder) {
   const left = readState(stateFile(folder))?.servers.flatMap((server) => server.process ?? []) ?? [];
   for (const identity of left.filter(isRunning)) signalProcess(identity, 'SIGKILL');
-  await waitFor(() => !left.some(isRunning), { what: 'the servers of an earlier run have ended' });
+  await waitFor(() => !left.some(isRunning), { what: 'the servers of an earlier run have exited' });
 }

@@ -4,7 +4,7 @@ import { request } from './request.mjs';
 import { waitFor } from './wait.mjs';
 
 /** @typedef {import('./server.mjs').Server} Server */
-/** @typedef {{ name: string, current: boolean, active: number }} Member `active`: nanoseconds since the leader heard it */
+/** @typedef {{ name: string, current: boolean, active: number }} Member `active`: nanoseconds since the leader last saw the peer */
 
 /** @param {readonly Server[]} servers */
 const running = (servers) => servers.filter(({ state, place }) => state === 'running' && place.kind === 'member');
@@ -14,7 +14,7 @@ const askMeta = async (server) => (await server.monitor('/jsz', 2_000)).meta_clu
 
 /**
  * @param {readonly Server[]} servers
- * @returns {Promise<Server | undefined>} the meta leader, when all that run name the same one and it is one of them
+ * @returns {Promise<Server | undefined>} the meta leader, if it is running and all running servers agree on it
  */
 export async function agreedMetaLeader(servers) {
   const asked = running(servers);
@@ -29,7 +29,7 @@ export async function agreedMetaLeader(servers) {
  * @param {number} timeoutMs milliseconds
  */
 export function waitForMetaLeader(servers, timeoutMs) {
-  return waitFor(() => agreedMetaLeader(servers()), { what: 'all running servers name one meta leader', timeoutMs });
+  return waitFor(() => agreedMetaLeader(servers()), { what: 'all running servers agree on a meta leader', timeoutMs });
 }
 
 /**
@@ -46,18 +46,21 @@ export async function waitUntilHealthy(servers, timeoutMs) {
     ...(running(servers).length === 0
       ? []
       : [
-          waitFor(() => areMembers(servers, running(servers)), { what: 'all that run are current members', timeoutMs }),
+          waitFor(() => areMembers(servers, running(servers)), {
+            what: 'all running servers are current peers',
+            timeoutMs,
+          }),
         ]),
   ]);
 }
 
 /**
  * @param {Server} leader of the meta group
- * @returns {Promise<Member[]>} its members by the word of its leader, itself included; `current` as the leader has heard
+ * @returns {Promise<Member[]>} the peers and their `current` flags as reported by the leader, including itself
  */
 async function membersOf(leader) {
   const { leader: name, replicas = [] } = await askMeta(leader);
-  if (name !== leader.name) throw new Error(`${leader.name} leads the meta group no more`);
+  if (name !== leader.name) throw new Error(`${leader.name} is no longer the meta leader`);
   return [
     { name, current: true, active: 0 },
     ...replicas.filter((/** @type {Member} */ replica) => replica.name !== name),
@@ -73,13 +76,13 @@ async function membersOf(leader) {
 export async function waitUntilMember(servers, name) {
   const started = () => servers().filter((server) => server.name === name);
   await waitFor(() => areMembers(servers(), started()), {
-    what: `${name}, which runs, is a current member of the meta group`,
+    what: `running server ${name} is a current peer of the meta group`,
   });
 }
 
 /**
  * @param {readonly Server[]} servers
- * @param {readonly Server[]} some of them
+ * @param {readonly Server[]} some the servers to check
  */
 async function areMembers(servers, some) {
   const leader = await agreedMetaLeader(servers);
@@ -103,7 +106,7 @@ export async function unheard(servers) {
     return running(servers).filter(({ name }) => !heard.has(name));
   };
   const none = async () => (await found())?.length === 0;
-  const all = waitFor(none, { what: 'the meta leader hears all that run', timeoutMs: 10_000 });
+  const all = waitFor(none, { what: 'the meta leader has contact with all running servers', timeoutMs: 10_000 });
   return all.then(
     () => [],
     async () => (await found()) ?? [],
@@ -130,5 +133,5 @@ export async function removeMember(servers, name, admin) {
     return !(await isMember());
   };
   // The leader may change between two requests, and responses can be lost.
-  await waitFor(isOut, { what: `${name} is out of the meta group` });
+  await waitFor(isOut, { what: `${name} has left the meta group` });
 }

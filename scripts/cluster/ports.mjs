@@ -11,8 +11,8 @@ import { join } from 'node:path';
  * @property {number} websocket
  * @property {number} monitor
  * @property {number} route
- * @property {number} gateway used where clusters are joined
- * @property {number} leaf for leaf nodes, used where there are some
+ * @property {number} gateway used in a super-cluster
+ * @property {number} leaf for leaf node connections, if any
  */
 
 // Below the ephemeral port range, so that an outgoing connection cannot take a free port before the server listens or
@@ -20,7 +20,7 @@ import { join } from 'node:path';
 const LOWEST = 10_081;
 const HIGHEST = 32_000;
 
-/** @type {Set<number>} ports given out by this process, so that clusters started together do not get the same ones */
+/** @type {Set<number>} ports allocated by this process, so that concurrent clusters do not collide */
 const given = new Set();
 
 /**
@@ -34,7 +34,7 @@ const claimOf = (port) => join(claims, String(port));
 
 /**
  * @param {number} port
- * @returns {boolean} false while another process that lives has it
+ * @returns {boolean} false if another running process has claimed it
  */
 function claim(port) {
   mkdirSync(claims, { recursive: true });
@@ -48,7 +48,7 @@ function claim(port) {
   }
 }
 
-/** @param {number} port @returns {number} its process; 0: nobody's */
+/** @param {number} port @returns {number} the pid that claimed it, or 0 if none */
 function ownerOf(port) {
   try {
     return Number(readFileSync(claimOf(port), 'utf8')) || 0;
@@ -80,7 +80,7 @@ export function isFree(port) {
 
 /**
  * Chooses a free port.
- * @param {number} [preferred] taken when it is free
+ * @param {number} [preferred] used if it is free
  * @returns {Promise<number>}
  */
 export async function choosePort(preferred) {

@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs';
 /**
  * @typedef {object} ProcessIdentity
  * @property {number} pid
- * @property {string} startTime as the system tells it: clock ticks since boot on Linux, a date elsewhere
+ * @property {string} startTime as reported by the system: clock ticks since boot on Linux, a date elsewhere
  */
 
 /** @typedef {ProcessIdentity & { state: string }} ProcessInfo `state` is the letter that `ps` shows, such as `S` or `T` */
@@ -28,7 +28,7 @@ const hasProc = existsSync('/proc/self/stat');
 /**
  * Reads the process that currently has this pid.
  * @param {number} pid
- * @returns {ProcessInfo | undefined} undefined when no such process runs (one that ended but was not reaped counts as ended)
+ * @returns {ProcessInfo | undefined} undefined if there is no such process, or it is a zombie
  */
 export function readProcess(pid) {
   const info = hasProc ? readFromProc(pid) : readFromPs(pid);
@@ -80,7 +80,7 @@ export function identify(pid) {
 
 /**
  * @param {ProcessIdentity} identity
- * @returns {boolean} true while exactly the recorded process runs (a frozen one runs, too)
+ * @returns {boolean} whether the recorded process is still running, even if frozen
  */
 export function isRunning(identity) {
   const info = readProcess(identity.pid);
@@ -91,7 +91,7 @@ export function isRunning(identity) {
  * Signals the recorded process and no other.
  * @param {ProcessIdentity} identity
  * @param {NodeJS.Signals} signal
- * @returns {boolean} false when the process has ended already
+ * @returns {boolean} false if the process has already exited
  */
 export function signalProcess(identity, signal) {
   const info = readProcess(identity.pid);

@@ -15,7 +15,7 @@ export class Relay {
   constructor(target) {
     this.#target = target;
     this.#listener = createServer({ noDelay: true }, (near) => this.#pass(near)).unref();
-    /** @type {Promise<number>} where it listens */
+    /** @type {Promise<number>} the listening port */
     this.port = new Promise((resolve, reject) => {
       this.#listener.once('error', reject).listen(0, '127.0.0.1', () => {
         const address = this.#listener.address();

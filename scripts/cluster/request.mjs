@@ -14,7 +14,7 @@ class NoResponders extends Error {}
  * @param {import('./accounts.mjs').Login} login
  * @param {string} subject
  * @param {unknown} [body] sent as JSON
- * @param {number} [timeoutMs] milliseconds, 5,000 unless told
+ * @param {number} [timeoutMs] defaults to 5,000
  * @returns {Promise<any>} the first reply, parsed as JSON
  */
 export async function request(port, login, subject, body, timeoutMs = 5_000) {
@@ -66,14 +66,14 @@ function send(port, login, subject, body, timeoutMs) {
  * Looks for the reply in the data received so far.
  * @param {Buffer} received everything since the connection was opened
  * @param {string} subject for the error
- * @returns {Error | { reply: unknown } | undefined} undefined while it is not there in full
+ * @returns {Error | { reply: unknown } | undefined} undefined until the reply is complete
  */
 function readReply(received, subject) {
   for (let start = 0; ;) {
     const end = received.indexOf('\r\n', start);
     if (end < 0) return undefined;
     const [verb, ...words] = received.toString('utf8', start, end).split(' ');
-    if (verb === '-ERR') return new Error(`${subject}: the server says ${words.join(' ')}`);
+    if (verb === '-ERR') return new Error(`${subject}: server error ${words.join(' ')}`);
     if (verb === 'MSG' || verb === 'HMSG') {
       const [from, size] = [end + 2, Number(words.at(-1))];
       if (received.length < from + size) return undefined;

@@ -6,8 +6,8 @@ import { Relay } from './relay.mjs';
 
 /**
  * @typedef {object} RouteAddresses
- * @property {string} advertise where a server tells others that it is
- * @property {string[]} urls where it finds them
+ * @property {string} advertise the address that a server advertises
+ * @property {string[]} urls the addresses of the other servers
  */
 
 /**
@@ -17,7 +17,7 @@ import { Relay } from './relay.mjs';
  * accepts and closes connections is redialled twenty times a second by every server, indefinitely.)
  */
 export class SeparateRoutes {
-  /** @type {Map<string, Relay>} by who dials and who is dialled */
+  /** @type {Map<string, Relay>} keyed by source and destination server */
   #relays = new Map();
   /** @type {Set<string>} pairs, in both orders */
   #cut = new Set();
@@ -27,7 +27,7 @@ export class SeparateRoutes {
    * A server's route configuration. Its own address stays in the list, because a new meta group derives the expected
    * number of peers from the list's length.
    * @param {Server} server
-   * @param {readonly Server[]} others all of its cluster, this one included
+   * @param {readonly Server[]} others all servers in its cluster, including this one
    * @returns {Promise<RouteAddresses>}
    */
   async of(server, others) {

@@ -16,8 +16,8 @@ import { waitFor } from './wait.mjs';
  * @property {string} wsUrl
  * @property {string} monitorUrl
  * @property {import('./topology.mjs').Place['kind']} kind
- * @property {string} cluster as the server tells it: a leaf node that is in none gives its own name
- * @property {string | undefined} domain JetStream domain; members have none
+ * @property {string} cluster as reported by the server; a leaf node without a cluster reports its own name
+ * @property {string | undefined} domain JetStream domain; leaf nodes only
  * @property {string[]} tags
  * @property {string} configPath
  * @property {string} logPath
@@ -43,7 +43,7 @@ export class Server {
     this.logPath = join(dir, 'nats.log');
   }
 
-  /** @returns {import('./state.mjs').ServerRecord} what must be known of it after a crash */
+  /** @returns {import('./state.mjs').ServerRecord} the state needed to recover after a crash */
   get record() {
     const { name, ports } = this;
     return this.#process === undefined ? { name, ports } : { name, ports, process: this.#process };
@@ -98,7 +98,7 @@ export class Server {
       what: `${this.name} answers; see ${this.logPath}`,
     });
     if (!hasFailed()) return;
-    const end = failure?.message ?? `it ended with ${child.signalCode ?? child.exitCode}: ${this.#lastWords()}`;
+    const end = failure?.message ?? `it exited with ${child.signalCode ?? child.exitCode}: ${this.#lastWords()}`;
     throw new Error(`${this.name} did not start: ${end}`);
   }
 
@@ -116,7 +116,7 @@ export class Server {
   /**
    * @param {string} path
    * @param {number} timeoutMs
-   * @returns {Promise<any>} the answer of the server's HTTP monitoring, parsed
+   * @returns {Promise<any>} the parsed response from the HTTP monitoring endpoint
    */
   async monitor(path, timeoutMs) {
     const url = new URL(path, this.info.monitorUrl);

@@ -10,7 +10,7 @@ import { join } from 'node:path';
  */
 
 /**
- * @typedef {object} ClusterState what a crash of the parent must not lose
+ * @typedef {object} ClusterState state that must survive a crash of the parent process
  * @property {string} clusterName
  * @property {ServerRecord[]} servers
  */

@@ -31,7 +31,7 @@ describe('a super-cluster', () => {
     return [leader, ...others.filter((one) => one.current && one.name !== leader).map((one) => one.name)].sort();
   };
 
-  /** @param {string} at server that is asked @param {string} subject @param {unknown} [body] */
+  /** @param {string} at the server to query @param {string} subject @param {unknown} [body] */
   const asApp = (at, subject, body) => request(cluster.server(at).clientPort, cluster.logins.app, subject, body);
 
   /**

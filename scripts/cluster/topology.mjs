@@ -1,24 +1,24 @@
 // @ts-check
 /**
- * @typedef {object} Place where a server stands
- * @property {'member' | 'single' | 'leaf'} kind a member of the meta group, a server in no cluster, or a leaf node with a JetStream domain of its own
- * @property {string} cluster as the server tells it: one that is in no cluster gives its own name
- * @property {string} [domain] JetStream domain; members have none
+ * @typedef {object} Place a server's position in the topology
+ * @property {'member' | 'single' | 'leaf'} kind a meta group peer, a standalone server, or a leaf node with its own JetStream domain
+ * @property {string} cluster as reported by the server; one without a cluster reports its own name
+ * @property {string} [domain] JetStream domain; leaf nodes only
  * @property {string[]} tags
  */
 
 /**
  * @typedef {object} Topology
- * @property {string} name of the whole
- * @property {string[]} names of the servers that it starts with
- * @property {string[]} clusters names; more than one are joined by gateways
- * @property {(name: string) => Place} placeOf throws when the name does not tell where the server belongs
+ * @property {string} name of the topology
+ * @property {string[]} names of the initial servers
+ * @property {string[]} clusters names; multiple clusters are joined by gateways
+ * @property {(name: string) => Place} placeOf throws if the position cannot be derived from the name
  */
 
 /**
  * One cluster.
  * @param {string} clusterName
- * @param {string[]} [names] `n1` to `n5` unless told
+ * @param {string[]} [names] defaults to `n1` to `n5`
  * @returns {Topology}
  */
 export function oneCluster(clusterName, names = ['n1', 'n2', 'n3', 'n4', 'n5']) {
@@ -35,7 +35,7 @@ const joined = ['c1', 'c2'];
 /**
  * Two clusters of three servers, joined by gateways into one meta group of six, and a leaf node connected to `c1`. A
  * server's name determines its place: `n4-c2` would join `c2`, and `leaf2` would be another leaf node.
- * @param {string[]} [names] `n1-c1` to `n3-c1`, `n1-c2` to `n3-c2` and `leaf1` unless told
+ * @param {string[]} [names] defaults to `n1-c1` to `n3-c1`, `n1-c2` to `n3-c2` and `leaf1`
  * @returns {Topology}
  */
 export function superCluster(names) {
@@ -76,7 +76,9 @@ function leafPlace(name) {
 
 /** @param {string} name @returns {never} */
 function unplaced(name) {
-  throw new Error(`${name} tells no place: servers are named like n4-c1 or n4-c2, leaf nodes like leaf2`);
+  throw new Error(
+    `cannot determine where ${name} belongs: servers are named like n4-c1 or n4-c2, leaf nodes like leaf2`,
+  );
 }
 
 /**

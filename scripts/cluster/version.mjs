@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 export function serverVersion(binary) {
   const said = execFileSync(binary, ['--version'], { encoding: 'utf8' });
   const version = /v(\d+\.\d+\.\d+)/.exec(said)?.[1];
-  if (version === undefined) throw new Error(`${binary} is no nats-server: it says ${said.trim()}`);
+  if (version === undefined) throw new Error(`${binary} is not a nats-server: it printed ${said.trim()}`);
   return version;
 }
 

@@ -4,12 +4,12 @@ import { setTimeout as delay } from 'node:timers/promises';
 /**
  * Polls until a condition holds. Checks never overlap.
  * @template T
- * @param {() => T | Promise<T>} check holds as soon as it gives something truthy; one that throws does not hold yet
+ * @param {() => T | Promise<T>} check retried until it returns a truthy value, even if it throws
  * @param {object} options
- * @param {string} options.what what is waited for, for the error
- * @param {number} [options.timeoutMs] milliseconds, 30,000 unless told
- * @param {number} [options.intervalMs] milliseconds between two checks, 50 unless told
- * @returns {Promise<NonNullable<T>>} what the check gave
+ * @param {string} options.what the expected condition, for the error message
+ * @param {number} [options.timeoutMs] defaults to 30,000
+ * @param {number} [options.intervalMs] delay between checks; defaults to 50
+ * @returns {Promise<NonNullable<T>>} the result of the check
  */
 export async function waitFor(check, { what, timeoutMs = 30_000, intervalMs = 50 }) {
   const deadline = performance.now() + timeoutMs;
@@ -25,7 +25,7 @@ export async function waitFor(check, { what, timeoutMs = 30_000, intervalMs = 50
     }
     if (performance.now() > deadline) {
       const last = lastError instanceof Error ? ` (${lastError.message})` : '';
-      throw new Error(`not within ${timeoutMs / 1000} s: ${what}${last}`, { cause: lastError });
+      throw new Error(`timed out after ${timeoutMs / 1000} s waiting for: ${what}${last}`, { cause: lastError });
     }
     await delay(intervalMs);
   }

@@ -27,10 +27,10 @@ export function mayPass(error) {
  * Retries until there is a response. For idempotent requests only, such as creating something that already exists with
  * the same configuration.
  * @template T
- * @param {string} what for the error
+ * @param {string} what description for the error message
  * @param {() => Promise<T>} ask
- * @param {number} [timeoutMs] milliseconds, 60,000 unless told
- * @returns {Promise<T>} rejects at once with an answer that will not change
+ * @param {number} [timeoutMs] defaults to 60,000
+ * @returns {Promise<T>} rejects immediately on a permanent error
  */
 export async function askUntilAnswered(what, ask, timeoutMs = 60_000) {
   const outcome = await waitFor(

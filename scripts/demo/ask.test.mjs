@@ -8,21 +8,21 @@ const natsError = (code, apiError) => Object.assign(new Error(code), { code, api
 describe('transient errors', () => {
   test.each([
     ['no reply in time', natsError('TIMEOUT')],
-    ['nobody there to reply', natsError('503')],
-    ['no room for the copies yet', natsError('400', { code: 400, err_code: 10005 })],
-    ['a stream that the meta leader has not heard of yet', natsError('404', { code: 404, err_code: 10059 })],
+    ['no responders', natsError('503')],
+    ['no room for the replicas yet', natsError('400', { code: 400, err_code: 10005 })],
+    ['a stream that the meta leader does not know yet', natsError('404', { code: 404, err_code: 10059 })],
     ['no meta leader yet', natsError('503', { code: 503, err_code: 10008 })],
   ])('%s', (_, error) => expect(mayPass(error)).toBe(true));
 
   test.each([
     ['a name that is in use', natsError('400', { code: 400, err_code: 10058 })],
-    ['a refused login', natsError('AUTHORIZATION_VIOLATION')],
+    ['rejected credentials', natsError('AUTHORIZATION_VIOLATION')],
     ['a bug', new TypeError('x is not a function')],
     ['nothing', undefined],
   ])('not %s', (_, error) => expect(mayPass(error)).toBe(false));
 });
 
-/** @param {readonly (string | Error)[]} answers one for each time that it is asked */
+/** @param {readonly (string | Error)[]} answers one per attempt */
 function asked(answers) {
   let times = 0;
   const ask = () => {

@@ -7,7 +7,7 @@
 /** @typedef {Record<string, unknown> & { name: string }} StreamConfig */
 /** @typedef {Record<string, unknown> & { durable_name: string }} ConsumerConfig */
 /** @typedef {{ account: 'orders' | 'app', config: StreamConfig, consumers?: ConsumerConfig[] }} DemoStream */
-/** @typedef {{ account: 'orders' | 'app', subject: string, rate: number }} Publishing `rate` in messages a second */
+/** @typedef {{ account: 'orders' | 'app', subject: string, rate: number }} Publishing `rate` in messages per second */
 
 const MiB = 1024 * 1024;
 const seconds = 1_000_000_000;

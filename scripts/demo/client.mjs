@@ -19,8 +19,8 @@ const transport = {
  * Connects to any available server of a cluster as one of its users, and reconnects when that server goes down.
  * @param {Cluster} cluster
  * @param {import('../cluster/accounts.mjs').LoginName} login
- * @param {readonly import('../cluster/server.mjs').ServerInfo[]} [servers] all but leaf nodes unless told: there a client
- *   would find the streams of that node's own domain
+ * @param {readonly import('../cluster/server.mjs').ServerInfo[]} [servers] defaults to all except leaf nodes, where a
+ *   client would see the streams of the leaf node's domain
  * @returns {Promise<NatsConnection>}
  */
 export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf')) {

@@ -20,7 +20,7 @@ const longestPath = 100;
 
 /**
  * @param {string} folder of one demo
- * @returns {string} from here, where that is shorter: `npm` runs scripts in the checkout, however deep it lies
+ * @returns {string} a relative path if that is shorter: `npm` runs scripts in the checkout, which may be deeply nested
  */
 function socketIn(folder) {
   const whole = join(folder, 'control.sock');
@@ -44,7 +44,7 @@ export function knownDemos() {
  * @param {number} number 1 for the first demo on this machine
  * @param {Command} command
  * @param {string} [folders]
- * @returns {Promise<{ ok: boolean, text: string }>} rejects when no demo runs there
+ * @returns {Promise<{ ok: boolean, text: string }>} rejects if that demo is not running
  */
 export function askDemo(number, command, folders = demoFolders) {
   return new Promise((resolve, reject) => {
@@ -54,7 +54,7 @@ export function askDemo(number, command, folders = demoFolders) {
     socket.on('error', () => reject(new Error(`demo ${number} does not run; start it with: npm start`)));
     socket.on('data', (chunk) => (answer += chunk));
     socket.on('end', () => {
-      if (answer === '') reject(new Error(`demo ${number} ended before it answered`));
+      if (answer === '') reject(new Error(`demo ${number} exited before it responded`));
       else resolve(JSON.parse(answer));
     });
     socket.end(`${JSON.stringify(command)}\n`);
@@ -82,7 +82,7 @@ function answersAt(path) {
 /**
  * Claims the first folder not used by a running demo, so that several can run side by side, and serves commands there.
  * The socket is the lock: only one process can bind it, and it stops responding when that process exits.
- * @param {(command: Command) => Promise<string>} perform called for one command after the other
+ * @param {(command: Command) => Promise<string>} perform called for one command at a time
  * @param {string} [folders]
  * @returns {Promise<{ number: number, folder: string, release: () => void }>}
  */
@@ -98,7 +98,7 @@ export async function takeDemo(perform, folders = demoFolders) {
 /**
  * @param {import('node:net').Server} server
  * @param {string} path
- * @returns {Promise<boolean>} false when another process answers there
+ * @returns {Promise<boolean>} false if another process is listening there
  */
 async function takeSocket(server, path) {
   for (;;) {
@@ -114,7 +114,7 @@ async function takeSocket(server, path) {
   }
 }
 
-/** @param {string} path @returns {string | undefined} another one for each file that was ever there */
+/** @param {string} path @returns {string | undefined} an id that changes when the file is replaced */
 function markOf(path) {
   const found = statSync(path, { throwIfNoEntry: false });
   return found && `${found.ino} ${found.ctimeMs}`;
@@ -181,7 +181,7 @@ export async function actOn(cluster, { action, server }) {
 
 /**
  * @param {Awaited<ReturnType<Cluster['status']>>} status
- * @returns {string} a line for the whole, and one for each server
+ * @returns {string} a summary line, then one line per server
  */
 export function describeStatus({ clusterName, version, metaLeader, servers }) {
   const rows = servers.map(({ name, cluster, kind, state, pid, tags, wsUrl, monitorUrl }) => [

@@ -8,7 +8,7 @@ import { leafStreams, mirrorOf, superStreams } from './super-assets.mjs';
 /** @typedef {import('../cluster/cluster.mjs').Cluster} Cluster */
 /** @typedef {import('../cluster/server.mjs').ServerInfo} ServerInfo */
 /** @typedef {import('./assets.mjs').DemoStream} DemoStream */
-/** @typedef {{ streams: number, consumers: number }} Filled what exists now */
+/** @typedef {{ streams: number, consumers: number }} Filled the resulting totals */
 
 const accounts = /** @type {const} */ (['orders', 'app']);
 /** Time (ms) after which a request is assumed to have been dropped by a new cluster and is resent. */
@@ -38,7 +38,7 @@ export async function fillDemo(cluster) {
 
 /**
  * @param {Cluster} cluster
- * @param {readonly ServerInfo[]} servers that are asked: what names no cluster is placed in theirs
+ * @param {readonly ServerInfo[]} servers to connect to; streams without a placement are created in their cluster
  * @param {readonly DemoStream[]} wanted
  * @param {boolean} hasBuckets
  * @returns {Promise<Filled>}
@@ -118,7 +118,7 @@ async function heardOrigins(connection, name) {
     const origins = mirror ? [mirror] : sources;
     return origins.length > 0 && origins.every((/** @type {{ active: number }} */ { active }) => active >= 0);
   };
-  await waitFor(hasHeard, { what: `${name} hears its origins`, timeoutMs: 60_000 });
+  await waitFor(hasHeard, { what: `${name} is in contact with its upstreams`, timeoutMs: 60_000 });
 }
 
 /**
@@ -128,13 +128,13 @@ async function heardOrigins(connection, name) {
  * @param {Set<string>} there names of the streams that exist
  */
 async function create(connection, manager, { config, consumers = [] }, there) {
-  if (!there.has(config.name)) await askUntilAnswered(`${config.name} is made`, () => manager.streams.add(config));
+  if (!there.has(config.name)) await askUntilAnswered(`${config.name} is created`, () => manager.streams.add(config));
   if (consumers.length === 0) return;
   const reading = await names(connection, `CONSUMER.NAMES.${config.name}`);
   const missing = consumers.filter((one) => !reading.has(one.durable_name));
   await Promise.all(
     missing.map((consumer) =>
-      askUntilAnswered(`${consumer.durable_name} of ${config.name} is made`, () =>
+      askUntilAnswered(`${consumer.durable_name} of ${config.name} is created`, () =>
         manager.consumers.add(config.name, /** @type {any} */ (consumer)),
       ),
     ),
@@ -164,14 +164,14 @@ async function fillBuckets(connection, there) {
   const objects = demoBuckets.objects.filter((store) => !there.has(`OBJ_${store}`));
   await Promise.all([
     ...keyValue.map((name) =>
-      askUntilAnswered(`the bucket ${name} is made`, async () => {
+      askUntilAnswered(`the bucket ${name} is created`, async () => {
         const bucket = await jetstream.views.kv(name, { replicas: 3, history: 5 });
         for (const key of ['theme', 'locale', 'limit'])
           await bucket.put(key, new TextEncoder().encode(`${name}.${key}`));
       }),
     ),
     ...objects.map((name) =>
-      askUntilAnswered(`the object store ${name} is made`, async () => {
+      askUntilAnswered(`the object store ${name} is created`, async () => {
         // No `replicas`: the client library forwards that field name, which servers reject since 2.12.
         const store = await jetstream.views.os(name);
         await store.putBlob({ name: 'summary.txt' }, new TextEncoder().encode('a small report\n'.repeat(200)));

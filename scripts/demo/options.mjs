@@ -4,21 +4,21 @@ import util from 'node:util';
 
 export const startUsage = `npm start -- [--port 4173] [--super] [--fresh] [--quiet-cluster]
 
-  --port           of the page; a free one is taken when it is in use
+  --port           port of the page; falls back to a free one if it is in use
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
-  --fresh          forget the data of the last start
-  --quiet-cluster  no traffic, and no consumers that live with their client`;
+  --fresh          discard the data of the previous run
+  --quiet-cluster  no traffic, and no ephemeral consumers`;
 
 export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | freeze n3 | thaw n3 | start n3 | add n6 | remove n6 | reset
 
   status   every server with its process, and the meta leader
-  kill     SIGKILL: gone at once, tells nobody       stop    SIGTERM: an orderly stop
-  freeze   SIGSTOP: keeps its connections, silent    thaw    SIGCONT
+  kill     SIGKILL: exits at once, unannounced       stop    SIGTERM: graceful shutdown
+  freeze   SIGSTOP: connected, but not responding    thaw    SIGCONT
   start    starts a killed or stopped server again, with its data
-  add      one more server, such as n6; where two clusters run, such as n4-c1, n4-c2 or leaf2
-  remove   stops a server, takes it out of the meta group, deletes its data
-  reset    all servers anew, with fresh data
-  --demo 2 acts on the second demo when two run`;
+  add      adds a server, such as n6; in a super-cluster, such as n4-c1, n4-c2 or leaf2
+  remove   stops a server, removes it from the meta group, deletes its data
+  reset    recreates all servers with fresh data
+  --demo 2 acts on the second demo if two are running`;
 
 export const actions = /** @type {const} */ ([
   'status',
@@ -43,7 +43,7 @@ export const actions = /** @type {const} */ ([
 
 /**
  * @param {readonly string[]} words
- * @returns {StartOptions | 'help'} throws with what is wrong and what may be written
+ * @returns {StartOptions | 'help'} throws with the problem and the usage text
  */
 export function startOptions(words) {
   const { values } = parse(words, startUsage, {
@@ -55,7 +55,7 @@ export function startOptions(words) {
   });
   if (values.help) return 'help';
   const port = wholeNumber(values.port, 0, 65_535);
-  if (port === undefined) throw new Error(`--port wants a number from 0 to 65535, not ${values.port}\n\n${startUsage}`);
+  if (port === undefined) throw new Error(`--port needs a number from 0 to 65535, not ${values.port}\n\n${startUsage}`);
   const topology = values.super ? 'super' : 'one';
   return { port, topology, fresh: values.fresh === true, hasTraffic: values['quiet-cluster'] !== true };
 }
@@ -64,7 +64,7 @@ export function startOptions(words) {
 
 /**
  * @param {readonly string[]} words
- * @returns {{ command: Command, demo: number | undefined } | 'help'} throws with what is wrong and what may be written
+ * @returns {{ command: Command, demo: number | undefined } | 'help'} throws with the problem and the usage text
  */
 export function clusterCommand(words) {
   const { values, positionals } = parse(words, clusterUsage, {
@@ -81,11 +81,11 @@ export function clusterCommand(words) {
   if (action === undefined) return refuse(`there is no action ${word}`);
   const wantsServer = action !== 'status' && action !== 'reset';
   if (wantsServer && server === undefined)
-    return refuse(`${action} wants a server, such as: npm run cluster -- ${action} n3`);
+    return refuse(`${action} needs a server, such as: npm run cluster -- ${action} n3`);
   if (!wantsServer && server !== undefined) return refuse(`${action} is for all servers, not for ${server}`);
   if (rest.length > 0) return refuse(`one server at a time, not ${[server, ...rest].join(' and ')}`);
   const demo = values.demo === undefined ? undefined : wholeNumber(values.demo, 1, 99);
-  if (values.demo !== undefined && demo === undefined) return refuse(`--demo wants a number, not ${values.demo}`);
+  if (values.demo !== undefined && demo === undefined) return refuse(`--demo needs a number, not ${values.demo}`);
   return { command: { action, ...(server === undefined ? {} : { server }) }, demo };
 }
 

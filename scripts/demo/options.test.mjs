@@ -22,10 +22,10 @@ describe('npm start', () => {
     [['super'], "Unexpected argument 'super'"],
     [['--port'], "Option '--port <value>' argument missing"],
     [['--port', '--fresh'], "Option '--port' argument is ambiguous"],
-    [['--port', 'x'], '--port wants a number from 0 to 65535, not x'],
+    [['--port', 'x'], '--port needs a number from 0 to 65535, not x'],
     [['--port', '65536'], 'not 65536'],
     [['--port', '1e3'], 'not 1e3'],
-    [['--port', ''], '--port wants a number'],
+    [['--port', ''], '--port needs a number'],
     [['--fresh=yes'], "Option '--fresh' does not take an argument"],
   ])('rejects %j and shows the usage', (words, reason) => {
     expect(() => startOptions(words)).toThrow(reason);
@@ -48,11 +48,11 @@ describe('npm run cluster', () => {
 
   test.each([
     [['smash', 'n3'], 'there is no action smash'],
-    [['kill'], 'kill wants a server, such as: npm run cluster -- kill n3'],
+    [['kill'], 'kill needs a server, such as: npm run cluster -- kill n3'],
     [['reset', 'n3'], 'reset is for all servers, not for n3'],
     [['stop', 'n1', 'n2'], 'one server at a time, not n1 and n2'],
-    [['status', '--demo', 'two'], '--demo wants a number, not two'],
-    [['status', '--demo', '0'], '--demo wants a number'],
+    [['status', '--demo', 'two'], '--demo needs a number, not two'],
+    [['status', '--demo', '0'], '--demo needs a number'],
     [['status', '--all'], "Unknown option '--all'"],
   ])('rejects %j and shows the usage', (words, reason) => {
     expect(() => clusterCommand(words)).toThrow(reason);

@@ -4,9 +4,9 @@
  * @param {import('nats.ws').NatsConnection} connection
  * @param {string} stream
  * @param {string} consumer
- * @param {number} batch messages, at most
- * @returns {Promise<{ answered: boolean, last: number }>} whether the consumer is there, and the sequence in the stream of the
- *   last message; 0: nothing waited. May also reject when the consumer is gone
+ * @param {number} batch maximum number of messages
+ * @returns {Promise<{ answered: boolean, last: number }>} whether the consumer exists, and the stream sequence of the
+ *   last message, or 0 if there was none. May also reject if the consumer is gone
  */
 export async function readBatch(connection, stream, consumer, batch) {
   const request = new TextEncoder().encode(JSON.stringify({ batch, no_wait: true }));
@@ -30,7 +30,7 @@ export async function readBatch(connection, stream, consumer, batch) {
 }
 
 /**
- * @param {string} reply `$JS.ACK.<stream>.<consumer>.<deliveries>.<sequence in the stream>.…`, or with domain and account
+ * @param {string} reply `$JS.ACK.<stream>.<consumer>.<deliveries>.<stream sequence>.…`, or with domain and account
  *   before the stream
  */
 function streamSequence(reply) {

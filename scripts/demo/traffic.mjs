@@ -14,7 +14,7 @@ const tickMs = 250;
  * are killed on purpose; whatever fails is retried on the next tick.
  * @param {import('../cluster/cluster.mjs').Cluster} cluster
  * @returns {Promise<{ pause: () => Promise<void>, resume: () => void, stop: () => Promise<void> }>} `pause` resolves when
- *   nothing is under way any more
+ *   nothing is in flight
  */
 export async function startTraffic(cluster) {
   const connections = { orders: await connectAs(cluster, 'orders'), app: await connectAs(cluster, 'app') };
@@ -72,7 +72,7 @@ export async function startTraffic(cluster) {
 }
 
 /**
- * @param {number} rate messages a second, also fractions of one a tick
+ * @param {number} rate messages per second; may be less than one per tick
  * @param {number} tick
  */
 function due(rate, tick) {

@@ -43,7 +43,7 @@ export class Watcher {
     return this.#wanted.rate;
   }
 
-  /** @param {number} batch messages to take now, at most. Rejects when that failed: the next tick tries again */
+  /** @param {number} batch maximum number of messages to fetch. Rejects on failure; the next tick retries */
   async tick(batch) {
     if (this.#isBusy || batch === 0) return;
     this.#isBusy = true;

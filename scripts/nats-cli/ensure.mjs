@@ -10,13 +10,13 @@ const module_ = 'github.com/nats-io/natscli';
 /**
  * Finds the `nats` CLI in `NATS_CLI`, on PATH or in the project's cache, or builds it with Go from its published
  * module.
- * @returns {Promise<{ path: string, version: string, origin: string }>} rejects with what to do
+ * @returns {Promise<{ path: string, version: string, origin: string }>} rejects with installation instructions
  */
 export async function ensureNatsCli() {
   const asked = process.env['NATS_CLI'];
   if (asked !== undefined) {
     const version = await versionOf(asked);
-    if (version === undefined) throw new Error(`NATS_CLI names no nats tool: ${asked}`);
+    if (version === undefined) throw new Error(`NATS_CLI does not point to the nats CLI: ${asked}`);
     return { path: asked, version, origin: 'NATS_CLI' };
   }
   const kept = `${cache}/${natsToolVersion}/nats`;
@@ -48,8 +48,8 @@ async function build(target) {
     if (code !== 0) {
       const reason = code === 127 ? 'Go is not installed.' : (output.trim().split('\n').at(-1) ?? '');
       throw new Error(
-        `This check needs the nats tool ${natsToolVersion} (${module_}), or Go to build it. ${reason}\n` +
-          'Install it and name it: NATS_CLI=/path/to/nats',
+        `This check needs the nats CLI ${natsToolVersion} (${module_}), or Go to build it. ${reason}\n` +
+          'Install it and set NATS_CLI=/path/to/nats',
       );
     }
     mkdirSync(`${cache}/${natsToolVersion}`, { recursive: true });

@@ -5,7 +5,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
  * Finds the Debian archives that this machine already uses, so that no host is hard-coded.
  * @param {string} text of one file
  * @param {'deb822' | 'oneLine'} format `.sources` or `.list`
- * @returns {string[]} URIs of the main archive (those that carry the plain release names), without a slash at the end
+ * @returns {string[]} URIs of the main archive (those that carry the plain release names), without a trailing slash
  */
 export function archiveUris(text, format) {
   const found = format === 'deb822' ? fromDeb822(text) : fromLines(text);
@@ -37,7 +37,7 @@ function fromLines(text) {
   });
 }
 
-/** @returns {string[]} the archives of this machine; empty where it is not of Debian's kind */
+/** @returns {string[]} the archives of this machine; empty unless it is Debian-based */
 export function machineArchives() {
   const folder = '/etc/apt/sources.list.d';
   const names = existsSync(folder) ? readdirSync(folder).map((name) => `${folder}/${name}`) : [];

@@ -25,8 +25,8 @@ const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
 /**
  * Returns a nats-server to run. For a given release line it is the newest patch, or else the newest obtainable. Without
  * a line it is whichever 2.10 or newer is quickest to get. Searches `NATS_SERVER`, PATH and the project's cache.
- * @param {{ line?: Line, say?: (text: string) => void, cache?: string }} [options] `cache`: a folder with those that were got before
- * @returns {Promise<NatsServer>} rejects with all that was tried and what to do
+ * @param {{ line?: Line, say?: (text: string) => void, cache?: string }} [options] `cache`: a folder of previously fetched binaries
+ * @returns {Promise<NatsServer>} rejects with the sources tried and installation instructions
  */
 export async function ensureNatsServer({
   line,
@@ -53,8 +53,8 @@ export async function ensureNatsServer({
   }
   if (present !== undefined) return present;
   throw new Error(
-    `no nats-server ${line ?? '2.10 or newer'} could be had. Tried:\n  ${tried.join('\n  ')}\n` +
-      'Install one (https://docs.nats.io/running-a-nats-service/introduction/installation) and name it: NATS_SERVER=/path/to/nats-server',
+    `no nats-server ${line ?? '2.10 or newer'} is available. Tried:\n  ${tried.join('\n  ')}\n` +
+      'Install one (https://docs.nats.io/running-a-nats-service/introduction/installation) and set NATS_SERVER=/path/to/nats-server',
   );
 }
 
@@ -100,7 +100,7 @@ function cached(cache, line) {
  * Ways to obtain a server. Each puts a binary in the given folder and returns its path.
  * @param {Line | undefined} line
  * @param {(text: string) => void} say
- * @returns {Source[]} the quickest first; of a named line the newest, and of the same version the quickest
+ * @returns {Source[]} fastest first; for a given release line, newest first and then fastest
  */
 export function sources(line, say) {
   /** @type {Source[]} */
@@ -135,7 +135,7 @@ async function fromGo(version, work) {
   // Without a network, the download itself would keep retrying for minutes.
   const isKnown = await run('go', ['list', '-m', module_], { timeoutMs: 10_000 });
   if (isKnown.code === 127) throw new Error('Go is not installed');
-  if (isKnown.code !== 0) throw new Error(lastLine(isKnown.output) || 'no answer within 10 s');
+  if (isKnown.code !== 0) throw new Error(lastLine(isKnown.output) || 'no response within 10 s');
   const { code, output } = await run('go', ['install', module_], { env: { GOBIN: work, CGO_ENABLED: '0' } });
   if (code !== 0) throw new Error(lastLine(output));
   return `${work}/nats-server`;

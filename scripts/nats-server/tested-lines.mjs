@@ -37,7 +37,7 @@ export function testedLines(...older) {
 /**
  * Obtains a server for each release line before the tests start, and logs each one.
  * @param {readonly Line[]} wanted
- * @returns {Promise<{ CONCLAVE_LINES: string }>} what the tests are told by the environment; rejects without the newest line
+ * @returns {Promise<{ CONCLAVE_LINES: string }>} environment variables for the tests; rejects if the newest line is unavailable
  */
 export async function prepareLines(wanted = lines.map(({ line }) => line)) {
   /** @type {Line[]} */

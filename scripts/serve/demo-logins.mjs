@@ -28,14 +28,15 @@ export function demoLogins(demo) {
    * @param {readonly string[]} origins of this server
    */
   return async (request, response, origins) => {
-    if (request.method !== 'POST') return end(response, 405, 'Only POST is answered here.');
-    if (!origins.includes(request.headers.origin ?? '')) return end(response, 403, 'Only for pages of this server.');
+    if (request.method !== 'POST') return end(response, 405, 'Only POST is allowed.');
+    if (!origins.includes(request.headers.origin ?? ''))
+      return end(response, 403, 'Only same-origin requests are allowed.');
     if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return end(response, 415, 'JSON only.');
     let body = '';
     request.setEncoding('utf8');
     for await (const chunk of request) {
       body += chunk;
-      if (body.length > maxBodyBytes) return end(response, 413, 'This is longer than any code.');
+      if (body.length > maxBodyBytes) return end(response, 413, 'The code is too long.');
     }
     if (wrongCodes >= maxWrongCodes) return end(response, 429, 'Too many wrong codes. Start the demo again.');
     if (!isCode(body, demo.code)) {

@@ -3,7 +3,7 @@
  * Headers for every response, including errors and especially worker files: a worker does not inherit its page's policy
  * but uses the one it was served with.
  * @param {{ wsOrigins: readonly string[], frameAncestors?: readonly string[] }} options origins such as `ws://127.0.0.1:8080`;
- *   `frameAncestors`: who may frame this document, nobody unless told
+ *   `frameAncestors`: origins that may frame this document; none by default
  * @returns {Record<string, string>}
  */
 export function securityHeaders({ wsOrigins, frameAncestors = [] }) {

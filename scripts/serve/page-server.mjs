@@ -26,17 +26,17 @@ const compressible = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt']);
 /**
  * @typedef {object} PageServerOptions
  * @property {string} root folder of the built app
- * @property {number} [port] a free one unless told
+ * @property {number} [port] defaults to a free port
  * @property {readonly string[]} wsOrigins what the page may connect to, such as `ws://127.0.0.1:8080`
  * @property {readonly string[]} [frameAncestors] origins that may frame `embed.html`
- * @property {Demo} [demo] logins of a demo cluster, handed out for its code
+ * @property {Demo} [demo] credentials of a demo cluster, served in exchange for its code
  */
 
 /**
  * Serves the built app on 127.0.0.1, to that origin only. A foreign `Host` is rejected to prevent DNS rebinding.
  * @param {PageServerOptions} options
  * @returns {Promise<{ url: string, port: number, close: () => Promise<void>, setWsOrigins: (origins: readonly string[]) => void }>}
- *   `url` without a slash at its end; `setWsOrigins` because a page's address must be known to the servers before theirs to it
+ *   `url` has no trailing slash. `setWsOrigins` exists because the servers need the page's origin before they start
  */
 export async function servePages(options) {
   let wsOrigins = options.wsOrigins;
@@ -48,7 +48,7 @@ export async function servePages(options) {
     answer(request, response).catch((error) => {
       console.error(error);
       if (response.headersSent) response.destroy();
-      else end(response, 500, 'This page server failed to answer. Its terminal tells why.');
+      else end(response, 500, 'The page server failed. See its terminal for details.');
     });
   });
 
@@ -64,9 +64,8 @@ export async function servePages(options) {
     const headers = securityHeaders({ wsOrigins, ...(frameAncestors && { frameAncestors }) });
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
 
-    if (!origins.includes(request.headers.host ?? ''))
-      return end(response, 421, 'This server answers for 127.0.0.1 only.');
-    if (path === undefined) return end(response, 400, 'This is no address.');
+    if (!origins.includes(request.headers.host ?? '')) return end(response, 421, 'This server only serves 127.0.0.1.');
+    if (path === undefined) return end(response, 400, 'Invalid URL.');
     if (path === '/demo/credentials' && answerDemo !== undefined) {
       return answerDemo(
         request,
@@ -74,7 +73,7 @@ export async function servePages(options) {
         origins.map((host) => `http://${host}`),
       );
     }
-    if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is answered here.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is allowed.');
     sendFile(request, response, path);
   }
 
@@ -120,8 +119,8 @@ export async function servePages(options) {
 }
 
 /**
- * @param {string} target as the request line names it
- * @returns {string | undefined} `undefined`: it cannot be parsed, such as `//`
+ * @param {string} target from the request line
+ * @returns {string | undefined} `undefined` if it cannot be parsed, such as `//`
  */
 function pathOf(target) {
   return URL.canParse(target, 'http://page') ? new URL(target, 'http://page').pathname : undefined;

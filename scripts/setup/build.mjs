@@ -47,7 +47,7 @@ function fingerprint() {
 
 /**
  * @param {string} path
- * @returns {string[]} the file itself, or all below the folder, in one order everywhere
+ * @returns {string[]} the file itself, or all files in the folder, in a platform-independent order
  */
 function files(path) {
   if (!existsSync(path)) return [];

@@ -20,7 +20,7 @@ function installed() {
 /**
  * Finds a Chromium for the browser tests: an installed one, else Debian's package when running as root on Debian, else
  * Playwright's download.
- * @returns {Promise<string | undefined>} its path; undefined: the one that Playwright finds by itself
+ * @returns {Promise<string | undefined>} its path; undefined to use Playwright's own
  */
 export async function ensureChromium() {
   const found = installed();
@@ -40,7 +40,7 @@ export async function ensureChromium() {
   const { code, output } = await runPackage('@playwright/test/cli.js', ['install', 'chromium']);
   if (code === 0) return undefined;
   tried.push(`playwright install chromium: ${lastLine(output)}`);
-  throw new Error(`no Chromium: install one and name it in CHROMIUM_PATH. Tried:\n  ${tried.join('\n  ')}`);
+  throw new Error(`no Chromium: install one and set CHROMIUM_PATH. Tried:\n  ${tried.join('\n  ')}`);
 }
 
 /** @param {string} text */

@@ -10,7 +10,7 @@ export const cacheDirectory = `${root}/.cache`;
 
 /**
  * @typedef {object} Options
- * @property {Record<string, string | undefined>} [env] beside this process's own
+ * @property {Record<string, string | undefined>} [env] added to this process's environment
  * @property {number} [timeoutMs] milliseconds
  * @property {(line: string) => void} [onLine]
  */
@@ -20,7 +20,7 @@ export const cacheDirectory = `${root}/.cache`;
  * @param {string} command
  * @param {readonly string[]} args
  * @param {Options} [options]
- * @returns {Promise<{ code: number, stdout: string, output: string }>} `output` is stdout and stderr as they came; code 127: not found
+ * @returns {Promise<{ code: number, stdout: string, output: string }>} `output` is stdout and stderr interleaved; code 127 means not found
  */
 export function run(command, args, options = {}) {
   return new Promise((resolve) => {
@@ -55,7 +55,7 @@ export const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
 
 /**
  * Runs an installed package's binary by its file, without a shell or `npx`.
- * @param {string} file below node_modules
+ * @param {string} file relative to node_modules
  * @param {readonly string[]} args
  * @param {Parameters<typeof run>[2]} [options]
  */

@@ -19,7 +19,7 @@ export function cpuSeconds() {
   return (own + below(process.pid)) / ticksPerSecond;
 }
 
-/** @param {string} pid @returns {{ pid: number, parent: number, ticks: number } | undefined} undefined: it has just ended */
+/** @param {string} pid @returns {{ pid: number, parent: number, ticks: number } | undefined} undefined if it has just exited */
 function readStat(pid) {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -14,7 +14,7 @@ import { cacheDirectory } from '../setup/run.mjs';
 /** The environment variable that names the file a runner's reporter writes to. */
 export const reportVariable = 'CONCLAVE_TEST_REPORT';
 
-/** @param {string} name @returns {string} path of a report, from which an earlier one is gone */
+/** @param {string} name @returns {string} path of a report, after deleting any previous one */
 export function newReport(name) {
   const file = `${cacheDirectory}/reports/${name}.json`;
   mkdirSync(dirname(file), { recursive: true });
