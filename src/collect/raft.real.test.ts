@@ -18,7 +18,7 @@ import { runRound, type RoundSpec } from './round';
 
 const app = accountId('APP');
 
-describeLines('2.9')('the Raft logs that servers of %s tell', (line) => {
+describeLines('2.9')('Raft logs reported by nats-server %s', (line) => {
   const knows = line !== '2.9';
   const taken: Observation[] = [];
   const clock = systemClock();

@@ -113,7 +113,7 @@ function planOf(page: TestPage, command: Command): Promise<Plan> {
       if (permit.kind === 'refused' && isTransientRefusal(permit.reason)) throw new Error(permit.reason);
       return plan.value;
     },
-    { what: 'a plan made of fresh answers', timeoutMs: 30_000 },
+    { what: 'a plan based on fresh responses', timeoutMs: 30_000 },
   );
 }
 
@@ -252,7 +252,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }
   });
 
-  onlyInFull('where there is the default account alone', () => {
+  onlyInFull('with only the default account', () => {
     const world = defaultAccountOnly();
     beforeAll(async () => {
       await start(line, { accounts: world.accounts, names: ['n1', 'n2', 'n3'] });
@@ -268,7 +268,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
   });
 
-  onlyInFull('where the default account has users of its own, as the console advises', () => {
+  onlyInFull('with users in the default account, as the console recommends', () => {
     const world = defaultAccountClosed();
     beforeAll(async () => {
       await start(line, { accounts: world.accounts, names: ['n1', 'n2', 'n3'] });
@@ -285,7 +285,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
   });
 
-  onlyInFull('where a leaf node has a domain of its own', () => {
+  onlyInFull('with a leaf node in its own domain', () => {
     const login = ({ user, password }: { readonly user: string; readonly password: string }): Credentials => ({
       kind: 'password',
       user,

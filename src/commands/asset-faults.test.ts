@@ -40,7 +40,7 @@ const pinned = (client: string): ScriptedConsumer => ({
 const purge = { kind: 'streamPurge', stream, filter: null, upToSequence: null, keep: null } as const;
 
 const cases: Readonly<Record<string, FaultCase>> = {
-  'a creation of a stream': {
+  'creating a stream': {
     command: {
       kind: 'streamCreate',
       account,
@@ -51,7 +51,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
     apply: ({ cluster }) => void addStream(cluster, 'APP', 'N', ['n1', 'n2', 'n3'], { config: filled }),
     interfere: ({ cluster }) => void addStream(cluster, 'APP', 'N', ['n1'], { config: { max_msgs: 1 } }),
   },
-  'a change of a stream': {
+  'updating a stream': {
     command: {
       kind: 'streamUpdate',
       stream,
@@ -61,31 +61,31 @@ const cases: Readonly<Record<string, FaultCase>> = {
     apply: (session) => void (session.stream.config = { ...filled, max_msgs: 500 }),
     interfere: (session) => void (session.stream.config = { max_bytes: 1000 }),
   },
-  'a purge of a stream': {
+  'purging a stream': {
     command: purge,
     prepare: nothing,
     apply: (session) => void (session.stream.firstSeq = 101),
     interfere: (session) => void (session.stream.created = session.clock.now()),
   },
-  'a purge of a subject': {
+  'purging a subject': {
     command: { ...purge, filter: 'S.x', keep: 10 },
     prepare: nothing,
     apply: (session) => void (session.stream.firstSeq = 91),
     interfere: (session) => void (session.stream.config = { deny_purge: true }),
   },
-  'a deletion of a message': {
+  'deleting a message': {
     command: { kind: 'messageDelete', stream, sequence: 7, erase: true },
     prepare: nothing,
     apply: (session) => void session.stream.gone?.add(7),
     interfere: (session) => void session.stream.gone?.add(7),
   },
-  'a creation of a consumer': {
+  'creating a consumer': {
     command: { kind: 'consumerCreate', stream, config: text({ durable_name: 'C', ack_policy: 'explicit' }) },
     prepare: nothing,
     apply: (session) => void withConsumer()(session),
     interfere: (session) => void withConsumer()(session),
   },
-  'a change of a consumer': {
+  'updating a consumer': {
     command: {
       kind: 'consumerUpdate',
       consumer,
@@ -95,32 +95,32 @@ const cases: Readonly<Record<string, FaultCase>> = {
     apply: (session) => tell(session, { config: { max_deliver: 4 } }),
     interfere: (session) => tell(session, { config: { max_deliver: 9 } }),
   },
-  'a deletion of a consumer': {
+  'deleting a consumer': {
     command: { kind: 'consumerDelete', consumer },
     prepare: withConsumer({ delivered: 10, floor: 4 }),
     apply: (session) => void (session.stream.consumers = []),
     interfere: recreated,
   },
-  'a pause of a consumer': {
+  'pausing a consumer': {
     command: { kind: 'consumerPause', consumer, until },
     prepare: withConsumer(),
     apply: (session) => tell(session, pausedConfig),
     interfere: recreated,
   },
-  'the end of a pause': {
+  'resuming a consumer': {
     command: { kind: 'consumerPause', consumer, until: null },
     prepare: withConsumer(pausedConfig),
     apply: (session) => tell(session, {}),
     interfere: (session) => tell(session, {}),
   },
-  'a reset of a consumer': {
+  'resetting a consumer': {
     command: { kind: 'consumerReset', consumer, sequence: null },
     prepare: withConsumer({ delivered: 10, floor: 4 }),
     apply: (session) =>
       tell(session, { delivered: 4, floor: 4, more: { delivered: { consumer_seq: 0, stream_seq: 4 } } }),
     interfere: recreated,
   },
-  'the end of a pin': {
+  'unpinning a client': {
     command: { kind: 'consumerUnpin', consumer, group: 'g' },
     prepare: withConsumer(pinned('one')),
     apply: (session) => tell(session, pinned('two')),
@@ -133,7 +133,7 @@ describeFaults(createCommands, cases, !process.env['CONCLAVE_FULL']);
 describe('creating a stream', () => {
   it('is not sent when the meta leader has changed', async () => {
     const session = await commandSession(createCommands);
-    const { command } = cases['a creation of a stream']!;
+    const { command } = cases['creating a stream']!;
     session.answerWith(replyOf({ success: true }));
     const outcome = await outcomeOf(session, command, () =>
       electMetaLeader(session.cluster, 'n4', session.transport.emit),
@@ -144,7 +144,7 @@ describe('creating a stream', () => {
 
   it('reports dropped fields by name immediately and is not verified', async () => {
     const session = await commandSession(createCommands);
-    const { command } = cases['a creation of a stream']!;
+    const { command } = cases['creating a stream']!;
     session.answerWith(replyOf({}), () => {
       addStream(session.cluster, 'APP', 'N', ['n1', 'n2', 'n3'], { config: { ...filled, subjects: ['other'] } });
     });
@@ -161,7 +161,7 @@ describe('creating a stream', () => {
 describe('an update based on the current configuration', () => {
   it('is aborted with a reason if another client has changed the configuration', async () => {
     const session = await commandSession(createCommands);
-    const { command, interfere } = cases['a change of a stream']!;
+    const { command, interfere } = cases['updating a stream']!;
     const { basis } = await session.plan(command);
     const present = basis.asked?.slice(basis.asked.indexOf('\n') + 1);
     const outcome = await outcomeOf(session, { ...command, present } as Command, () => {
@@ -190,7 +190,7 @@ describe('an age limit', () => {
 describe('a deleted consumer', () => {
   it('counts as deleted when a client re-creates it immediately, and the result reports that', async () => {
     const session = await commandSession(createCommands);
-    const { command, prepare } = cases['a deletion of a consumer']!;
+    const { command, prepare } = cases['deleting a consumer']!;
     await prepare(session);
     session.answerWith(replyOf({ success: true }), () => recreated(session));
     expect(await outcomeOf(session, command)).toMatchObject({

@@ -49,7 +49,7 @@ interface ConsumerInfo {
   readonly priority_groups?: readonly { readonly group: string; readonly pinned_client_id?: string }[];
 }
 
-describeLines('2.11')('inside an account of three servers of %s', (line) => {
+describeLines('2.11')('stream and consumer actions on three %s servers', (line) => {
   let cluster: Cluster;
   let page: TestPage;
   const operated = operate(
@@ -145,7 +145,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
   }, 60_000);
 
   onlyInFull(
-    'copies are made and dropped by a change of the whole configuration, too',
+    'a full configuration update also adds and removes replicas',
     async () => {
       await made('SCALED');
       await publish('SCALED', 50);
@@ -154,7 +154,7 @@ describeLines('2.11')('inside an account of three servers of %s', (line) => {
       expect(await run(page, command)).toMatchObject({ kind: 'verified' });
       // A server keeps listing a removed replica for a moment.
       const alone = async () => ((await operated.copies('SCALED')).length === 1 ? operated.copies('SCALED') : null);
-      expect(await waitFor(alone, { what: 'one copy' })).toMatchObject([{ messages: 50 }]);
+      expect(await waitFor(alone, { what: 'one replica' })).toMatchObject([{ messages: 50 }]);
     },
     60_000,
   );

@@ -52,9 +52,12 @@ describe('an action', () => {
   });
 
   it.each([
-    ['nobody listens', null],
-    ['the stream refuses it', { error: { code: 503, err_code: 10077, description: 'maximum messages exceeded' } }],
-    ['something else answers', { ok: true }],
+    ['there are no responders', null],
+    [
+      'the stream rejects the record',
+      { error: { code: 503, err_code: 10077, description: 'maximum messages exceeded' } },
+    ],
+    ['something else responds', { ok: true }],
   ])('is not sent when auditing is required and %s', async (_what, answer) => {
     const { run, plan, kept, sent } = await session('required', [answer]);
     const outcome = { kind: 'aborted', reason: 'auditNotTaken' };

@@ -24,7 +24,7 @@ interface Jsz {
   readonly meta_cluster?: { readonly cluster_size?: number };
 }
 
-describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
+describeLines('2.10')('checklists on five %s servers', (line) => {
   let cluster: Cluster;
   const {
     api,
@@ -149,7 +149,7 @@ describeLines('2.10')('the check-lists, on five servers of %s', (line) => {
     closePages();
     const later = await connected((rows) => rows.length === 3);
     const clusterRow = later.page.watch('cluster');
-    await clusterRow.until(([one]) => one?.metas[0]?.quorum.of === 4, 'four members');
+    await clusterRow.until(([one]) => one?.metas[0]?.quorum.of === 4, 'four peers');
     const { link, metas, accounts } = only(clusterRow.rows());
     const found = decommissionChecklist(
       { link, metas, accounts, servers: [], streams: later.streams.rows() },

@@ -31,7 +31,7 @@ interface Jsz {
   }[];
 }
 
-describeLines('2.10', '2.9')('on five servers of %s', (line) => {
+describeLines('2.10', '2.9')('on five %s servers', (line) => {
   // Without an import of the account's API (2.9 rejects it as a cycle), only requests handled by the meta leader work.
   const hasAccess = line !== '2.9';
   const knowsServerCalls = line !== '2.9';
@@ -108,7 +108,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   }
 
   whereReached(
-    'a stream leader steps down, for whoever is elected and for a preferred one',
+    'a stream leader steps down, with and without a preferred successor',
     async () => {
       const { page, row, until } = await connected();
       await until((stream) => stream.health === 'healthy', 'THREE', 'a healthy stream');
@@ -135,7 +135,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
 
   it('the meta leader steps down in favour of a server in its cluster, and of one with a tag', async () => {
     const { page, row, until } = await connected();
-    await until((stream) => stream.health === 'healthy', 'WIDE', 'a picture');
+    await until((stream) => stream.health === 'healthy', 'WIDE', 'a model');
     const { domain } = row('WIDE')!;
     const before = await cluster.waitForMetaLeader();
     const name = clusterName(cluster.clusterName);
@@ -174,7 +174,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   );
 
   whereReached(
-    'all leaders leave a server, one after the other, and none of them comes back',
+    'all leaders on a server step down in turn, and none returns to it',
     async () => {
       const { page, streams } = await connected();
       const healthy = (rows: readonly StreamModel[]) => rows.every(({ health }) => health === 'healthy');
@@ -354,7 +354,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   }, 90_000);
 
   whereReached(
-    'a stream grows to three copies and back to one, with all its messages and nothing else of it changed',
+    'a stream scales to three replicas and back to one, keeping its messages and other settings',
     async () => {
       const { page, row, until } = await connected();
       await until((stream) => stream.health === 'healthy', 'SCALED', 'a healthy stream');
@@ -373,7 +373,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   );
 
   whereReached(
-    'a step-down whose followers freeze on its way is not verified, and says that nobody leads',
+    'a step-down during which the followers freeze is not verified, and reports that there is no leader',
     async () => {
       const frozen: ServerName[] = [];
       const { page, row, until } = await connected(async () => {
@@ -404,7 +404,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   }, 60_000);
 
   whereReached(
-    'a dead copy is removed and made anew elsewhere; where there is no elsewhere it is refused',
+    'a dead replica is removed and recreated on another server; the removal is refused if there is none',
     async () => {
       const { page, row, until } = await connected();
       await until((stream) => stream.health === 'healthy', 'DEAD', 'a healthy stream');
@@ -412,7 +412,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       const only = row('ONE')!.replicas[0]!.server!;
       await cluster.kill(dead);
       try {
-        await until((stream) => stream.health === 'reduced', 'DEAD', 'a silent copy');
+        await until((stream) => stream.health === 'reduced', 'DEAD', 'a replica that is not responding');
         await until((stream) => stream.health === 'reduced', 'WIDE', 'a leader of the other');
         // The dead server may have been the meta leader; until a new one is elected, that is the reason for the
         // refusal.
@@ -433,7 +433,7 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
   );
 
   whereReached(
-    'a stream is deleted, also one whose only copy is on a dead server, where the request is not answered',
+    'a stream is deleted, even if its only replica is on a dead server and the request gets no response',
     async () => {
       for (const name of ['PLAIN', 'GONE'])
         await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: 1 });
@@ -452,9 +452,9 @@ describeLines('2.10', '2.9')('on five servers of %s', (line) => {
       }
       // The stream does not reappear when the server returns.
       await waitFor(async () => (await replicas('WIDE')).length === 5, {
-        what: 'the copies of the server that is back',
+        what: 'the replicas of the restarted server',
       });
-      await waitFor(async () => (await replicas('GONE')).length === 0, { what: 'no copy' });
+      await waitFor(async () => (await replicas('GONE')).length === 0, { what: 'no replica' });
     },
     120_000,
   );

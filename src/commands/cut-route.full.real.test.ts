@@ -9,7 +9,7 @@ import { domainName, serverName } from '../domain/base/ids';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 
-describeLines('2.12')('a page connected with one end of a route that is cut, on %s', (line) => {
+describeLines('2.12')('a page connected to one end of a cut route, on %s', (line) => {
   let cluster: Cluster;
   let page: TestPage;
   beforeAll(async () => {
@@ -54,7 +54,7 @@ describeLines('2.12')('a page connected with one end of a route that is cut, on 
         const plan = await page.call('planCommand', wish);
         return plan.ok && plan.value.permit.kind === 'refused' && plan.value.permit.reason === 'heardElsewhere';
       },
-      { what: 'a refusal, since its leader hears it', timeoutMs: 40_000 },
+      { what: 'a refusal, since its leader still has contact with it', timeoutMs: 40_000 },
     );
     const unresponsive = () => only(whole.rows()).findings.find(({ id }) => id === `serverSilent:${there}`);
     await whole.until(() => unresponsive()?.values['heardBy'] === leader, 'a finding that says so', 30_000);

@@ -32,7 +32,7 @@ interface Jsz {
   }[];
 }
 
-describeLines('2.14', '2.10')('the evacuation of a server, on five of %s', (line) => {
+describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const locks = memoryLocks();

@@ -29,13 +29,13 @@ const kill = (name: string) => async (session: CommandTestSession) => {
   await session.clock.advance(8000);
 };
 const cases: Readonly<Record<string, FaultCase>> = {
-  'a step-down of the meta leader': {
+  'a meta leader step-down': {
     command: { kind: 'metaStepDown', domain: hub, preferred: null },
     prepare: nothing,
     apply: ({ cluster, transport }) => electMetaLeader(cluster, 'n2', transport.emit),
     interfere: ({ cluster, transport }) => electMetaLeader(cluster, 'n4', transport.emit),
   },
-  'a step-down of the meta leader in favour of a cluster': {
+  'a meta leader step-down with a preferred cluster': {
     command: {
       kind: 'metaStepDown',
       domain: hub,
@@ -46,56 +46,56 @@ const cases: Readonly<Record<string, FaultCase>> = {
     apply: ({ cluster, transport }) => electMetaLeader(cluster, 'n2', transport.emit),
     interfere: ({ cluster, transport }) => electMetaLeader(cluster, 'n4', transport.emit),
   },
-  'a step-down of a stream leader': {
+  'a stream leader step-down': {
     command: { kind: 'streamStepDown', stream, preferred: null },
     prepare: nothing,
     apply: ({ cluster, transport }) => electStreamLeader(cluster, key, 'n2', transport.emit),
     interfere: ({ cluster, transport }) => electStreamLeader(cluster, key, 'n3', transport.emit),
   },
-  'a move of a copy': {
+  'moving a replica': {
     command: { kind: 'streamMove', stream, from: serverName('n3') },
     prepare: nothing,
     apply: (session) => void session.stream.copies.splice(2, 1, 'n4'),
     interfere: (session) => void session.stream.copies.splice(1, 1, 'n5'),
   },
-  'a removal of a dead copy': {
+  'removing a dead replica': {
     command: { kind: 'streamPeerRemove', stream, server: serverName('n3') },
     prepare: kill('n3'),
     apply: (session) => void session.stream.copies.splice(2, 1, 'n4'),
     interfere: ({ cluster, transport }) => electStreamLeader(cluster, key, 'n2', transport.emit),
   },
-  'a change of the number of copies': {
+  'changing the replica count': {
     command: { kind: 'streamScale', stream, replicas: 5 },
     prepare: nothing,
     apply: (session) => void session.stream.copies.push('n4', 'n5'),
     interfere: ({ cluster, transport }) => electStreamLeader(cluster, key, 'n2', transport.emit),
   },
-  'a deletion of a stream': {
+  'deleting a stream': {
     command: { kind: 'streamDelete', stream },
     prepare: nothing,
     apply: ({ cluster }) => void cluster.streams.delete(key),
     // Deleted and re-created by another client.
     interfere: ({ stream: one, clock }) => void (one.created = clock.now()),
   },
-  'a nudge of a client': {
+  'asking a client to reconnect': {
     command: { kind: 'clientNudge', server: n2, cid: 7 },
     prepare: withClient,
     apply: ({ cluster }) => nodeOf(cluster, 'n2').clients!.clear(),
     interfere: (session) => connectClient(session, 1000),
   },
-  'an end of a connection': {
+  'closing a connection': {
     command: { kind: 'clientClose', server: n2, cid: 7 },
     prepare: withClient,
     apply: ({ cluster }) => nodeOf(cluster, 'n2').clients!.clear(),
     interfere: (session) => connectClient(session, 1000),
   },
-  'a reload of a configuration': {
+  'reloading a configuration': {
     command: { kind: 'serverReload', server: n2 },
     prepare: nothing,
     apply: ({ cluster, clock }) => void (nodeOf(cluster, 'n2').loaded = clock.now()),
     interfere: ({ cluster, clock }) => void (nodeOf(cluster, 'n2').loaded = clock.now() - 1),
   },
-  'a rescue of the meta group': {
+  'rescuing the meta group': {
     command: { kind: 'metaRescue', domain: hub, checks: rescueChecks },
     prepare: async (session) => {
       electMetaLeader(session.cluster, null, session.transport.emit);
@@ -108,7 +108,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
     apply: rescued,
     interfere: rescued,
   },
-  'a removal of a dead server': {
+  'removing a dead server': {
     command: {
       kind: 'serverRemove',
       domain: hub,
@@ -127,7 +127,7 @@ describe('two concurrent peer changes', () => {
   it('run only once: the second is aborted as already running and is not sent', async () => {
     const session = await commandSession(createCommands);
     session.answerWith(replyOf({ success: true }));
-    const plan = await session.plan(cases['a move of a copy']!.command);
+    const plan = await session.plan(cases['moving a replica']!.command);
     const [first, second] = await Promise.all([session.run(plan), session.run(plan)]);
     expect([first, second]).toContainEqual({ ok: true, value: { kind: 'aborted', reason: 'anotherRunning' } });
     expect(session.changes).toHaveLength(1);
@@ -137,7 +137,7 @@ describe('two concurrent peer changes', () => {
 describe('a server error for a change that was applied anyway', () => {
   it('is reported as such: up to 2.10, a peer is removed despite error 10075', async () => {
     const session = await commandSession(createCommands);
-    const removal = cases['a removal of a dead copy']!;
+    const removal = cases['removing a dead replica']!;
     await removal.prepare(session);
     const error = { code: 400, err_code: 10_075, description: 'peer remap failed' };
     session.answerWith(replyOf({ error }), () => void session.stream.copies.splice(2, 1));

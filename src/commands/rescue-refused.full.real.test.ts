@@ -53,16 +53,16 @@ describe.each([
     });
     expect(connected).toMatchObject({ ok: true });
     const row = page.watch('cluster');
-    await row.until((rows) => only(rows).metas[0]?.quorum.have === 5, 'five members');
+    await row.until((rows) => only(rows).metas[0]?.quorum.have === 5, 'five peers');
     await Promise.all(cluster.servers.flatMap(({ name }) => (whole.includes(name) ? [] : [cluster.kill(name)])));
     cluster.wipe(emptied);
     await cluster.start(emptied);
     const responding = [...whole, emptied].sort();
-    await row.until((rows) => only(rows).metas[0]?.quorum.have === responding.length, 'those that answer', 60_000);
+    await row.until((rows) => only(rows).metas[0]?.quorum.have === responding.length, 'the responding servers', 60_000);
     // After a real ten minutes, no server would still report a leader; here that takes up to 20 s.
     for (const name of responding) {
       const hasForgotten = async () => !((await cluster.monitor(name, '/jsz')) as Jsz).meta_cluster?.leader;
-      await waitFor(hasForgotten, { what: `no leader, by the word of ${name}` });
+      await waitFor(hasForgotten, { what: `no leader, as reported by ${name}` });
     }
     skipped = rescueAfter;
     const plan = await waitFor(
@@ -86,6 +86,6 @@ describe.each([
       },
     });
     const leads = async () => ((await cluster.monitor(emptied, '/jsz')) as Jsz).meta_cluster?.leader;
-    expect(whole).toContain(await waitFor(leads, { what: 'a leader, by the word of the empty one' }));
+    expect(whole).toContain(await waitFor(leads, { what: 'a leader, as reported by the empty server' }));
   }, 180_000);
 });

@@ -25,7 +25,7 @@ interface Jsz {
   }[];
 }
 
-describeLines('2.14')('two of three servers of %s lost for good', (line) => {
+describeLines('2.14')('two of three %s servers permanently lost', (line) => {
   const pages: TestPage[] = [];
   /** Added to the time without a leader (ms). */
   let skipped = 0;
@@ -100,7 +100,7 @@ describeLines('2.14')('two of three servers of %s lost for good', (line) => {
     });
     expect(connected).toMatchObject({ ok: true });
     const row = page.watch('cluster');
-    await row.until((rows) => only(rows).metas[0]?.quorum.have === 3, 'three members');
+    await row.until((rows) => only(rows).metas[0]?.quorum.have === 3, 'three peers');
     await until(page, rescue, 'hasLeader');
     for (const name of lost) await cluster.kill(name);
     await row.until((rows) => only(rows).metas[0]?.leadership.kind === 'noQuorum', 'the loss of the quorum', 40_000);
@@ -111,7 +111,7 @@ describeLines('2.14')('two of three servers of %s lost for good', (line) => {
     await until(page, rescue, 'tooSoon');
     // After a real ten minutes, it would no longer report a leader; here that takes up to 20 s.
     const forgot = async () => !((await cluster.monitor(survivor, '/jsz')) as Jsz).meta_cluster?.leader;
-    await waitFor(forgot, { what: 'no leader, by the word of the server itself' });
+    await waitFor(forgot, { what: 'no leader, as reported by the server itself' });
     skipped = rescueAfter;
     const plan = await until(page, rescue, 'allowed');
     expect(plan.effect).toMatchObject({ survivors: [survivor], missing: lost, cluster: cluster.clusterName });

@@ -31,7 +31,7 @@ interface Statsz {
   readonly statsz: { readonly jetstream?: { readonly stats: { readonly ha_assets: number } } };
 }
 
-describeLines('2.14', '2.10')('beside the limits that servers of %s set for streams and consumers', (line) => {
+describeLines('2.14', '2.10')('server limits for streams and consumers on nats-server %s', (line) => {
   let cluster: Cluster;
   let page: TestPage;
   const operated = operate(

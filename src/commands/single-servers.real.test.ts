@@ -23,7 +23,7 @@ const objectStore = (bucket: string) => ({
   allow_rollup_hdrs: true,
 });
 
-describeLines('2.12')('servers of %s without a meta group', (line) => {
+describeLines('2.12')('%s servers without a meta group', (line) => {
   let cluster: Cluster;
   let page: TestPage;
   let client: ClientPage;
@@ -48,7 +48,7 @@ describeLines('2.12')('servers of %s without a meta group', (line) => {
 
   describe.each([
     ['a single server', '', '$JS.API'],
-    ['a leaf node with a domain of its own', 'edge1', '$JS.edge1.API'],
+    ['a leaf node with its own domain', 'edge1', '$JS.edge1.API'],
   ])('%s', (_, domainText, prefix) => {
     const domain = domainName(domainText);
     const name = `OWN${domainText}`;

@@ -15,7 +15,7 @@ interface Jsz {
   readonly meta_cluster?: { readonly cluster_size?: number };
 }
 
-describeLines('2.10')('one of three servers of %s lost for good', (line) => {
+describeLines('2.10')('one of three %s servers permanently lost', (line) => {
   let cluster: Cluster;
   const {
     ask,
@@ -52,7 +52,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
       const { key, replicas: all } = row('KEPT')!;
       const peer = all.find(({ role }) => role === 'follower')!.server;
       await ask('$JS.API.STREAM.PEER.REMOVE.KEPT', { peer });
-      await until(isUnderReplicated, 'KEPT', 'a stream that is short of a copy');
+      await until(isUnderReplicated, 'KEPT', 'an under-replicated stream');
       for (const replicas of [1, 3])
         expect(await run(page, { kind: 'streamScale', stream: key, replicas })).toMatchObject({ kind: 'verified' });
       const held = await replicasOn('KEPT', ['n1', 'n2', 'n3'].map(serverName));
@@ -68,7 +68,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
     const dead = serverName(cluster.servers.find(({ name }) => name !== leader)!.name);
     const { key } = row('KEPT')!;
     await cluster.kill(dead);
-    await until((stream) => stream.health === 'reduced', 'KEPT', 'a silent copy');
+    await until((stream) => stream.health === 'reduced', 'KEPT', 'a replica that is not responding');
     // Up to 2.10 this would return an error but remove the replica anyway.
     const eviction: Command = { kind: 'streamPeerRemove', stream: key, server: dead };
     await refusedFor(page, eviction, 'noRoomElsewhere');
@@ -76,7 +76,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
 
     await cluster.add('n4');
     const row4 = page.watch('cluster');
-    await row4.until((rows) => only(rows).metas[0]?.quorum.of === 4, 'a fourth member', 30_000);
+    await row4.until((rows) => only(rows).metas[0]?.quorum.of === 4, 'a fourth peer', 30_000);
     const removal: Command = {
       kind: 'serverRemove',
       domain: domainName(''),
@@ -91,7 +91,7 @@ describeLines('2.10')('one of three servers of %s lost for good', (line) => {
       const held = await replicas('KEPT');
       return held.length === 3 && held.every(({ messages }) => messages === 50) ? held : null;
     };
-    const held = await waitFor(whole, { what: 'three whole copies', timeoutMs: 60_000 });
+    const held = await waitFor(whole, { what: 'three in-sync replicas', timeoutMs: 60_000 });
     expect(held.map(({ server }) => server)).toContain('n4');
     expect(held.map(({ server }) => server)).not.toContain(dead);
     await until((stream) => stream.health === 'healthy', 'KEPT', 'a healthy stream');

@@ -14,7 +14,7 @@ import { operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import type { ClusterRow, ConnectRequest } from './protocol';
 
-describeLines('2.9')('five servers of %s', (line) => {
+describeLines('2.9')('five %s servers', (line) => {
   const tellsLogs = line !== '2.9';
   let cluster: Cluster;
   const pages: TestPage[] = [];
@@ -167,18 +167,18 @@ describeLines('2.9')('five servers of %s', (line) => {
       state?.lastSeq === 10 &&
       (raft !== null) === tellsLogs &&
       (role === 'leader' || (isBehind(entries, 'exact', 0) && isBehind(messages, 'exact', 0)));
-    const [even] = await log.until(([row]) => row?.lanes.every(isEven) === true, 'three even copies');
+    const [even] = await log.until(([row]) => row?.lanes.every(isEven) === true, 'three in-sync replicas');
     expect(even?.source).toEqual(tellsLogs ? { kind: 'raftz' } : { kind: 'jsz', why: 'tooOld' });
     const laneOf = ([row]: readonly RaftLog[]) => row!.lanes.find(({ server }) => server === follower)!;
     await cluster.freeze(follower);
     try {
       await publish('THREE', 50);
-      const frozen = await log.until((rows) => isBehind(laneOf(rows).messages, 'atMost', 50), 'a copy that stands');
+      const frozen = await log.until((rows) => isBehind(laneOf(rows).messages, 'atMost', 50), 'a stalled replica');
       expect(laneOf(frozen).entries.kind).not.toBe('exact');
     } finally {
       await cluster.thaw(follower);
     }
-    await log.until((rows) => isBehind(laneOf(rows).messages, 'exact', 0), 'a copy that has caught up');
+    await log.until((rows) => isBehind(laneOf(rows).messages, 'exact', 0), 'a replica that has caught up');
   }, 120_000);
 
   it('are reached through another server when the connected one freezes', async () => {
@@ -212,7 +212,7 @@ describeLines('2.9')('five servers of %s', (line) => {
       'silence',
     );
     console.log(`${line}: crash shown after ${Math.round(performance.now() - since)} ms`);
-    await row.until((rows) => ledBy(rows) !== leader, 'that nobody leads');
+    await row.until((rows) => ledBy(rows) !== leader, 'no leader');
     // 2.9 may never elect a new leader (docs/server-facts.md), so this is also the last test for that version.
     if (line !== '2.9') {
       const before = row.patches.length;

@@ -367,7 +367,7 @@ describe('patches', () => {
     const server = await scripted({ streams: 1300 });
     const one = await connected(server);
     // The servers respond one by one, so only a watch started afterwards gets all rows at once.
-    await one.watch('cluster').until((rows) => only(rows).summary.streams === 1300, 'the whole picture');
+    await one.watch('cluster').until((rows) => only(rows).summary.streams === 1300, 'the complete model');
     const streams = one.watch('streams');
     await streams.until((rows) => rows.length === 1300, '1,300 streams');
     const full = streams.patches.filter(({ rows }) => rows.length === 500);

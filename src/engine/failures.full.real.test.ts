@@ -14,7 +14,7 @@ const line = '2.10';
 /** Milliseconds. A leader without followers claims leadership for up to 20 s, and the next election takes up to 9 s. */
 const settle = 60_000;
 
-describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { timeout: 180_000 }, () => {
+describe.skipIf(!hasLine(line))(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const { api, copies: replicas } = operate(
@@ -98,14 +98,14 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     const followers = (await replicas('THREE')).filter(({ leads }) => !leads).map(({ server }) => server);
     const frozen = followers.find((name) => name !== 'n1')!;
     const replica = () => seen.stream('THREE')?.replicas.find(({ server }) => server === frozen);
-    await seen.streams.until(() => replica()?.store.kind === 'complete', 'a complete copy', settle);
+    await seen.streams.until(() => replica()?.store.kind === 'complete', 'an in-sync replica', settle);
     await cluster.freeze(frozen);
     await seen.untilServer(frozen, 'silent');
-    await seen.streams.until(() => replica()?.presence.kind === 'silent', 'a silent copy', settle);
+    await seen.streams.until(() => replica()?.presence.kind === 'silent', 'a replica that is not responding', settle);
     expect(replica()?.store.kind).toMatch(/atMost|unknown/);
     await cluster.thaw(frozen);
     await seen.untilServer(frozen, 'answering');
-    await seen.streams.until(() => replica()?.store.kind === 'complete', 'a complete copy again', settle);
+    await seen.streams.until(() => replica()?.store.kind === 'complete', 'an in-sync replica again', settle);
   });
 
   it('a frozen server that the page is connected to is never shown as responding, and the others soon are', async () => {
@@ -172,7 +172,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     const ghost = (view: typeof seen) =>
       only(view.whole.rows()).metas[0]?.peers.find(({ server }) => server === 'n6')?.ghost;
     await seen.untilServer('n6', 'answering');
-    await seen.whole.until(() => ghost(seen) === false, 'a member', settle);
+    await seen.whole.until(() => ghost(seen) === false, 'a peer', settle);
     // Leaving the meta group removes a server from the list only if it is known to run JetStream.
     await seen.servers.until(
       (rows) => rows.some(({ name, jetstream }) => name === 'n6' && jetstream),
@@ -185,7 +185,7 @@ describe.skipIf(!hasLine(line))(`what five servers of ${line} go through`, { tim
     await late.whole.until((rows) => rows.length === 1 && ghost(late) === true, 'a ghost', settle);
     await cluster.remove('n6');
     for (const view of [seen, late]) {
-      await view.whole.until(() => ghost(view) === undefined, 'no member', settle);
+      await view.whole.until(() => ghost(view) === undefined, 'no peer', settle);
       await view.servers.until((rows) => rows.every(({ name }) => name !== 'n6'), 'five servers', settle);
     }
   });

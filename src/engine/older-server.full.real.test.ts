@@ -16,8 +16,8 @@ describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams created on 2.12 a
   });
 
   it.each([
-    ['three servers do not name it in what they tell of themselves', { names: ['n1', 'n2', 'n3'] }, 3],
-    ['a server on its own lists it like an empty one', { topology: 'single' as const }, 1],
+    ['three servers omit it from their reports', { names: ['n1', 'n2', 'n3'] }, 3],
+    ['a standalone server lists it as empty', { topology: 'single' as const }, 1],
   ])('an unsupported stream is shown with the reason: %s', async (_, shape, replicas) => {
     const dir = makeTemporaryFolder();
     undo.push(() => rmSync(dir, { recursive: true, force: true }));

@@ -10,8 +10,8 @@ it.each([
   ['UTF-8 with a byte order mark', new TextEncoder().encode(`\ufeff${text}`)],
   ['UTF-16', utf16(text)],
   ['UTF-16 with a byte order mark', utf16(`\ufeff${text}`)],
-  ['UTF-16, big end first', swapped(utf16(text))],
-  ['UTF-16, big end first, with a byte order mark', swapped(utf16(`\ufeff${text}`))],
+  ['UTF-16 big-endian', swapped(utf16(text))],
+  ['UTF-16 big-endian with a byte order mark', swapped(utf16(`\ufeff${text}`))],
 ])('a file in %s is decoded', (_, bytes) => {
   expect(unicodeText(bytes)).toBe(text);
 });
@@ -20,7 +20,7 @@ it.each([
   ['Windows-1252', Uint8Array.from(text.replace('€', ''), (letter) => letter.charCodeAt(0))],
   ['Shift JIS', new Uint8Array([0x7b, 0x22, 0x93, 0xfa, 0x96, 0x7b, 0x22, 0x7d])],
   ['half of a character in UTF-16', utf16('{\ud83d}')],
-  ['a packed archive', new Uint8Array([0xff, 0x06, 0, 0, 0x73, 0x4e])],
+  ['a compressed archive', new Uint8Array([0xff, 0x06, 0, 0, 0x73, 0x4e])],
 ])('%s cannot be decoded', (_, bytes) => {
   expect(unicodeText(bytes)).toBeNull();
 });

@@ -24,9 +24,9 @@ afterEach(() => {
 
 it.each([
   ['there is no file', gone, { audit: null, readOnly: false }],
-  ['this document comes in its place', () => new Response(ownDocument), { audit: null, readOnly: false }],
-  ['it comes as a plain text', file, { audit: required, readOnly: false }],
-  ['another page comes in its place', () => new Response('<html>Log in</html>'), { audit: null, readOnly: true }],
+  ['this document is served instead', () => new Response(ownDocument), { audit: null, readOnly: false }],
+  ['it is served as plain text', file, { audit: required, readOnly: false }],
+  ['another page is served instead', () => new Response('<html>Log in</html>'), { audit: null, readOnly: true }],
   ['the server is busy', () => new Response('{}', { status: 503 }), { audit: null, readOnly: true }],
 ])('derives the read-only and audit settings when %s', async (_what, answer, settings) => {
   answers.mockImplementation(() => Promise.resolve(answer()));
@@ -35,8 +35,8 @@ it.each([
 });
 
 it.each([
-  ['nobody answers', new TypeError('Failed to fetch')],
-  ['the answer takes too long', new DOMException('timed out', 'TimeoutError')],
+  ['there is no response', new TypeError('Failed to fetch')],
+  ['the response takes too long', new DOMException('timed out', 'TimeoutError')],
 ])("is read-only while %s, then applies the file's settings to the current session", async (_what, error) => {
   answers.mockRejectedValue(error);
   await readInstallation(engine);

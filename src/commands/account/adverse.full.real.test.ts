@@ -18,7 +18,7 @@ const large = new Uint8Array(500_000);
 /** The server error "resource limits exceeded for account". */
 const full = { error: { kind: 'refused', code: 10002 } } as const;
 
-describeLines('2.14')('an account that is full, and streams without a leader, on servers of %s', (line) => {
+describeLines('2.14')('a full account and leaderless streams on nats-server %s', (line) => {
   let cluster: Cluster;
   const { api, connected, closePages } = operate(
     line,
@@ -70,7 +70,7 @@ describeLines('2.14')('an account that is full, and streams without a leader, on
         took.push(performance.now() - started);
         return kindOf(one) === 'notLive' ? null : one;
       },
-      { what: 'an answer over a live connection', timeoutMs: 60_000, intervalMs: 100 },
+      { what: 'a response over a live connection', timeoutMs: 60_000, intervalMs: 100 },
     );
     expect(Math.max(...took)).toBeLessThan(15_000);
     return answer;

@@ -20,8 +20,8 @@ describe('a selected backup', () => {
   });
 
   it.each([
-    ['as nats 0.5 names them', 'backup.json', 'stream.arc.s2'],
-    ['as earlier ones do, and this console', backupJsonFile, dataFile],
+    ['named as by nats 0.5', 'backup.json', 'stream.arc.s2'],
+    ['named as by earlier versions and this console', backupJsonFile, dataFile],
     ['as Chrome renames a second download', 'backup (1).json', 'stream.tar (1).s2'],
     ['as Firefox does', 'backup(2).json', 'stream.arc(2).s2'],
     ['as Safari does', 'backup-3.json', 'stream.arc-3.s2'],

@@ -46,7 +46,7 @@ function isUnsent({ report }: JobUpdate): boolean {
 // Restores are refused until the servers have been up for 45 s.
 vi.setConfig({ testTimeout: 120_000 });
 
-describeLines('2.12')('backup and restore of a stream, on servers of %s', (line) => {
+describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
   const isNew = isAtLeast(line, 2, 15);
   let cluster: Cluster;
   let outside: NatsConnection;
@@ -241,7 +241,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
   });
 
   onlyInFull(
-    'comes back under another name beside the first one, with other copies and no consumers, where servers allow it',
+    'restores under a new name next to the original, with a different replica count and no consumers, if supported',
     async () => {
       const page = await client('SHELF');
       const manager = await outside.jetstreamManager();
@@ -262,7 +262,7 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     },
   );
 
-  onlyInFull('leaves nothing of a restore that is stopped', async () => {
+  onlyInFull('leaves nothing behind when a restore is cancelled', async () => {
     await api('STREAM.CREATE.BIG', { name: 'BIG', subjects: ['BIG.>'], num_replicas: 3 });
     await fill('BIG', 60, 500_000);
     const page = await client('BIG');
@@ -284,37 +284,40 @@ describeLines('2.12')('backup and restore of a stream, on servers of %s', (line)
     await manager.streams.delete('BIG');
   });
 
-  onlyInFull('tells what a restore has left whose page is gone, and frees a name without a stream', async () => {
-    await api('STREAM.CREATE.CUT', { name: 'CUT', subjects: ['CUT.>'] });
-    await fill('CUT', 60, 500_000);
-    const page = await client('CUT');
-    const files = [fileOf(await backup(page, 'CUT'))];
-    await remove('CUT');
-    const facts = await factsOf(page, files);
-    const restored = restoreOf(facts);
-    if (restored.kind !== 'streamRestore') throw new Error('another command');
-    await followRestore(page, files, restored, isSending);
-    const command = { ...restored, begun: serverMs(Date.now()), newest: facts.lastTime };
-    closePages();
-    const next = await client('SHELF');
-    const settled = async () => {
-      const { kind, ...rest } = await next.value('restoreRemains', { command });
-      return kind === 'running' || kind === 'unknown' ? null : { kind, ...rest };
-    };
-    const left = await waitFor(settled, { what: 'what is left' });
-    if (isNew) {
-      expect(left).toMatchObject({ kind: 'part' });
-      const { state } = await (await outside.jetstreamManager()).streams.info('CUT');
-      expect(left).toMatchObject({ found: { messages: state.messages } });
-      await (await outside.jetstreamManager()).streams.delete('CUT');
-    } else {
-      expect(left).toEqual({ kind: 'name' });
-      await next.value('freeRestoredName', { command });
-    }
-    expect(await next.value('restoreRemains', { command })).toEqual({ kind: 'settled' });
-  });
+  onlyInFull(
+    'reports the leftovers of a restore whose page was closed, and frees a name that has no stream',
+    async () => {
+      await api('STREAM.CREATE.CUT', { name: 'CUT', subjects: ['CUT.>'] });
+      await fill('CUT', 60, 500_000);
+      const page = await client('CUT');
+      const files = [fileOf(await backup(page, 'CUT'))];
+      await remove('CUT');
+      const facts = await factsOf(page, files);
+      const restored = restoreOf(facts);
+      if (restored.kind !== 'streamRestore') throw new Error('another command');
+      await followRestore(page, files, restored, isSending);
+      const command = { ...restored, begun: serverMs(Date.now()), newest: facts.lastTime };
+      closePages();
+      const next = await client('SHELF');
+      const settled = async () => {
+        const { kind, ...rest } = await next.value('restoreRemains', { command });
+        return kind === 'running' || kind === 'unknown' ? null : { kind, ...rest };
+      };
+      const left = await waitFor(settled, { what: 'what is left' });
+      if (isNew) {
+        expect(left).toMatchObject({ kind: 'part' });
+        const { state } = await (await outside.jetstreamManager()).streams.info('CUT');
+        expect(left).toMatchObject({ found: { messages: state.messages } });
+        await (await outside.jetstreamManager()).streams.delete('CUT');
+      } else {
+        expect(left).toEqual({ kind: 'name' });
+        await next.value('freeRestoredName', { command });
+      }
+      expect(await next.value('restoreRemains', { command })).toEqual({ kind: 'settled' });
+    },
+  );
 
-  onlyInFull('sends nothing of a file that is damaged, cut off, or none', async () => {
+  onlyInFull('sends nothing if the file is corrupt, truncated or not a backup', async () => {
     const page = await client('SHELF');
     const { content, name } = fileOf(await backup(page, 'SHELF'));
     const facts = await factsOf(page, [{ name, content }]);

@@ -48,7 +48,7 @@ function content(size: number): Uint8Array<ArrayBuffer> {
   return all;
 }
 
-describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
+describeLines('2.10')('buckets on nats-server %s', (line) => {
   let cluster: Cluster;
   let outside: NatsConnection;
   const given: CommandDeps[] = [];
@@ -124,7 +124,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
       const states = await Promise.all(cluster.servers.map((server) => stateAt(server.name, name)));
       return new Set(states).size === 1 && !states.includes('none');
     };
-    await waitFor(areEven, { what: `three even copies of ${name}` });
+    await waitFor(areEven, { what: `three in-sync replicas of ${name}` });
   }
 
   const rowsOf = ({ report }: JobUpdate) => (report.kind === 'keys' ? report.changed : []);
@@ -139,7 +139,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     return rows;
   }
 
-  onlyInFull('tells the keys of a bucket, and every change of them, until it is stopped', async () => {
+  onlyInFull('reports the keys of a bucket and every change to them until stopped', async () => {
     const { ask, value } = await client();
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: '>' } });
     const seen = new Map<string, string>();
@@ -280,42 +280,39 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     expect(await follow(value, gone, ended)).toMatchObject({ end: { kind: 'failed', failure: { kind: 'refused' } } });
   });
 
-  onlyInFull(
-    'a damaged piece, a full store and a store that is not there: nothing is called done, and nothing is made',
-    async () => {
-      const { ask, value } = await client();
-      const small = { stream: stream('OBJ_small') };
-      const tooMuch = { ...small, name: 'big', description: '', content: new Blob([content(2_000_000)]) };
-      const up = await value('startJob', { kind: 'upload', args: tooMuch });
-      expect(await follow(value, up, ended)).toMatchObject({
-        end: { kind: 'failed', failure: { kind: 'refused', code: 10077 } },
-      });
-      expect(await value('objectList', small)).toMatchObject({ objects: [] });
-      const manager = await outside.jetstreamManager();
-      expect((await manager.streams.info('OBJ_small')).state.messages).toBe(0);
+  onlyInFull('a corrupt chunk, a full store or a missing store reports no success and creates nothing', async () => {
+    const { ask, value } = await client();
+    const small = { stream: stream('OBJ_small') };
+    const tooMuch = { ...small, name: 'big', description: '', content: new Blob([content(2_000_000)]) };
+    const up = await value('startJob', { kind: 'upload', args: tooMuch });
+    expect(await follow(value, up, ended)).toMatchObject({
+      end: { kind: 'failed', failure: { kind: 'refused', code: 10077 } },
+    });
+    expect(await value('objectList', small)).toMatchObject({ objects: [] });
+    const manager = await outside.jetstreamManager();
+    expect((await manager.streams.info('OBJ_small')).state.messages).toBe(0);
 
-      const objects = await outside.jetstream().views.os('files');
-      const info = await objects.putBlob({ name: 'damaged' }, content(300_000));
-      const chunk = await manager.streams.getMessage('OBJ_files', { last_by_subj: `$O.files.C.${info.nuid}` });
-      await manager.streams.deleteMessage('OBJ_files', chunk.seq);
-      await outside.jetstream().publish(`$O.files.C.${info.nuid}`, new Uint8Array(chunk.data.length));
-      await even('OBJ_files');
-      const down = await value('startJob', {
-        kind: 'download',
-        args: { stream: stream('OBJ_files'), entry: entryOf('damaged'), name: 'damaged' },
-      });
-      const damaged = await follow(value, down, ended);
-      expect(damaged).toMatchObject({
-        end: { kind: 'failed', failure: { kind: 'refused' } },
-        report: { content: null },
-      });
+    const objects = await outside.jetstream().views.os('files');
+    const info = await objects.putBlob({ name: 'damaged' }, content(300_000));
+    const chunk = await manager.streams.getMessage('OBJ_files', { last_by_subj: `$O.files.C.${info.nuid}` });
+    await manager.streams.deleteMessage('OBJ_files', chunk.seq);
+    await outside.jetstream().publish(`$O.files.C.${info.nuid}`, new Uint8Array(chunk.data.length));
+    await even('OBJ_files');
+    const down = await value('startJob', {
+      kind: 'download',
+      args: { stream: stream('OBJ_files'), entry: entryOf('damaged'), name: 'damaged' },
+    });
+    const damaged = await follow(value, down, ended);
+    expect(damaged).toMatchObject({
+      end: { kind: 'failed', failure: { kind: 'refused' } },
+      report: { content: null },
+    });
 
-      expect(await ask('objectList', { stream: stream('OBJ_none') })).toMatchObject({ ok: false });
-      await expect(manager.streams.info('OBJ_none')).rejects.toMatchObject({ code: '404' });
-    },
-  );
+    expect(await ask('objectList', { stream: stream('OBJ_none') })).toMatchObject({ ok: false });
+    await expect(manager.streams.info('OBJ_none')).rejects.toMatchObject({ code: '404' });
+  });
 
-  onlyInFull('an object whose entry names the pieces of all takes none of them along', async () => {
+  onlyInFull('an object whose entry matches all chunks cannot be deleted or replaced', async () => {
     const { ask, value } = await client();
     const bucket = { stream: stream('OBJ_files') };
     const objects = await outside.jetstream().views.os('files');
@@ -332,7 +329,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await (await outside.jetstreamManager()).streams.purge('OBJ_files');
   });
 
-  onlyInFull('what other clients wrote into a store harms neither the list nor another object', async () => {
+  onlyInFull('data that other clients wrote to a store affects neither the list nor other objects', async () => {
     const manager = await outside.jetstreamManager();
     const empty = () => manager.streams.purge('OBJ_files');
     await empty();
@@ -384,7 +381,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await empty();
   });
 
-  onlyInFull('what other clients wrote into a bucket of keys is shown as what it is', async () => {
+  onlyInFull('data that other clients wrote to a key-value bucket is shown as it is', async () => {
     const { value } = await client();
     const put = (key: string, lines: Readonly<Record<string, string>> = {}) => {
       const hostile = headers();
@@ -445,7 +442,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     for (const from of [{ mirror: origin }, { sources: [origin] }]) {
       await api(`STREAM.CREATE.${name}`, { name, ...from });
       const held = async () => (await manager.streams.info(name)).state.messages;
-      await waitFor(async () => (await held()) > 0, { what: `pieces in ${name}` });
+      await waitFor(async () => (await held()) > 0, { what: `chunks in ${name}` });
       const none = { uploads: 0, bytes: 0 };
       const bucket = { stream: stream(name) };
       expect(await value('orphanedChunks', bucket)).toEqual({ old: none, young: none, isCut: false });
@@ -493,7 +490,7 @@ describeLines('2.10')('buckets of an account, on servers of %s', (line) => {
     await objects.delete('unheard');
   });
 
-  onlyInFull('an upload that is stopped leaves nothing behind', async () => {
+  onlyInFull('a cancelled upload leaves nothing behind', async () => {
     const { value } = await client();
     const bucket = { stream: stream('OBJ_files') };
     const manager = await outside.jetstreamManager();

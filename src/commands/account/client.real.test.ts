@@ -30,7 +30,7 @@ const plain: Omit<Publication, 'subject'> = {
   ...{ lastSequence: null, lastSubjectSequence: null, ttl: null },
 };
 
-describeLines('2.11')('a client of an account, on servers of %s', (line) => {
+describeLines('2.11')('an account client on nats-server %s', (line) => {
   let cluster: Cluster;
   let outside: NatsConnection;
   const { api, connected, closePages } = operate(

@@ -32,7 +32,7 @@ const streams = ['DIRECT', 'LEADER'] as const;
 const replicas = { DIRECT: 3, LEADER: 1 } as const;
 const count = 300;
 
-describeLines('2.10')('reading a stream of a server of %s', (line) => {
+describeLines('2.10')('reading a stream on nats-server %s', (line) => {
   let cluster: Cluster;
   let app: NatsConnection;
   let jetstream: JetStreamClient;
@@ -88,7 +88,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
       const held = await copies(name);
       return held.length === replicas[name] && held.every(({ messages }) => messages === count - 4);
     };
-    for (const name of streams) await waitFor(() => areEven(name), { what: `even copies of ${name}` });
+    for (const name of streams) await waitFor(() => areEven(name), { what: `in-sync replicas of ${name}` });
   });
   afterEach(closePages);
   afterAll(async () => {
@@ -159,7 +159,7 @@ describeLines('2.10')('reading a stream of a server of %s', (line) => {
 
   for (const over of ['prefix', 'connection'] as const)
     for (const name of streams)
-      it(`${name}: pages in both orders hold each message once, over the ${over}`, async () => {
+      it(`${name}: pages contain each message once in both orders, over the ${over}`, async () => {
         const { page, pages } = await readUpwards(over, name);
         expect(pages[0]?.messages[0]).toMatchObject({
           seq: 1,

@@ -99,8 +99,8 @@ describe('a restore', () => {
   });
 
   it.each([
-    ['whose consumers never come', { consumers: [] }, { ...back, consumers: 0 }],
-    ['that brought fewer messages', { lastSeq: 11 }, { ...back, messages: 9, lastSeq: 11 }],
+    ['whose consumers never appear', { consumers: [] }, { ...back, consumers: 0 }],
+    ['that restored fewer messages', { lastSeq: 11 }, { ...back, messages: 9, lastSeq: 11 }],
   ])('%s reports what was found and deletes nothing', async (_, change, found) => {
     const { run, script, stand, asked } = await prepared();
     script.end = () => (stand(change), jsonPayload({ config: {} }));
@@ -110,8 +110,8 @@ describe('a restore', () => {
   });
 
   it.each([
-    ['nothing that can be read', new Uint8Array([1, 2, 3])],
-    ['an empty word', emptyPayload],
+    ['an unreadable response', new Uint8Array([1, 2, 3])],
+    ['an empty response', emptyPayload],
     ['something else', jsonPayload([])],
   ])('that ends with %s is verified by reading the stream', async (_, word) => {
     const { run, script, stand } = await prepared();
@@ -245,7 +245,7 @@ describe('a request whose response is lost or unreadable', () => {
 const troubles: Readonly<
   Record<string, { readonly happens: (world: World, stop: () => void) => void; outcome: object }>
 > = {
-  'that is stopped': {
+  'that is cancelled': {
     happens: (_world, stop) => stop(),
     outcome: { kind: 'notVerified', reason: 'calledOff' },
   },
@@ -253,19 +253,19 @@ const troubles: Readonly<
     happens: ({ lose }) => lose(1000),
     outcome: { kind: 'notVerified', reason: 'connectionLost' },
   },
-  'whose data the server refuses': {
+  'whose data the server rejects': {
     happens: ({ script }) => (script.piece = () => jsonPayload(noSpace)),
     outcome: asText,
   },
-  'whose data an old server refuses in a text': {
+  'whose data an old server rejects in plain text': {
     happens: ({ script }) => (script.piece = () => new TextEncoder().encode("-ERR 'no space on /data/js/x'")),
     outcome: { kind: 'failed', code: null, description: "-ERR 'no space on …/x'" },
   },
-  'whose data nobody takes any more': {
+  'whose data has no responders': {
     happens: ({ script }) => (script.piece = () => 'nobody'),
     outcome: { kind: 'failed', description: 'noResponders' },
   },
-  'whose data are not acknowledged': {
+  'whose data is not acknowledged': {
     happens: ({ script }) => (script.piece = (number) => (number < 3 ? emptyPayload : null)),
     outcome: { kind: 'notVerified', reason: 'connectionLost' },
   },
@@ -300,11 +300,11 @@ describe.each(Object.entries(troubles))('a restore %s during the upload', (_, { 
   });
 
   it.each([
-    ['holds more', { lastSeq: 13 }],
-    ['holds a message that is newer than the backup', another],
-    ['holds no message any more, and held one', { ...another, firstSeq: 2 }],
+    ['has more messages', { lastSeq: 13 }],
+    ['has a message newer than the backup', another],
+    ['is empty but once had a message', { ...another, firstSeq: 2 }],
     ['has other consumers, too', { consumers: ['reader', 'other'] }],
-    ['is configured otherwise', { config: { max_msgs: 5 } }],
+    ['is configured differently', { config: { max_msgs: 5 } }],
   ])('does not touch a stream created by another client, which %s', async (__, change) => {
     const world = await prepared();
     const { report } = await world.run(
@@ -380,7 +380,7 @@ describe('a fully uploaded restore', () => {
 
   it.each<readonly [what: string, left: string, leave: (world: World) => void]>([
     ['nothing', 'nothing', () => undefined],
-    ['a kept name', 'removed', ({ script }) => void (script.isKept = true)],
+    ['a reserved name', 'removed', ({ script }) => void (script.isKept = true)],
     ['all of its messages', 'removed', ({ stand }) => void stand()],
     ['more than its messages', 'there', ({ stand }) => void stand({ lastSeq: 20 })],
   ])('fails if the server cannot create the stream, and leaves %s: %s', async (_, left, leave) => {

@@ -11,7 +11,7 @@ import { createCommands } from '../create-commands';
 /** Enough for two pages in a full run. */
 const amount = process.env['CONCLAVE_FULL'] ? 300 : 20;
 
-describeLines('2.14')('inside an account of a server of %s', (line) => {
+describeLines('2.14')('account queries on nats-server %s', (line) => {
   let cluster: Cluster;
   const { api, connected, closePages } = operate(
     line,

@@ -7,8 +7,8 @@ import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './ser
 import type { StatszReply } from './statsz';
 
 /**
- * The input of the model. `wire/` decodes incoming messages into observations, `domain/facts` folds them, and
- * `domain/cluster` assembles the model. Observations may be reordered, duplicated or lost.
+ * The input of the model. `wire/` decodes incoming messages into observations, `domain/cluster/facts` folds them,
+ * and `domain/cluster/assembly` assembles the model. Observations may be reordered, duplicated or lost.
  */
 export type Observation =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }

@@ -85,7 +85,7 @@ export const moreConsumerSamples: Readonly<Record<string, ConsumerSample & { rea
     set: { ...grouped, priorityGroups: ['a', 'b'] },
     edit: { priorityPolicy: 'overflow' },
   },
-  'without a name that lasts': {
+  'without a durable name': {
     since: '2.9',
     set: { durableName: '', name: 'RT', inactiveThreshold: hour, maxDeliver: 3 },
     edit: { maxDeliver: 4 },

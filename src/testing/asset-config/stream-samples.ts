@@ -93,7 +93,7 @@ export const moreStreamSamples: Readonly<Record<string, StreamSample & { readonl
   'work queue': { since: '2.9', set: { retention: 'workqueue' }, edit: { maxMsgs: 10 } },
   'retention that becomes interest': { since: '2.10', set: {}, edit: { retention: 'interest' } },
   'protection that is turned on later': { since: '2.9', set: {}, edit: { denyDelete: true, denyPurge: true } },
-  'times of messages that are turned on later': { since: '2.11', set: {}, edit: { allowMsgTtl: true } },
+  'message TTLs that are turned on later': { since: '2.11', set: {}, edit: { allowMsgTtl: true } },
   'schedules that are turned on later': { since: '2.12', set: {}, edit: { allowMsgSchedules: true } },
   'mirror from a sequence': {
     since: '2.9',

@@ -45,21 +45,21 @@ const consumers = [...Object.values(consumerSamples), ...Object.values(moreConsu
 
 describe('every key in an export is in its schema', () => {
   it.each([
-    ['a Stream of Kubernetes', streams.map((one) => yamlNames(kubernetesStream(one).text)), nackStreamNames, []],
+    ['a Kubernetes Stream', streams.map((one) => yamlNames(kubernetesStream(one).text)), nackStreamNames, []],
     [
-      'a Consumer of Kubernetes',
+      'a Kubernetes Consumer',
       consumers.map((one) => yamlNames(kubernetesConsumer('S', one).text)),
       nackConsumerNames,
       [],
     ],
     [
-      'a stream of Terraform',
+      'a Terraform stream',
       streams.map((one) => hclNames(terraformStream(one).text)),
       terraformStreamNames,
       ['placement_preferred'],
     ],
     [
-      'a consumer of Terraform',
+      'a Terraform consumer',
       consumers.map((one) => hclNames(terraformConsumer('S', one).text)),
       terraformConsumerNames,
       [],

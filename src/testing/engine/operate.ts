@@ -88,7 +88,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
       const found = held.map(({ server }) => server).sort();
       return found.join() === wanted ? held : null;
     };
-    return waitFor(isThere, { what: `copies of ${name} on ${wanted} alone` });
+    return waitFor(isThere, { what: `replicas of ${name} only on ${wanted}` });
   }
 
   /**

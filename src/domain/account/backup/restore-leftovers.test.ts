@@ -39,13 +39,13 @@ describe('the stream under the name of an unfinished restore', () => {
   });
 
   it.each<[string, Partial<StreamContent>, readonly string[]]>([
-    ['came back whole', whole, []],
-    ['came back whole, and was worked off since', { ...whole, messages: 12, firstSeq: 8133 }, []],
-    ['came back whole, and is empty by its limits', { ...whole, messages: 0, firstSeq: 8145, consumers: 0 }, []],
-    ['has taken a message since', { lastTime: serverMs(newest + 1) }, []],
+    ['was fully restored', whole, []],
+    ['was fully restored and has since been consumed', { ...whole, messages: 12, firstSeq: 8133 }, []],
+    ['was fully restored and then emptied by its limits', { ...whole, messages: 0, firstSeq: 8145, consumers: 0 }, []],
+    ['has since received a message', { lastTime: serverMs(newest + 1) }, []],
     ['holds more than the backup', { lastSeq: 9000 }, []],
-    ['was made later, of the same messages', { created: '2026-12-19T00:10:00Z' }, []],
-    ['is configured otherwise', {}, ['subjects']],
+    ['was created later with the same messages', { created: '2026-12-19T00:10:00Z' }, []],
+    ['is configured differently', {}, ['subjects']],
   ])('needs no attention if it %s', (_, change, differing) => {
     expect(leftoversIn(command, { differing }, { ...content, ...change })).toEqual({ kind: 'settled' });
   });

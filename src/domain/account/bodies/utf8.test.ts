@@ -16,12 +16,12 @@ describe('decoding UTF-8', () => {
   });
 
   it.each([
-    ['a continuation alone', of(0x80)],
-    ['a character that is cut', of(0xe2, 0x82)],
-    ['more bytes than the character needs', of(0xc0, 0xaf)],
-    ['half of a pair', of(0xed, 0xa0, 0x80)],
-    ['a code beyond the last', of(0xf4, 0x90, 0x80, 0x80)],
-    ['a byte that begins nothing', of(0xf8, 0x88, 0x80, 0x80, 0x80)],
+    ['a lone continuation byte', of(0x80)],
+    ['a truncated character', of(0xe2, 0x82)],
+    ['an overlong encoding', of(0xc0, 0xaf)],
+    ['a lone surrogate', of(0xed, 0xa0, 0x80)],
+    ['a code point out of range', of(0xf4, 0x90, 0x80, 0x80)],
+    ['an invalid leading byte', of(0xf8, 0x88, 0x80, 0x80, 0x80)],
   ])('returns null for %s', (_, wrong) => {
     expect(textOf(wrong)).toBeNull();
     expect(textOf(of(0x61, ...wrong, 0x61))).toBeNull();

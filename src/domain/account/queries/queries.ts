@@ -12,7 +12,7 @@ import type { SubjectQueries } from './subjects';
 
 /**
  * Queries on one account's data, beyond the cluster model: maps each name to its arguments and result. Handled by
- * `commands/inside`, over the account's own connection or under its prefix. None changes a configuration: that takes a
+ * `commands/account`, over the account's own connection or under its prefix. None changes a configuration: that takes a
  * `Command`.
  */
 export interface AccountQueries

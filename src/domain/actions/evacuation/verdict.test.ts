@@ -25,10 +25,10 @@ describe('stopping a server', () => {
   });
 
   it.each([
-    ['it does not answer', changed(cluster, { n1: { presence: { kind: 'neverHeard' } } })],
-    ['it has not said what it holds', changed(cluster, { n1: { replicaCount: null } })],
+    ['it is not responding', changed(cluster, { n1: { presence: { kind: 'neverHeard' } } })],
+    ['it has not reported its replicas', changed(cluster, { n1: { replicaCount: null } })],
     ['its totals are not known', changed(cluster, { n1: { totals: null } })],
-    ['nobody says who leads the meta group', changed(cluster, { n1: { metaRole: 'unknown' } })],
+    ['no server reports a meta leader', changed(cluster, { n1: { metaRole: 'unknown' } })],
     ['the link is down', { ...cluster, link: 'reconnecting' as const }],
   ])('is of unknown safety when %s', (_, of) => {
     expect(verdict(of)).toEqual({ kind: 'notKnown' });

@@ -90,14 +90,14 @@ describe('the leader of a stream', () => {
   const to = (server: string) => ({ kind: 'streamStepDown', stream, preferred: serverName(server) }) as const;
 
   it.each([
-    ['hold all', {}, allowed],
+    ['are in sync', {}, allowed],
     [
       'are catching up',
       { positions: { n2: 40 }, rows: { n2: { current: false, lag: 60 } } },
       refused('preferredUnfit'),
     ],
-    ['are not heard by the leader', { rows: { n2: { active: 20_000 } } }, refused('preferredUnfit')],
-    ['wait to be taken in', { rows: { n2: { pending: true } } }, refused('preferredUnfit')],
+    ['have no contact with the leader', { rows: { n2: { active: 20_000 } } }, refused('preferredUnfit')],
+    ['are waiting to join', { rows: { n2: { pending: true } } }, refused('preferredUnfit')],
   ])('is asked to hand over to peers that %s', (_, change, expected) => {
     // Catching up is only detected from the second poll on.
     const [before, now] = [{ ...change, positions: { n2: 10 } }, change].map((one) => three.changeStream('S', one));
@@ -186,7 +186,7 @@ describe.each(gates)('a request supported from %s on', (since, below, command, p
   const judge = (cluster: TestCluster) => permit(modelOf([live(), ...cluster.poll(0)], 200), command, { preflight });
   const tooOld = refused('versionTooOld');
 
-  it(`${command.kind} is sent where all of them do, and not where one is older`, () => {
+  it(`${command.kind} is sent if all servers support it, but not if one is older`, () => {
     expect(judge(five)).not.toEqual(tooOld);
     expect(judge(five.changeServer('n5', { version: below }))).toEqual(tooOld);
     expect(judge(five.changeServer('n5', { version: `${since}-RC.1` }))).toEqual(tooOld);

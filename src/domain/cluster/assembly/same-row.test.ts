@@ -72,7 +72,7 @@ describe('a row changes', () => {
     ['health', { health: 'reduced' }],
     ['source', { source: 'remembered' }],
     ['spare', { spare: 0 }],
-    ['configured copies', { configuredReplicas: 5 }],
+    ['configured replicas', { configuredReplicas: 5 }],
     ['cluster', { cluster: null }],
     ['creation', { created: serverMs(9) }],
     ['account name', { accountName: 'Renamed' }],
@@ -89,7 +89,7 @@ describe('a row changes', () => {
     ['leader', { group: { ...row.group, leadership: { kind: 'led', by: serverName('n2'), since: null } } }],
     ['quorum', { group: { ...row.group, quorum: { ...row.group.quorum, have: 2 } } }],
     ['reconfiguration', { group: { ...row.group, desired: { replicas: [], status: null, description: null } } }],
-    ['number of copies', { replicas: row.replicas.slice(1) }],
+    ['number of replicas', { replicas: row.replicas.slice(1) }],
   ])('when its %s differs', (_, change) => {
     expect(same(change)).toBe(false);
   });
@@ -184,9 +184,9 @@ describe('idle streams', () => {
     ['a follower that fell back', three.changeStream('S', { positions: { n3: 5 } }), { health: 'catchingUp' }],
     ['a new leader', three.changeStream('S', { leader: 'n2' }), { health: 'healthy' }],
     ['no leader', three.changeStream('S', { leader: null }), { health: 'electing' }],
-    ['another creation', three.changeStream('S', { created: 1_000 }), { created: serverMs(1_000) }],
-    ['one more copy', three.withServers('n4').withStream('S', ['n1', 'n2', 'n3', 'n4']), { health: 'healthy' }],
-    ['one copy less', three.changeStream('S', { on: ['n1', 'n2'] }), { health: 'reduced' }],
+    ['another creation time', three.changeStream('S', { created: 1_000 }), { created: serverMs(1_000) }],
+    ['one more replica', three.withServers('n4').withStream('S', ['n1', 'n2', 'n3', 'n4']), { health: 'healthy' }],
+    ['one replica fewer', three.changeStream('S', { on: ['n1', 'n2'] }), { health: 'reduced' }],
     ['another configuration', three.changeStream('S', { replicas: 5 }), { configuredReplicas: 5 }],
   ])('are rebuilt with %s', (_, changed, expected) => {
     const replay = new Replay();

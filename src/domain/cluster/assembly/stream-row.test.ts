@@ -50,19 +50,19 @@ function telling(
 
 describe('the health of a stream', () => {
   it.each<[string, () => StreamModel, StreamModel['health'], number | null]>([
-    ['of which every copy is well', () => row(three.poll(0)), 'healthy', 1],
-    ['with one of three silent', () => then(three, three.kill('n3')), 'reduced', 0],
-    ['with one of five silent', () => then(five, five.kill('n3')), 'reduced', 1],
-    ['with two of three silent', () => then(three, three.kill('n2', 'n3')), 'noQuorum', 0],
+    ['whose replicas are all healthy', () => row(three.poll(0)), 'healthy', 1],
+    ['with one of three replicas not responding', () => then(three, three.kill('n3')), 'reduced', 0],
+    ['with one of five replicas not responding', () => then(five, five.kill('n3')), 'reduced', 1],
+    ['with two of three replicas not responding', () => then(three, three.kill('n2', 'n3')), 'noQuorum', 0],
     [
-      'with all holders silent',
+      'with no replica responding',
       () => then(three.withServers('n4'), three.withServers('n4').kill('n1', 'n2', 'n3')),
       'unreachable',
       null,
     ],
-    ['whose leader is silent', () => then(three, three.kill('n1')), 'electing', 0],
+    ['whose leader is not responding', () => then(three, three.kill('n1')), 'electing', 0],
     [
-      'of one copy, moving to a server that is silent, which nobody leads up to 2.10',
+      'with one replica moving to a server that is not responding, leaderless up to 2.10',
       () => {
         const moving = five.withStream('S', ['n1', 'n4'], { replicas: 1, config: true, leader: null });
         return then(moving, moving.kill('n4'));
@@ -70,27 +70,27 @@ describe('the health of a stream', () => {
       'noQuorum',
       0,
     ],
-    ['that nobody claims to lead', () => row(three.changeStream('S', { leader: null }).poll(0)), 'electing', 1],
+    ['with no reported leader', () => row(three.changeStream('S', { leader: null }).poll(0)), 'electing', 1],
     [
-      'with entries on their way to a copy that has every message',
+      'with entries in flight to a replica that has every message',
       () => row(three.changeStream('S', { rows: { n2: { lag: 9, current: false } } }).poll(0)),
       'healthy',
       1,
     ],
     [
-      'with a copy that the leader does not hear',
+      'with a replica that has no contact with the leader',
       () => row(three.changeStream('S', { rows: { n2: { active: 11_000 } } }).poll(0)),
       'reduced',
       1,
     ],
     [
-      'with a copy of which the leader knows nothing',
+      'with a replica unknown to the leader',
       () => row(three.changeStream('S', { rows: { n2: { active: null } } }).poll(0)),
       'unknown',
       1,
     ],
     [
-      'with two copies, one of them silent',
+      'with two replicas, one of them not responding',
       () =>
         then(three.changeStream('S', { on: ['n1', 'n2'] }), three.changeStream('S', { on: ['n1', 'n2'] }).kill('n2')),
       'noQuorum',

@@ -23,16 +23,26 @@ const stuck = { pending: 9_000, ackPending: 5, ackFloor: acknowledgedAt(0) };
 
 describe('the delivery state of a consumer', () => {
   it.each<[string, Partial<ReportedConsumer>, Partial<ReportedConsumerConfig>, DeliveryStatus]>([
-    ['nobody acknowledges', stuck, {}, 'stalled'],
-    ['nobody ever has', { ...stuck, ackFloor: { ...acknowledgedAt(0), lastActive: null } }, {}, 'stalled'],
+    ['no client acknowledges', stuck, {}, 'stalled'],
+    [
+      'no client has ever acknowledged',
+      { ...stuck, ackFloor: { ...acknowledgedAt(0), lastActive: null } },
+      {},
+      'stalled',
+    ],
     ['a slow client takes its time', { ...stuck, ackFloor: acknowledgedAt(31_000) }, {}, 'open'],
-    ['more may be out', { ...stuck, ackPending: 4 }, {}, 'open'],
-    ['any number may be out', stuck, { maxAckPending: 'unlimited' }, 'open'],
-    ['nothing waits', { ...stuck, pending: 0 }, {}, 'open'],
+    ['more outstanding acks are allowed', { ...stuck, ackPending: 4 }, {}, 'open'],
+    ['outstanding acks are unlimited', stuck, { maxAckPending: 'unlimited' }, 'open'],
+    ['nothing is unprocessed', { ...stuck, pending: 0 }, {}, 'open'],
     ['it is paused', { ...stuck, paused: true }, {}, 'open'],
-    ['nobody listens', { pending: 1, pushBound: false }, { deliverSubject: 'd' }, 'unbound'],
-    ['somebody listens', { pending: 1, pushBound: true }, { deliverSubject: 'd' }, 'open'],
-    ['nobody listens, and nothing waits', { pending: 0, pushBound: false }, { deliverSubject: 'd' }, 'open'],
+    ['there is no subscriber', { pending: 1, pushBound: false }, { deliverSubject: 'd' }, 'unbound'],
+    ['there is a subscriber', { pending: 1, pushBound: true }, { deliverSubject: 'd' }, 'open'],
+    [
+      'there is no subscriber and nothing is unprocessed',
+      { pending: 0, pushBound: false },
+      { deliverSubject: 'd' },
+      'open',
+    ],
   ])('when %s', (_, detail, change, expected) => {
     expect(deliveryOf(aConsumer('C', detail), { ...config, ...change }, serverMs(60_000))).toBe(expected);
   });

@@ -12,15 +12,15 @@ describe('the intake of a stream', () => {
   it.each<[string, Partial<typeof config>, readonly SourceFacts[], IntakeStatus]>([
     ['without limits', {}, [], 'open'],
     ['that is sealed', { sealed: true, discard: 'new', maxMessages: 100 }, [], 'sealed'],
-    ['that refuses messages beyond a number of them', { discard: 'new', maxMessages: 100 }, [], 'full'],
+    ['that rejects messages beyond its message limit', { discard: 'new', maxMessages: 100 }, [], 'full'],
     ['one message below that', { discard: 'new', maxMessages: 101 }, [], 'open'],
     ['with room for none of the usual size', { discard: 'new', maxBytes: 10_099 }, [], 'full'],
     ['with room for one', { discard: 'new', maxBytes: 10_101 }, [], 'open'],
     ['that drops old messages for new ones', { maxMessages: 100, maxBytes: 10_000 }, [], 'open'],
-    ['whose origin is heard', {}, [{ ...origin, lag: 5_000 }], 'open'],
-    ['one of whose origins is silent', {}, [origin, { ...origin, active: 10_001 }], 'stalled'],
-    ['whose origin was never heard', {}, [{ ...origin, active: null }], 'stalled'],
-    ['whose origin refuses', {}, [{ ...origin, error: 'stream not found' }], 'stalled'],
+    ['whose upstream is in contact', {}, [{ ...origin, lag: 5_000 }], 'open'],
+    ['with one upstream out of contact', {}, [origin, { ...origin, active: 10_001 }], 'stalled'],
+    ['whose upstream was never seen', {}, [{ ...origin, active: null }], 'stalled'],
+    ['whose upstream returns an error', {}, [{ ...origin, error: 'stream not found' }], 'stalled'],
   ])('%s', (_, change, origins, intake) => {
     expect(intakeOf({ config: { ...config, ...change }, state, upstreams: origins, ledFor: null })).toBe(intake);
   });

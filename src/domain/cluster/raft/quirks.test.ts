@@ -16,7 +16,11 @@ describe('the contact indicator for real server rows', () => {
     ['right at a heartbeat', { active: 1 }, { kind: 'fresh' }],
     ['at two missed heartbeats', { active: 2.4 * second }, { kind: 'fresh', age: 2_400 }],
     ['after three missed heartbeats', { active: 3 * second }, { kind: 'late', age: 3_000 }],
-    ['9 s after a crash, still called current', { active: 9 * second, current: true }, { kind: 'late', age: 9_000 }],
+    [
+      '9 s after a crash, still reported as current',
+      { active: 9 * second, current: true },
+      { kind: 'late', age: 9_000 },
+    ],
     ['10 s after a crash', { active: 10 * second, current: false }, { kind: 'lost', age: 10_000 }],
     ['152 s after a crash', { active: 152 * second, current: false, offline: true }, { kind: 'lost', age: 152_000 }],
     ['after a clean stop, offline and current at once', { offline: true, current: true }, { kind: 'fresh', age: 300 }],
@@ -37,18 +41,18 @@ describe('the contact indicator for real server rows', () => {
 
 describe('the Raft log indicator for real server rows', () => {
   it.each<[string, object, boolean, object]>([
-    ['even, where the lag is left out', {}, true, { kind: 'even' }],
-    ['behind by the entries that it says', { lag: 43, current: false }, true, { kind: 'behind', entries: 43 }],
-    ['behind while the row says current', { lag: 2, current: true }, true, { kind: 'behind', entries: 2 }],
+    ['in sync if the lag is omitted', {}, true, { kind: 'even' }],
+    ['behind by the reported number of entries', { lag: 43, current: false }, true, { kind: 'behind', entries: 43 }],
+    ['behind even if reported as current', { lag: 2, current: true }, true, { kind: 'behind', entries: 2 }],
     [
       'unknown for a dead peer of an idle group: it shows no lag',
       { active: 12 * second },
       true,
       { kind: 'unknown', lastEntries: null },
     ],
-    ['unknown once its server does not answer us', { lag: 10 }, false, { kind: 'unknown', lastEntries: 10 }],
+    ['unknown once its server is not responding', { lag: 10 }, false, { kind: 'unknown', lastEntries: 10 }],
     ['unknown while the leader never saw it', { lag: 7, active: 0 }, true, { kind: 'unknown', lastEntries: 7 }],
-    ['as it was for a late contact', { lag: 7, active: 5 * second }, true, { kind: 'behind', entries: 7 }],
+    ['unchanged by a late contact', { lag: 7, active: 5 * second }, true, { kind: 'behind', entries: 7 }],
     ['exact beyond 2^53', { lag: 2n ** 60n }, true, { kind: 'behind', entries: 2n ** 60n }],
   ])('is %s', (_, fields, responding, status) => {
     expect(logStatus(row(fields), responding)).toMatchObject(status);

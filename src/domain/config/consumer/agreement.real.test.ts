@@ -58,7 +58,7 @@ function isStricter({ rule, fields }: ConsumerProblem, line: Line): boolean {
   return !isAtLeast(line, 2, 14) && rule === 'fieldChanged' && fields.join() === 'memoryStorage';
 }
 
-describeLines('2.11')('what is said of a consumer before it is sent agrees with a server of %s', (line) => {
+describeLines('2.11')('consumer validation agrees with nats-server %s', (line) => {
   const known = parseVersion(`${line}.0`);
   const isKnown = (config: ConsumerConfig | null) => unsupportedFields(consumerFields, config, known).length === 0;
   // Fields that a release line does not know are dropped or rejected by name. See the round-trip test.

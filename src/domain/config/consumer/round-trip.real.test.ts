@@ -20,7 +20,7 @@ const applied = { timeout: 10_000, interval: 50 };
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: ConsumerConfig) => readDrafts(consumerFields, draftsOf(consumerFields, config)).config;
 
-describeLines('2.10')('what is sent is what %s tells again', (line) => {
+describeLines('2.10')('a consumer configuration round-trips through nats-server %s', (line) => {
   let world: ConfigTestbed;
   const known = parseVersion(`${line}.0`);
   const home = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });

@@ -100,12 +100,12 @@ describe('editing one field', () => {
 
 describe('a difference is not an edit', () => {
   it.each<[string, Given, Given]>([
-    ['of what the server fills in', {}, { maxWaiting: 512, ackWait: 30 * second, maxAckPending: 1_000 }],
-    ['of what it takes for the same', { maxWaiting: -1, heartbeat: -1 }, { maxWaiting: 0, heartbeat: 0 }],
-    ['of what it overrules', { ...push, ackPolicy: 'flow_control' }, { ...push, ackPolicy: 'flow_control', flowControl: true, heartbeat: second }], // oxfmt-ignore
-    ['of a moment in another zone', at('2026-01-02T03:04:05Z'), at('2026-01-02T00:34:05-02:30')],
-    ['of a moment with zeros', at('2026-01-02T03:04:05.12Z'), at('2026-01-02T03:04:05.120000000Z')],
-    ['of the same moment to the nanosecond', at('2026-01-02T03:04:05.123456789Z'), at('2026-01-02T04:04:05.123456789+01:00')], // oxfmt-ignore
+    ['of server defaults', {}, { maxWaiting: 512, ackWait: 30 * second, maxAckPending: 1_000 }],
+    ['of values that the server treats as equal', { maxWaiting: -1, heartbeat: -1 }, { maxWaiting: 0, heartbeat: 0 }],
+    ['of values that the server overrides', { ...push, ackPolicy: 'flow_control' }, { ...push, ackPolicy: 'flow_control', flowControl: true, heartbeat: second }], // oxfmt-ignore
+    ['of a timestamp in another time zone', at('2026-01-02T03:04:05Z'), at('2026-01-02T00:34:05-02:30')],
+    ['of a timestamp with trailing zeros', at('2026-01-02T03:04:05.12Z'), at('2026-01-02T03:04:05.120000000Z')],
+    ['of the same timestamp to the nanosecond', at('2026-01-02T03:04:05.123456789Z'), at('2026-01-02T04:04:05.123456789+01:00')], // oxfmt-ignore
   ])('%s', (_, before, after) => {
     expect(report(before, after)).toEqual([]);
     expect(report(after, before)).toEqual([]);

@@ -22,11 +22,8 @@ describe('importing a configuration from tool output', () => {
   it.each([
     ['the JSON of this console, and what nats stream add --config takes', text],
     ['nats stream info --json, and backup.json', `{"config": ${text}, "created": "x", "state": {"messages": 0}}`],
-    [
-      'an answer of the API',
-      `{"type": "io.nats.jetstream.api.v1.stream_info_response", "total": 0, "config": ${text}}`,
-    ],
-    ['a list that holds one', `{"total": 1, "offset": 0, "limit": 256, "streams": [{"config": ${text}, "state": {}}]}`],
+    ['an API response', `{"type": "io.nats.jetstream.api.v1.stream_info_response", "total": 0, "config": ${text}}`],
+    ['a list with one entry', `{"total": 1, "offset": 0, "limit": 256, "streams": [{"config": ${text}, "state": {}}]}`],
     ['one in brackets', `[${text}]`],
   ])('%s', (_, written) => {
     expect(read(written)).toEqual({ ok: true, value: { config, unknown: [], set: 3 } });
@@ -51,11 +48,11 @@ describe('importing a configuration from tool output', () => {
 
 describe('importing a configuration from a hand-saved file', () => {
   it.each([
-    ['with blanks around it', `\n\n  ${text}\t\n`],
+    ['with surrounding whitespace', `\n\n  ${text}\t\n`],
     ['with a byte order mark', `\ufeff${text}`],
-    ['with the line ends of Windows', text.replaceAll('\n', '\r\n')],
-    ['with the line ends of an old Mac', text.replaceAll('\n', '\r')],
-    ['with the hard spaces of a web page', text.replaceAll('  ', '\u00a0 ')],
+    ['with Windows line endings', text.replaceAll('\n', '\r\n')],
+    ['with classic Mac line endings', text.replaceAll('\n', '\r')],
+    ['with non-breaking spaces from a web page', text.replaceAll('  ', '\u00a0 ')],
   ])('%s', (_, saved) => {
     expect(read(saved)).toMatchObject({ ok: true, value: { config } });
   });

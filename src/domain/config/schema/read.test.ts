@@ -51,7 +51,7 @@ describe('unknown fields', () => {
   it.each<[string, JsonObject]>([
     ['an empty placement', { placement: { zones: 3 } }],
     ['a placement whose known fields are empty', { placement: { cluster: '', tags: [], zones: 3 } }],
-    ['limits of consumers', { consumer_limits: { max_waiting: 9 } }],
+    ['consumer limits', { consumer_limits: { max_waiting: 9 } }],
   ])('preserve %s, which would otherwise be dropped', (_, sent) => {
     const { config, unknown } = readStream(sent);
     expect(config).toMatchObject({ placement: null, consumerLimits: null });

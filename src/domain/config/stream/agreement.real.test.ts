@@ -43,7 +43,7 @@ const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
     'the meta leader takes it; who is to hold the stream refuses it, on a busy machine now and then too late',
 };
 
-describeLines('2.14')('what is said of a stream before it is sent agrees with a server of %s', (line) => {
+describeLines('2.14')('stream validation agrees with nats-server %s', (line) => {
   const known = parseVersion(`${line}.0`);
   const isKnown = (config: StreamConfig | null) => unsupportedFields(streamFields, config, known).length === 0;
   // Fields that a release line does not know are dropped or rejected by name. See the round-trip test.

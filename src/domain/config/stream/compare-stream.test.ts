@@ -172,8 +172,8 @@ describe('a requested change', () => {
     ['none where the oldest is young enough', 0, 60, {}],
     ['all where the newest is too old', 100, 9, {}],
     ['those that were counted', 40, 30, { older: 40 }],
-    ['some, where nobody counted them', null, 30, {}],
-    ['some, where a server tells no time', null, 60, { at: null }],
+    ['some, if they were not counted', null, 30, {}],
+    ['some, if the server reports no time', null, 60, { at: null }],
     ['none of an empty stream', 0, 1, { messages: 0, bytes: 0, firstTime: null, lastTime: null }],
   ])('an age limit deletes %s', (_, messages, seconds, stored) => {
     const held = compareStreamConfig(asked({ max_age: seconds * 1e9 }), reported({}, stored), world);

@@ -52,18 +52,18 @@ test.prop([anyConfig(streamFields)])("the effective configuration keeps a stream
 
 describe('defaults', () => {
   it.each<[string, Given, string, Given]>([
-    ['the name for a subject', { subjects: [] }, '2.15.1', { subjects: ['S'] }],
+    ['the name as the subject', { subjects: [] }, '2.15.1', { subjects: ['S'] }],
     ['no subject without a name', { name: '', subjects: [] }, '2.15.1', { subjects: [] }],
     ['no subject for a mirror', mirrored, '2.15.1', { subjects: [] }],
-    ['no subject beside sources', { subjects: [], sources }, '2.15.1', { subjects: [] }],
+    ['no subject with sources', { subjects: [], sources }, '2.15.1', { subjects: [] }],
     ['two minutes', {}, '2.15.1', { duplicateWindow: 2 * minute }],
-    ['the age where it is less', { maxAge: minute }, '2.15.1', { duplicateWindow: minute }],
-    ['two minutes where it is as much', { maxAge: 2 * minute }, '2.15.1', { duplicateWindow: 2 * minute }],
-    ['what is asked for', { duplicateWindow: hour, maxAge: minute }, '2.15.1', { duplicateWindow: hour }],
+    ['the max age if it is shorter', { maxAge: minute }, '2.15.1', { duplicateWindow: minute }],
+    ['two minutes if the max age is the same', { maxAge: 2 * minute }, '2.15.1', { duplicateWindow: 2 * minute }],
+    ['the requested value', { duplicateWindow: hour, maxAge: minute }, '2.15.1', { duplicateWindow: hour }],
     ['no window for a mirror', mirrored, '2.9.10', { duplicateWindow: 0 }],
-    ['no window beside sources', { sources }, '2.14.0', { duplicateWindow: 0 }],
-    ['a window beside sources, before', { sources }, '2.12.9', { duplicateWindow: 2 * minute }],
-    ['one copy', { replicas: 0 }, '2.15.1', { replicas: 1 }],
+    ['no window with sources', { sources }, '2.14.0', { duplicateWindow: 0 }],
+    ['a window with sources on older servers', { sources }, '2.12.9', { duplicateWindow: 2 * minute }],
+    ['one replica', { replicas: 0 }, '2.15.1', { replicas: 1 }],
     [
       'everything to republish',
       { republish: { source: '', destination: 'r.>', headersOnly: true } },
@@ -81,8 +81,8 @@ describe('with a server limit', () => {
   const limits = limitsOf({ duplicateWindow: minute });
   it.each<[string, Given, Given]>([
     ['the window is as long as that', {}, { duplicateWindow: minute }],
-    ['or as messages live', { maxAge: 30 * second }, { duplicateWindow: 30 * second }],
-    ['what is asked for stays', { duplicateWindow: hour }, { duplicateWindow: hour }],
+    ['or as long as the max age', { maxAge: 30 * second }, { duplicateWindow: 30 * second }],
+    ['the requested value is kept', { duplicateWindow: hour }, { duplicateWindow: hour }],
   ])('%s', (_, given, expected) => {
     expect(made(given, '2.15.3', null, limits)).toMatchObject(expected);
   });
@@ -109,17 +109,17 @@ describe('silent adjustments', () => {
     ],
     ['limits of nothing', { consumerLimits: { inactiveThreshold: 0, maxAckPending: 0 } }, { consumerLimits: null }],
     [
-      'markers bring times to live and roll-ups',
+      'markers enable TTLs and roll-ups',
       { subjectDeleteMarkerTtl: second, denyPurge: true },
       { allowMsgTtl: true, allowRollup: true, denyPurge: false },
     ],
     [
-      'schedules bring roll-ups',
+      'schedules enable roll-ups',
       { allowMsgSchedules: true, denyPurge: true },
       { allowRollup: true, denyPurge: false, allowMsgTtl: false },
     ],
     [
-      'sealing takes the age, and keeps all',
+      'sealing clears the max age and keeps all messages',
       { sealed: true, maxAge: hour, allowRollup: true },
       { maxAge: 0, discard: 'new', denyDelete: true, denyPurge: true, allowRollup: false },
     ],

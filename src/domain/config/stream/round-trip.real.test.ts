@@ -18,7 +18,7 @@ const applied = { timeout: 10_000, interval: 50 };
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: StreamConfig) => readDrafts(streamFields, draftsOf(streamFields, config)).config;
 
-describeLines('2.12')('what is sent is what %s tells again', (line) => {
+describeLines('2.12')('a stream configuration round-trips through nats-server %s', (line) => {
   let world: ConfigTestbed;
   const first = parseVersion(`${line}.0`);
   let known = first;

@@ -69,17 +69,21 @@ describe('a change that servers accept', () => {
     ['limits to interest', {}, { retention: 'interest' }],
     ['interest to limits', { retention: 'interest' }, {}],
     ['protection', {}, { denyDelete: true, denyPurge: true }],
-    ['times to live', {}, { allowMsgTtl: true }],
+    ['message TTLs', {}, { allowMsgTtl: true }],
     ['schedules', {}, { allowMsgSchedules: true }],
-    ['the end of a mirror', mirror('A'), {}],
-    ['a mirror as it is', mirror('A'), mirror('A')],
+    ['removing a mirror', mirror('A'), {}],
+    ['an unchanged mirror', mirror('A'), mirror('A')],
     ['sealing', {}, { sealed: true }],
     ['a first sequence, to no effect', {}, { firstSeq: 9 }],
-    ['copies alone', {}, { replicas: 3 }],
-    ['a placement alone', {}, { placement: { cluster: 'C1', tags: [], preferred: '' } }],
-    ['copies, and no placement any more', { placement: { cluster: 'C1', tags: [], preferred: '' } }, { replicas: 3 }],
+    ['only replicas', {}, { replicas: 3 }],
+    ['only placement', {}, { placement: { cluster: 'C1', tags: [], preferred: '' } }],
+    [
+      'replicas, with the placement removed',
+      { placement: { cluster: 'C1', tags: [], preferred: '' } },
+      { replicas: 3 },
+    ],
     ['consumers', { maxConsumers: 5 }, {}],
-    ['times to live that markers keep on', { allowMsgTtl: true }, { subjectDeleteMarkerTtl: minute }],
+    ['message TTLs that markers keep enabled', { allowMsgTtl: true }, { subjectDeleteMarkerTtl: minute }],
   ])('has no problems: %s', (_, before, after) => {
     expect(change(before, after)).toEqual([]);
   });

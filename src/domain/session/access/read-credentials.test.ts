@@ -13,14 +13,17 @@ const embedded = (text: string) => `data:;base64,${btoa(text)}`;
 describe('a user JWT and seed', () => {
   it.each<[string, (file: string) => string]>([
     ['as it was written', (file) => file],
-    ['with the line ends of Windows', (file) => file.replaceAll('\n', '\r\n')],
+    ['with Windows line endings', (file) => file.replaceAll('\n', '\r\n')],
     ['with a byte order mark', (file) => `\ufeff${file}`],
-    ['from the first to the last marker, without a line end', (file) => file.slice(0, file.lastIndexOf('------') + 6)],
-    ['without what stands between both', (file) => file.replace(/\*{5}[^]*secrets\.\n/, '')],
+    [
+      'from the first to the last marker, without a final newline',
+      (file) => file.slice(0, file.lastIndexOf('------') + 6),
+    ],
+    ['without the text between the two blocks', (file) => file.replace(/\*{5}[^]*secrets\.\n/, '')],
     ['of the JWT and the seed alone', () => `${ada.jwt}\n${ada.seed}`],
     ['with other text around it', (file) => `Hello!\n\nHere you are:\n${file}\nBest regards`],
     ['indented, as in a manifest', (file) => file.replaceAll(/^/gm, '    ')],
-    ['without line ends, as a field of one line keeps it', (file) => file.replaceAll('\n', '')],
+    ['without newlines, as pasted into a single-line field', (file) => file.replaceAll('\n', '')],
   ])('are found in a credentials file %s', (_, copied) => {
     const { jwt, seed, file } = ada;
     expect(readCredentials(copied(file))).toEqual({ ok: true, value: { kind: 'creds', text: `${jwt}\n${seed}` } });

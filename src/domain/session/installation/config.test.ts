@@ -23,8 +23,8 @@ describe('config.json', () => {
     ['UTF-8 with a byte order mark', utf8(`\uFEFF${json}`)],
     ['UTF-16', utf16(json)],
     ['UTF-16 with a byte order mark', utf16(`\uFEFF${json}`)],
-    ['UTF-16, big end first', utf16(json, true)],
-    ['UTF-16, big end first, with a byte order mark', utf16(`\uFEFF${json}`, true)],
+    ['UTF-16 big-endian', utf16(json, true)],
+    ['UTF-16 big-endian with a byte order mark', utf16(`\uFEFF${json}`, true)],
   ])('is read in %s', (_what, bytes) => {
     expect(readConfig(bytes)).toEqual({ config: whole, faults: [] });
   });
@@ -41,10 +41,10 @@ describe('config.json', () => {
     ['nothing', ' \n', { kind: 'empty' }],
     ['a page', '<!doctype html><title>Log in</title>', { kind: 'page' }],
     ['a comment', '{\n  // "audit" follows\n  "audit": {}\n}', { kind: 'comment', line: 2 }],
-    ['a comment of YAML', '# settings\n{}', { kind: 'comment', line: 1 }],
-    ['a comma at the end', '{\n  "servers": [],\n}', { kind: 'trailingComma', line: 2 }],
-    ['an address, which is no comment', '{ "a": "ws://b" "c" }', { kind: 'noJson' }],
-    ['a text that does not end', '{ "a": "ws://b }', { kind: 'noJson' }],
+    ['a YAML comment', '# settings\n{}', { kind: 'comment', line: 1 }],
+    ['a trailing comma', '{\n  "servers": [],\n}', { kind: 'trailingComma', line: 2 }],
+    ['a URL, which is not a comment', '{ "a": "ws://b" "c" }', { kind: 'noJson' }],
+    ['an unterminated string', '{ "a": "ws://b }', { kind: 'noJson' }],
     ['a list', [whole], { kind: 'noObject' }],
     ['null', null, { kind: 'noObject' }],
   ])('containing %s is ignored and may hide an audit setting', (_what, file, fault) => {
