@@ -1,0 +1,16 @@
+// @ts-check
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { root } from './setup/run.mjs';
+
+const pages = readdirSync(`${root}/docs`, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.md'))
+  .map((file) => `docs/${file}`);
+
+test.each(['README.md', 'CONTRIBUTING.md', ...pages])('every path and relative link in %s exists', (page) => {
+  const text = readFileSync(join(root, page), 'utf8');
+  const paths = [...text.matchAll(/`((?:src|e2e|scripts)\/[\w./-]+)`/g)].map(([, path = '']) => path);
+  const links = [...text.matchAll(/\]\(([\w./-]+)(?:#[\w-]+)?\)/g)].map(([, link = '']) => join(dirname(page), link));
+  expect([...paths, ...links].filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
