@@ -1,8 +1,9 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { domainName } from '../domain/base/ids';
 import type { Finding } from '../domain/cluster/model/finding';
 import { englishTranslator } from '../testing/messages';
 import { fixtureNames, fixtureNow, modelFixture } from '../testing/model-fixtures';
+import { setLocale } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { describeFinding } from './finding-text';
 
@@ -27,17 +28,23 @@ const reported = (code: Finding['code'], values: Finding['values']) => {
 };
 
 test('multiple streams with the same cause are counted, and never titled with a server name', () => {
-  const values = { streams: 3, servers: 'n3', stream: 'AUDIT', account: 'APP', have: 0, need: 1, of: 1 };
+  const values = { streams: 3, servers: ['n3'], stream: 'AUDIT', account: 'APP', have: 0, need: 1, of: 1 };
   expect(reported('streamUnreachable', values)).toBe('3 streams are unavailable | missing: n3 · including APP / AUDIT');
 });
 
 test('a single stream is named with its account', () => {
-  const values = { streams: 1, servers: 'n3, n4', stream: 'ORDERS', account: 'APP', have: 1, need: 2, of: 3 };
+  const values = { streams: 1, servers: ['n3', 'n4'], stream: 'ORDERS', account: 'APP', have: 1, need: 2, of: 3 };
   expect(reported('streamNoQuorum', values)).toBe('APP / ORDERS has lost quorum | missing: n3, n4');
 });
 
+test('missing servers are listed with the punctuation of the language', () => {
+  setLocale('zh-CN');
+  onTestFinished(() => setLocale('en'));
+  expect(reported('metaOneShort', { servers: ['n3', 'n4'], have: 3, need: 3, of: 5 })).toContain('n3、n4');
+});
+
 test('a stream with no missing server names no server', () => {
-  const values = { streams: 1, servers: '', stream: 'ORDERS', account: 'APP' };
+  const values = { streams: 1, servers: [], stream: 'ORDERS', account: 'APP' };
   expect(reported('streamReduced', values)).toBe('APP / ORDERS is under-replicated');
 });
 

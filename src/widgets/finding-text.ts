@@ -1,5 +1,5 @@
 import type { Finding } from '../domain/cluster/model/finding';
-import { joinFacts } from '../ui/locale';
+import { formatList, joinFacts } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatBytes } from './format';
 import { literal, shorten } from './literal';
@@ -19,7 +19,7 @@ export function describeFinding(t: Translate, { code, values }: Finding): Findin
   const text = (name: string) => shorten(literal(String(values[name] ?? '')), 60);
   const number = (name: string) => Number(values[name] ?? 0);
   const reason = () => shorten(literal(String(values['reason'] ?? '')), 200);
-  const servers = text('servers');
+  const servers = typeof values['servers'] === 'object' ? values['servers'] : [];
   const advice = t(`overview:advice.${code}`);
   const counts = { have: number('have'), need: number('need'), of: number('of') };
   switch (code) {
@@ -121,6 +121,7 @@ export function describeFinding(t: Translate, { code, values }: Finding): Findin
   }
 }
 
-function missing(t: Translate, servers: string): string {
-  return servers === '' ? '' : t('overview:evidence.missing', { servers });
+function missing(t: Translate, servers: readonly string[]): string {
+  if (servers.length === 0) return '';
+  return t('overview:evidence.missing', { servers: shorten(formatList(servers.map(literal), 'comma'), 60) });
 }

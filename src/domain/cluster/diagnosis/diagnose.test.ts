@@ -46,7 +46,7 @@ describe('a server that dies', () => {
     expect(unreachable).toMatchObject({
       severity: 'P1',
       subject: { kind: 'server', server: 'n3' },
-      values: { streams: 2, servers: 'n3', account: 'APP' },
+      values: { streams: 2, servers: ['n3'], account: 'APP' },
     });
   });
 
@@ -119,7 +119,7 @@ describe('a meta group', () => {
     polls(replay, three.kill('n2', 'n3'), 2_000, 2);
     expect(replay.model.findings.find(({ code }) => code === 'metaNoQuorum')).toMatchObject({
       severity: 'P1',
-      values: { have: 1, need: 2, of: 3, short: 1, servers: 'n2, n3' },
+      values: { have: 1, need: 2, of: 3, short: 1, servers: ['n2', 'n3'] },
     });
     expect(replay.model.findings.find(({ code }) => code === 'streamNoQuorum')).toMatchObject({
       subject: { kind: 'stream' },

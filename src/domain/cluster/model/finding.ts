@@ -13,8 +13,8 @@ export interface Finding {
   readonly lastSeen: LocalMs;
   /** `quiet`: recovered, but not for long enough to be cleared. */
   readonly phase: 'open' | 'quiet';
-  /** Values for the message, by placeholder name. */
-  readonly values: Readonly<Record<string, string | number>>;
+  /** Values for the message, by placeholder name. Lists are joined by the locale. */
+  readonly values: Readonly<Record<string, string | number | readonly string[]>>;
 }
 
 /** P1: data or all control at risk. P2: redundancy lost or one asset down. P3: a trend or a configuration issue. */

@@ -17,7 +17,7 @@ export const metaNoQuorum: DiagnosisRule = ({ metas }) =>
       code: 'metaNoQuorum',
       severity: 'P1',
       subject: { kind: 'meta', domain },
-      values: { have, need, of, short: need - have, servers: missing.join(', ') },
+      values: { have, need, of, short: need - have, servers: missing },
       raiseAfter,
       since: leadership.since,
     });

@@ -18,7 +18,7 @@ export const metaOneShort: DiagnosisRule = ({ metas }) =>
       code: 'metaOneShort',
       severity: 'P2',
       subject: { kind: 'meta', domain },
-      values: { have, need, of, servers: missing.join(', ') },
+      values: { have, need, of, servers: missing },
       raiseAfter,
       since: null,
     });

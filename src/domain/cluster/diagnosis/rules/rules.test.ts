@@ -178,12 +178,12 @@ describe('the peers of a meta group', () => {
       {
         severity: 'P1',
         subject: { kind: 'meta', domain: '' },
-        values: { have: 2, need: 3, of: 5, short: 1, servers: 'n2, n3, n4' },
+        values: { have: 2, need: 3, of: 5, short: 1, servers: ['n2', 'n3', 'n4'] },
         since: at(2_020),
       },
     ]);
     expect(verdicts(metaOneShort, after(five, five.kill('n2', 'n3')))).toMatchObject([
-      { severity: 'P2', values: { have: 3, need: 3, of: 5, servers: 'n2, n3' }, since: null },
+      { severity: 'P2', values: { have: 3, need: 3, of: 5, servers: ['n2', 'n3'] }, since: null },
     ]);
   });
 
@@ -201,7 +201,7 @@ describe('the peers of a meta group', () => {
   it('are judged separately for each domain', () => {
     const both = three.withServer('l1', { domain: 'EDGE' }).withServer('l2', { domain: 'EDGE' });
     const model = after(both, both.kill('l2'));
-    expect(verdicts(metaNoQuorum, model)).toMatchObject([{ id: 'metaNoQuorum:EDGE', values: { servers: 'l2' } }]);
+    expect(verdicts(metaNoQuorum, model)).toMatchObject([{ id: 'metaNoQuorum:EDGE', values: { servers: ['l2'] } }]);
     expect(verdicts(metaOneShort, model)).toEqual([]);
   });
 });
@@ -220,7 +220,7 @@ describe('streams with missing servers', () => {
       { id: 'streamReduced::n3', severity: 'P2', subject: { kind: 'server', server: 'n3' }, values: { streams: 2 } },
     ]);
     expect(verdicts(streamUnavailable, model)).toMatchObject([
-      { id: 'streamUnreachable::n3', severity: 'P1', values: { streams: 2, servers: 'n3', account: 'APP' } },
+      { id: 'streamUnreachable::n3', severity: 'P1', values: { streams: 2, servers: ['n3'], account: 'APP' } },
     ]);
     expect(verdicts(streamNoQuorum, model)).toEqual([]);
   });
@@ -240,7 +240,11 @@ describe('streams with missing servers', () => {
   it('are attributed to the meta group when several servers are missing', () => {
     const model = after(cluster, cluster.kill('n1', 'n3'));
     expect(verdicts(streamNoQuorum, model)).toMatchObject([
-      { id: 'streamNoQuorum::n1,n3', subject: { kind: 'meta', domain: '' }, values: { streams: 2, servers: 'n1, n3' } },
+      {
+        id: 'streamNoQuorum::n1,n3',
+        subject: { kind: 'meta', domain: '' },
+        values: { streams: 2, servers: ['n1', 'n3'] },
+      },
     ]);
   });
 
@@ -269,7 +273,7 @@ describe('degraded streams with no missing server', () => {
     const cluster = three.withStream('A', ['n1', 'n2', 'n3'], cut).withStream('B', ['n1', 'n2', 'n3'], cut);
     expect(verdicts(streamDegraded, after(cluster))).toMatchObject([
       { id: 'streamReduced:\nAPP\nA', subject: { kind: 'stream', stream: '\nAPP\nA' }, values: { stream: 'A' } },
-      { id: 'streamReduced:\nAPP\nB', values: { stream: 'B', servers: '' } },
+      { id: 'streamReduced:\nAPP\nB', values: { stream: 'B', servers: [] } },
     ]);
   });
 

@@ -52,7 +52,7 @@ function verdict(id: string, code: FindingCode, severity: Severity, streams: rea
   const { have, need, of } = first.group.quorum;
   const values = {
     streams: streams.length,
-    servers: missing.join(', '),
+    servers: missing,
     stream: first.name,
     account: first.accountName,
     ...(have === null ? {} : { have, need, of }),
