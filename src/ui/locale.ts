@@ -90,7 +90,14 @@ export function withUnit(value: string, unit: DurationUnit): string {
 
 /** `n1, n2 and n3`; `n1, n2 or n3`; `n1, n2, n3`. */
 export function formatList(items: readonly string[], kind: ListKind = 'and'): string {
-  return kind === 'comma' ? items.join(locale.betweenItems) : locale.lists[kind].format(items);
+  if (kind === 'comma') return items.join(locale.betweenItems);
+  return locale.lists[kind].formatToParts(items).reduce((text, { value }) => joinScripts(text, value), '');
+}
+
+/** Chinese text has a space next to a Latin name, which `Intl` leaves out: `n1 和 n2`. */
+function joinScripts(left: string, right: string): string {
+  const needsSpace = /\p{Script=Han}[\w$]|\w\p{Script=Han}/u.test(left.slice(-1) + right.slice(0, 1));
+  return needsSpace ? `${left} ${right}` : left + right;
 }
 
 /** Complete sentences as one paragraph. Empty ones are left out. */

@@ -14,6 +14,8 @@ export interface Column<Row> {
    * of 900 px. 4: from 1340 px.
    */
   readonly priority?: 1 | 2 | 3 | 4;
+  /** Left out, whatever its priority, while the minimum widths of the columns exceed the table's width. */
+  readonly isOptional?: boolean;
   /** Ascending comparator. Only columns that have one are sortable. */
   readonly compare?: (a: Row, b: Row) => number;
   /** Sort direction of the first click. Numbers usually start with the largest. */
