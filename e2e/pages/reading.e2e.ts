@@ -2,8 +2,8 @@ import { addStream, generateCluster } from '../../src/testing/scripted-server/cl
 import { goTo, openDemo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
-/** Texts that must not appear before the data has loaded. */
-const empty = ['No servers found yet', '0 servers'];
+/** Texts that must not appear before the data has loaded. A count directly follows its panel's title. */
+const empty = ['No servers found yet', 'Servers0'];
 
 test('no empty state is shown before the data has loaded', async ({ page, start }) => {
   await page.addInitScript((texts) => {
@@ -13,7 +13,7 @@ test('no empty state is shown before the data has loaded', async ({ page, start 
     new MutationObserver(look).observe(document, { childList: true, characterData: true, subtree: true });
   }, empty);
   await openHealthy(page, await start(), 'overview');
-  await expect(page.getByText('5 servers', { exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Servers' })).toContainText('Servers5');
   expect(await page.evaluate(() => (window as unknown as { readonly said: readonly string[] }).said)).toEqual([]);
 });
 

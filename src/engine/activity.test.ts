@@ -167,3 +167,24 @@ describe('an evacuation', () => {
     ]);
   });
 });
+
+describe('an action', () => {
+  const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
+  const basis = { leader: serverName('n1'), members: [] };
+
+  it('is listed with its target and outcome, and with both leaders only after a step-down', () => {
+    const activity = new Activity();
+    const plan = { command: { kind: 'streamDelete', stream }, basis } as const;
+    activity.action(plan, { kind: 'notVerified', reason: 'running' }, at(0));
+    const result = { kind: 'leads', leader: serverName('n2') } as const;
+    activity.action(
+      { command: { kind: 'streamStepDown', stream, preferred: null }, basis },
+      { kind: 'verified', result, tookMs: 1 },
+      at(1),
+    );
+    expect([...activity.rows.values()]).toMatchObject([
+      { kind: 'action', command: plan.command, outcome: 'notVerified', subject: 'APP/S', from: null, to: null },
+      { outcome: 'verified', from: 'n1', to: 'n2' },
+    ]);
+  });
+});

@@ -1,7 +1,16 @@
+import type { ActivityEvent, ActivityRow, ClusterEventKind } from '../domain/actions/audit/activity';
+import type { Outcome, Plan } from '../domain/actions/commands/command';
+import { subjectOf } from '../domain/actions/commands/subject';
 import type { EvacuationRun, EvacuationRunState } from '../domain/actions/evacuation/evacuation';
-import { consumerKey, domainName, streamKey, type ServerName, type StreamName } from '../domain/base/ids';
+import {
+  consumerKey,
+  domainName,
+  streamKey,
+  type AccountId,
+  type ServerName,
+  type StreamName,
+} from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
-import type { ActivityRow } from '../domain/cluster/model/activity';
 import type { ClusterModel, Presence } from '../domain/cluster/model/cluster-model';
 import type { Leadership } from '../domain/cluster/raft/leadership';
 import type { Advisory, Observation } from '../domain/replies/observation';
@@ -9,11 +18,10 @@ import type { Advisory, Observation } from '../domain/replies/observation';
 /** Maximum entries in the timeline. */
 export const maxEntries = 500;
 
-type ActivityEntryKind = ActivityRow['kind'];
 type ActivityTarget = ActivityRow['place'];
 
 /** Repeated events collapse into one entry, until the same subject has a different event from the same group. */
-const relatedKinds: readonly (readonly ActivityEntryKind[])[] = [
+const relatedKinds: readonly (readonly ActivityRow['kind'][])[] = [
   ['quorumLost', 'streamElection', 'consumerElection'],
   ['backupBegun', 'backupEnded', 'backupFailed'],
   ['restoreBegun', 'restoreEnded'],
@@ -21,7 +29,7 @@ const relatedKinds: readonly (readonly ActivityEntryKind[])[] = [
   ['clientPinned', 'clientUnpinned'],
 ];
 
-const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ActivityEntryKind>> = {
+const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ClusterEventKind>> = {
   running: 'evacuationBegun',
   paused: 'evacuationPaused',
   stopped: 'evacuationStopped',
@@ -46,16 +54,24 @@ export class Activity {
     return this.#rows;
   }
 
-  /** Adds an entry of our own, such as a command. */
   add(
-    kind: ActivityEntryKind,
+    kind: ClusterEventKind,
     at: LocalMs,
     subject: string,
     from: string | null,
     to: string | null,
     place: ActivityTarget = null,
   ): void {
-    this.#append([this.#row(kind, at, subject, from, to, place)]);
+    this.#append([this.#row({ kind }, at, subject, from, to, place)]);
+  }
+
+  /** Records an action's outcome. A verified step-down also names both leaders. */
+  action({ command, basis }: Pick<Plan, 'command' | 'basis'>, outcome: Outcome, at: LocalMs): void {
+    const { account, names } = subjectOf(command);
+    const subject = (account === null ? names : [this.#accountName(account), ...names]).join('/');
+    const leader = outcome.kind === 'verified' && outcome.result.kind === 'leads' ? outcome.result.leader : null;
+    const event = { kind: 'action', command, outcome: outcome.kind } as const;
+    this.#append([this.#row(event, at, subject, leader === null ? null : basis.leader, leader, null)]);
   }
 
   /** Records the start and every state change of the evacuation that this engine drives. */
@@ -81,7 +97,7 @@ export class Activity {
     this.#accounts = next.accounts;
     const rows: ActivityRow[] = [];
     if (previous && next.link !== previous.link)
-      rows.push(this.#row('link', next.now, '', previous.link, next.link, null));
+      rows.push(this.#row({ kind: 'link', state: next.link }, next.now, '', null, null, null));
     if (next.metas !== previous?.metas) {
       for (const { domain, leadership } of next.metas.values()) {
         const place = { kind: 'meta', domain } as const;
@@ -113,7 +129,7 @@ export class Activity {
     const before = this.#leaders.get(group);
     this.#leaders.set(group, leadership.by);
     if (before !== undefined && before !== leadership.by)
-      rows.push(this.#row(kind, now, subject, before, leadership.by, place));
+      rows.push(this.#row({ kind }, now, subject, before, leadership.by, place));
   }
 
   #presences(rows: ActivityRow[], next: ClusterModel, previous: ClusterModel): void {
@@ -121,7 +137,7 @@ export class Activity {
       const before = previous.servers.get(name)?.presence;
       if (!before || before === server.presence) continue;
       const kind = change(before, server.presence);
-      if (kind) rows.push(this.#row(kind, next.now, name, null, null, placeOf(name)));
+      if (kind) rows.push(this.#row({ kind }, next.now, name, null, null, placeOf(name)));
     }
   }
 
@@ -160,8 +176,12 @@ export class Activity {
     }
   }
 
+  #accountName(account: AccountId): string {
+    return this.#accounts.get(account)?.name ?? account;
+  }
+
   #pathOf({ account, stream, consumer }: OfAsset): string {
-    const name = account === null ? '' : (this.#accounts.get(account)?.name ?? account);
+    const name = account === null ? '' : this.#accountName(account);
     return [name, stream, ...(consumer === null ? [] : [consumer])].join('/');
   }
 
@@ -169,13 +189,7 @@ export class Activity {
    * Collapses repeats into one entry: each peer reports a lost quorum every 20 s, and a rejected message is
    * redelivered.
    */
-  #again(
-    kind: ActivityEntryKind,
-    at: LocalMs,
-    subject: string,
-    place: ActivityTarget,
-    why: string | null = null,
-  ): void {
+  #again(kind: ClusterEventKind, at: LocalMs, subject: string, place: ActivityTarget, why: string | null = null): void {
     const related = relatedKinds.find((kinds) => kinds.includes(kind)) ?? [kind];
     const last = [...this.#rows.values()].findLast((row) => row.subject === subject && related.includes(row.kind));
     if (last?.kind !== kind) {
@@ -188,7 +202,7 @@ export class Activity {
   }
 
   #row(
-    kind: ActivityEntryKind,
+    event: ActivityEvent,
     at: LocalMs,
     subject: string,
     from: string | null,
@@ -196,7 +210,7 @@ export class Activity {
     place: ActivityTarget,
   ): ActivityRow {
     this.#next += 1;
-    return { id: String(this.#next), at, times: 1, since: at, kind, subject, from, to, place };
+    return { id: String(this.#next), at, times: 1, since: at, ...event, subject, from, to, place };
   }
 
   #append(rows: readonly ActivityRow[]): void {

@@ -242,15 +242,11 @@ export class EngineSession {
     const commands = await this.commands();
     if (!commands || !this.#audit) return null;
     const ran = await commands.run(plan, signal);
-    if (ran.ok) this.#acted(plan, ran.value);
+    if (ran.ok) {
+      this.#activity.action(plan, ran.value, this.#deps.engine.clock.now());
+      this.#host.flush();
+    }
     return ran;
-  }
-
-  /** Adds a command's outcome to the timeline. */
-  #acted(plan: Plan, outcome: Outcome): void {
-    const to = outcome.kind === 'verified' && outcome.result.kind === 'leads' ? outcome.result.leader : outcome.kind;
-    this.#activity.add('action', this.#deps.engine.clock.now(), plan.command.kind, plan.basis.leader, to);
-    this.#host.flush();
   }
 
   #shown(next: ClusterModel, previous: ClusterModel | null): void {

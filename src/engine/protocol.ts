@@ -1,4 +1,5 @@
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
+import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
@@ -7,7 +8,6 @@ import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
-import type { ActivityRow } from '../domain/cluster/model/activity';
 import type {
   AccountModel,
   ConsumerModel,

@@ -1,9 +1,9 @@
+import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { DomainName, StreamKey } from '../domain/base/ids';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
-import type { ActivityRow } from '../domain/cluster/model/activity';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentServers } from '../domain/cluster/model/deployment-name';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';

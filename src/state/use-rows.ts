@@ -1,11 +1,11 @@
 import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
+import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import { toStaleLagBoard } from '../domain/cluster/lag/stale-lag-board';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
-import type { ActivityRow } from '../domain/cluster/model/activity';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { toStaleConsumer, toStaleMeta, toStaleServer, toStaleStream } from '../domain/cluster/model/stale-model';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';

@@ -1,7 +1,8 @@
-import type { ActivityRow } from '../domain/cluster/model/activity';
+import type { ActivityRow } from '../domain/actions/audit/activity';
 import { EmptyState } from '../ui/empty-state';
 import { formatClock, formatExact } from '../ui/locale';
-import { useTranslation } from '../ui/translate';
+import { useTranslation, type Translate } from '../ui/translate';
+import { commandMessageKey } from './command-text';
 import { Name } from './name';
 
 interface ActivityListProps {
@@ -23,13 +24,13 @@ export function ActivityList({ rows, maxRows, hrefOf }: ActivityListProps) {
           data-testid="activity"
           data-kind={row.kind}
           data-times={row.times}
-          className="grid min-h-8 grid-cols-[4.5rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @lg:grid-cols-[5rem_minmax(8rem,1fr)_minmax(6rem,1.4fr)_minmax(5rem,1fr)]"
+          className="grid min-h-8 grid-cols-[4.5rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @lg:grid-cols-[5rem_minmax(11rem,1fr)_minmax(6rem,1.4fr)_minmax(5rem,1fr)]"
         >
           <time title={formatExact(row.at)} className="type-mono text-text-3">
             {formatClock(row.at)}
           </time>
           <span className="col-start-2 truncate text-text-2 @lg:col-start-auto">
-            {t(`overview:activity.kind.${row.kind}`)}
+            {eventText(t, row)}
             {row.times > 1 && (
               <span
                 className="type-mono ml-1.5 text-text-3"
@@ -49,17 +50,35 @@ export function ActivityList({ rows, maxRows, hrefOf }: ActivityListProps) {
                 </a>
               ))}
           </span>
-          <span className="type-mono col-start-3 row-start-1 truncate @lg:col-start-4">
-            {row.from !== null && <Name text={row.from} />}
-            {row.to !== null && (
-              <>
-                {' → '}
-                <Name text={row.to} />
-              </>
-            )}
+          <span className="col-start-3 row-start-1 truncate @lg:col-start-4">
+            <Detail row={row} />
           </span>
         </li>
       ))}
     </ul>
+  );
+}
+
+function eventText(t: Translate, row: ActivityRow): string {
+  return row.kind === 'action'
+    ? t(`actions:done.${commandMessageKey(row.command)}`)
+    : t(`overview:activity.kind.${row.kind}`);
+}
+
+/** The result of an event: a state, an outcome, a change of leader or the server's reason. */
+function Detail({ row }: { readonly row: ActivityRow }) {
+  const { t } = useTranslation();
+  if (row.kind === 'link') return t(`shell:link.${row.state}`);
+  if (row.kind === 'action' && row.to === null) return t(`overview:activity.outcome.${row.outcome}`);
+  return (
+    <span className="type-mono">
+      {row.from !== null && <Name text={row.from} />}
+      {row.to !== null && (
+        <>
+          {' → '}
+          <Name text={row.to} />
+        </>
+      )}
+    </span>
   );
 }

@@ -95,13 +95,13 @@ describe('the overview headline', () => {
     [
       'says what a cluster in good order can lose',
       {},
-      `${healthy} | ${good} 8 streams are not replicated and would stop if their server failed (n4: 5, n1: 3).`,
+      `${healthy} | ${good} 8 streams are not replicated and would stop if their server failed (5 on n4, 3 on n1).`,
     ],
     ['leaves out what there is none of', noSingles, `${healthy} | ${good}`],
     [
       'speaks of one stream in the singular',
       { replicated: 1, surviveOne: 1, single: single(['n1', 1]) },
-      `${healthy} | 1 replicated stream tolerates any one server failure. 1 stream is not replicated and would stop if its server failed (n1: 1).`,
+      `${healthy} | 1 replicated stream tolerates any one server failure. 1 stream is not replicated and would stop if its server failed (1 on n1).`,
     ],
     [
       'says which loss would stop what',
@@ -154,7 +154,7 @@ describe('the overview headline', () => {
         nextLoss: losses(['n2', 7], ['n4', 4]),
         ...noSingles,
       },
-      `Degraded. n3 has not responded for 14 s. | ${ten} Losing one more server would stop replicated streams (n2: 7, n4: 4).`,
+      `Degraded. n3 has not responded for 14 s. | ${ten} Losing one more server would stop replicated streams (7 on n2, 4 on n4).`,
     ],
     [
       'names together the servers that would each stop as much',

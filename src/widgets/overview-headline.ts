@@ -2,7 +2,7 @@ import type { LocalMs } from '../domain/base/time';
 import type { AccountModel, MetaGroup } from '../domain/cluster/model/cluster-model';
 import type { Finding } from '../domain/cluster/model/finding';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
-import { formatList, formatNumber, joinSentences, withLabel, type ListKind } from '../ui/locale';
+import { formatList, formatNumber, joinSentences, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';
 import { literal } from './literal';
@@ -145,7 +145,10 @@ function survival(t: Translate, summary: Summary): readonly string[] {
   const { streams, unseenAccounts, single } = summary;
   if (streams === 0) return [t(unseenAccounts.length > 0 ? 'overview:sentence.noneKnown' : 'overview:sentence.none')];
   const r1Streams = single.reduce((sum, entry) => sum + entry.streams, 0);
-  const servers = counted(single.map((entry) => [entry.server, entry.streams]));
+  const servers = counted(
+    t,
+    single.map((entry) => [entry.server, entry.streams]),
+  );
   return [
     ...surviving(t, summary),
     ...(r1Streams === 0 ? [] : [t('overview:sentence.single', { count: r1Streams, servers })]),
@@ -173,7 +176,10 @@ function nextLoss(t: Translate, { nextLoss: losses, ...summary }: Summary): read
     const servers = listed(names, 'or');
     return [t(also ? 'overview:sentence.nextLossAlso' : 'overview:sentence.nextLoss', { count: worst.stops, servers })];
   }
-  const servers = counted(losses.map(({ server, stops }) => [server, stops]));
+  const servers = counted(
+    t,
+    losses.map(({ server, stops }) => [server, stops]),
+  );
   return [t(also ? 'overview:sentence.nextLossesAlso' : 'overview:sentence.nextLosses', { servers })];
 }
 
@@ -208,10 +214,10 @@ function listed(names: readonly string[], kind: ListKind = 'and'): string {
   return abridged(names.map(literal), kind);
 }
 
-/** Formats per-server counts as `n1: 3, n4: 5`. */
-function counted(entries: readonly (readonly [string, number])[]): string {
+/** Formats per-server counts as `3 on n1, 5 on n4`. */
+function counted(t: Translate, entries: readonly (readonly [string, number])[]): string {
   return abridged(
-    entries.map(([server, count]) => withLabel(literal(server), formatNumber(count))),
+    entries.map(([server, count]) => t('overview:sentence.onServer', { server: literal(server), streams: count })),
     'comma',
   );
 }

@@ -4,6 +4,7 @@ import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServers } from '../../state/use-rows';
 import { EmptyState } from '../../ui/empty-state';
+import { formatNumber } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
@@ -56,7 +57,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       </div>
       <Panel
         title={<a href={paths.servers(key)}>{t('servers:title')}</a>}
-        meta={servers.loaded ? t('servers:known', { count: servers.rows.length }) : undefined}
+        meta={servers.loaded ? formatNumber(servers.rows.length) : undefined}
         right={<PartialChip cluster={cluster} of={['statsz', 'placement']} />}
         padding="none"
       >
