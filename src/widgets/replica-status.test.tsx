@@ -64,7 +64,7 @@ describe('the last-seen indicator', () => {
   it('shows a server as not responding regardless of when its leader last saw it', () => {
     expect(contact({ kind: 'fresh', age: 300 }, unresponsive)).toBe('unknown: not responding (14 s)');
     expect(contact({ kind: 'self' }, { ...unresponsive, announced: 'shutdown' })).toBe('unknown: shut down 14 s ago');
-    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never seen');
+    expect(contact({ kind: 'fresh', age: 300 }, { kind: 'neverHeard' })).toBe('unknown: never responded');
     expect(contact({ kind: 'fresh', age: 300 }, { kind: 'unknown' })).toBe('unknown: unknown');
   });
 
@@ -126,15 +126,17 @@ describe('the stream data indicator', () => {
 
   it('shows a timestamped upper bound, never an exact lag, for a replica that is not responding', () => {
     expect(store({ kind: 'atMost', messages: 16_317, asOf })).toBe(
-      'unknown: up to 16,317 messages behind (last seen 01:03:46)',
+      'unknown: up to 16,317 messages behind (last reported 01:03:46)',
     );
-    expect(store({ kind: 'atMost', messages: 1, asOf })).toBe('unknown: up to 1 message behind (last seen 01:03:46)');
+    expect(store({ kind: 'atMost', messages: 1, asOf })).toBe(
+      'unknown: up to 1 message behind (last reported 01:03:46)',
+    );
   });
 
   it('shows the message count of a replica that cannot be compared, and does not call it in sync', () => {
     expect(store({ kind: 'unknown' })).toBe('unknown: 328,917 messages, lag unknown');
-    expect(store({ kind: 'unknown' }, unresponsive)).toBe('unknown: 328,917 messages when last seen');
-    expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last seen');
+    expect(store({ kind: 'unknown' }, unresponsive)).toBe('unknown: 328,917 messages when last reported');
+    expect(store({ kind: 'unknown' }, { kind: 'unknown' })).toBe('unknown: 328,917 messages when last reported');
     expect(store({ kind: 'unknown' }, unresponsive, null)).toBe('unknown: unknown');
   });
 });

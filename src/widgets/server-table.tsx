@@ -73,7 +73,7 @@ function clusterColumn(t: Translate): Column<ServerModel> {
   return {
     id: 'cluster',
     header: t('servers:cluster'),
-    width: 'minmax(4rem, 0.7fr)',
+    width: 'minmax(5rem, 0.7fr)',
     priority: 2,
     compare: (a, b) => compareNames(textOf(a), textOf(b)),
     cell: (server) => <Name text={textOf(server)} className="type-mono text-text-2" />,
@@ -84,17 +84,17 @@ function nameColumn(t: Translate): Column<ServerModel> {
   return {
     id: 'server',
     header: t('servers:server'),
-    width: 'minmax(11rem, 2fr)',
+    width: 'minmax(13rem, 3fr)',
     compare: (a, b) => compareNames(a.name, b.name),
     cell: (server) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />
-        <span className="type-strong min-w-0 truncate">
+        <span className={clsx('type-strong truncate', !isInService(server.presence) && 'max-w-1/2 shrink-0')}>
           <Name text={server.name} />
         </span>
         {server.metaRole === 'leader' && <Crown />}
         {!isInService(server.presence) && (
-          <span className={clsx('shrink-0', presenceTextClass(server.presence))}>
+          <span className={clsx('truncate', presenceTextClass(server.presence))}>
             <PresenceLabel presence={server.presence} />
           </span>
         )}
@@ -122,6 +122,7 @@ function healthColumns(
       header: t('servers:tags'),
       width: 'minmax(5rem, 1fr)',
       priority: 3,
+      isOptional: true,
       cell: (server) => <Name text={server.tags.join(' ')} className="type-mono text-text-3" />,
     },
     {
@@ -151,20 +152,21 @@ function healthColumns(
       align: 'end',
       first: 'descending',
       priority: 3,
+      isOptional: true,
       compare: (a, b) => (a.singleReplicaCount ?? -1) - (b.singleReplicaCount ?? -1),
       cell: (server) => <Shares server={server} count={server.singleReplicaCount} />,
     },
     {
       id: 'storage',
       header: t('servers:storage'),
-      width: 'minmax(10rem, 2fr)',
+      width: 'minmax(10.5rem, 2fr)',
       priority: 3,
       cell: (server) => <Storage server={server} />,
     },
     {
       id: 'cpu',
       header: t('servers:cpu'),
-      width: '4.5rem',
+      width: '4rem',
       align: 'end',
       priority: 3,
       compare: (a, b) => (a.load?.cpu ?? -1) - (b.load?.cpu ?? -1),
@@ -173,7 +175,7 @@ function healthColumns(
     {
       id: 'rate',
       header: t(`servers:rate.${counted}`),
-      width: '8rem',
+      width: counted === 'all' ? '10rem' : '8rem',
       align: 'end',
       priority: 3,
       compare: (a, b) => (rateOf(a) ?? -1) - (rateOf(b) ?? -1),

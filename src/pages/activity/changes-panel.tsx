@@ -87,9 +87,10 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       width: 'minmax(8rem, 2fr)',
       priority: 2,
       cell: ({ command }) => (
+        // Only the meta group without a domain has an empty path.
         <Name
-          text={commandTargetPath(command, nameOf)}
-          full={commandTargetPath(command, (id) => id)}
+          text={commandTargetPath(command, nameOf) || t('meta:title')}
+          full={commandTargetPath(command, (id) => id) || t('meta:title')}
           className="type-strong"
         />
       ),
@@ -138,7 +139,12 @@ function publishedColumn(t: Translate): Column<AuditEntry> {
 }
 
 function Ended({ t, end }: { readonly t: Translate; readonly end: AuditEntry['end'] }) {
-  if (end === null) return <Status mark="unknown" word={t('audit:open')} />;
-  const { tone, text } = describeOutcome(t, end.outcome);
-  return <Status mark={tone} word={text} />;
+  const { tone, text } =
+    end === null ? ({ tone: 'unknown', text: t('audit:open') } as const) : describeOutcome(t, end.outcome);
+  // The column cuts off a long outcome, so the title repeats it.
+  return (
+    <span title={text}>
+      <Status mark={tone} word={text} />
+    </span>
+  );
 }

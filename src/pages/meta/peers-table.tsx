@@ -49,7 +49,7 @@ function peerColumns(
     {
       id: 'server',
       header: t('meta:server'),
-      width: 'minmax(10rem, 2fr)',
+      width: 'minmax(9rem, 2fr)',
       cell: (peer) => (
         <span className="inline-flex items-center gap-2">
           <Mark tone={peer.mark} label={t(`model:mark.${peer.mark}`)} />
@@ -57,7 +57,11 @@ function peerColumns(
             <Name text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })} />
           </span>
           {peer.role === 'leader' && <Crown />}
-          {peer.ghost && <span className="text-warn-ink">{t('meta:ghost')}</span>}
+          {peer.ghost && (
+            <span className="text-warn-ink" title={t('meta:ghost')}>
+              {t('meta:ghostShort')}
+            </span>
+          )}
         </span>
       ),
     },
@@ -79,14 +83,13 @@ function peerColumns(
     {
       id: 'contact',
       header: t('meta:contact'),
-      width: 'minmax(10rem, 1fr)',
-      priority: 2,
+      width: 'minmax(13rem, 1.5fr)',
       cell: (peer) => <ContactIndicator status={peer.contact} presence={peer.presence} />,
     },
     {
       id: 'log',
       header: t('meta:log'),
-      width: 'minmax(12rem, 1fr)',
+      width: 'minmax(15rem, 2fr)',
       priority: 2,
       cell: (peer) => <RaftLogIndicator status={peer.log} />,
     },

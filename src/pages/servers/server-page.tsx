@@ -113,7 +113,7 @@ function Server({ server }: { readonly server: ServerModel }) {
         <Panel title={t('servers:jetstream')} right={<PanelAge at={server.totalsAt} />} className={old}>
           <KeyValues items={jetstreamFacts(t, server, isAlone)} />
         </Panel>
-        <Panel title={t('servers:load')} right={<PanelAge at={server.loadAt} />} className={old}>
+        <Panel title={t('servers:process')} right={<PanelAge at={server.loadAt} />} className={old}>
           <KeyValues items={loadFacts(t, server)} />
         </Panel>
       </div>

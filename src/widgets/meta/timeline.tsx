@@ -27,13 +27,15 @@ export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans']
             <span
               key={`${span.kind} ${String(span.from)}`}
               className={clsx(
-                'type-small absolute inset-y-0 flex items-center border-r border-panel',
+                'type-small @container absolute inset-y-0 flex items-center border-r border-panel',
                 spanClass(span, index),
               )}
               style={{ left: `${String(share(span.from - from))}%`, width: `${String(width)}%` }}
             >
               {width >= minLabelledPercent && (
-                <span className="truncate px-1.5">{spanLabel(span, t('meta:line.vacant'))}</span>
+                <span className={clsx('truncate px-1.5', span.kind === 'gap' && '@max-[4rem]:hidden')}>
+                  {spanLabel(span, t('meta:line.vacant'))}
+                </span>
               )}
             </span>
           );

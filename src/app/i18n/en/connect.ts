@@ -37,7 +37,7 @@ export default {
     brokenContext: 'This looks like a nats CLI context but is not valid JSON. Choose the unmodified context file.',
     noSeed: 'The seed (the line that starts with SU) is missing. Paste the entire .creds file.',
     elsewhere:
-      'This nats CLI context only refers to its credentials, and a browser cannot open them from there. Choose or paste them instead: {{place}}',
+      'This nats CLI context keeps its credentials in {{place}}, which a browser cannot open. Choose the credentials file itself, or paste its contents.',
   },
   credsFile: 'Credentials file',
   jwt: 'User JWT',

@@ -35,7 +35,7 @@ export default {
     none: '未找到凭据。请粘贴完整的 .creds 文件，包括 JWT 和种子。',
     brokenContext: '内容看起来是 nats CLI 上下文，但不是有效的 JSON。请选择未经修改的上下文文件。',
     noSeed: '缺少种子（以 SU 开头的行）。请粘贴完整的 .creds 文件。',
-    elsewhere: '此 nats CLI 上下文只引用了凭据的位置，浏览器无法打开。请直接选择或粘贴该凭据：{{place}}',
+    elsewhere: '此 nats CLI 上下文的凭据存放在 {{place}}，浏览器无法打开。请选择凭据文件本身，或粘贴其内容。',
   },
   credsFile: '凭据文件',
   jwt: '用户 JWT',
