@@ -82,7 +82,7 @@ test('a consumer is inspected, paused, resumed, reset and deleted on its page', 
   const config = page.getByTestId('consumer-config');
   await expect(config).toHaveAttribute('data-state', 'whole');
   await expect(config).toContainText('S.a');
-  await expect(config).toContainText(/Max deliver\s*7/);
+  await expect(config).toContainText(/Maximum deliveries\s*7/);
   await expect(config).toContainText('{"team": "orders"}');
   await expect(page.getByTestId('copy-row')).toHaveCount(3);
 

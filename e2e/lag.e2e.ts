@@ -203,7 +203,7 @@ test('without traffic, every number in a lane matches what the server reports', 
   }
   await expect(page.getByTestId('raft-summary')).toContainText('All replicas are in sync.');
   await expectNoAxeProblem(page);
-  await page.getByRole('group', { name: 'View', exact: true }).first().getByRole('button', { name: 'Table' }).click();
+  await page.getByRole('group', { name: 'Raft log view' }).getByRole('button', { name: 'Table' }).click();
   await expect(page).toHaveURL(/log=table/);
   await expect(page.getByRole('table', { name: 'Raft log' })).toBeVisible();
   await expectNoAxeProblem(page);
@@ -307,7 +307,7 @@ test(
     // An election can leave a short gap in the leader's history, but a frozen follower must not cause one.
     expect((await gapsAt(leader)).filter(({ from, to }) => to - from > (thawedAt - frozenAt) / 2)).toEqual([]);
     await expectNoAxeProblem(page);
-    await page.getByRole('group', { name: 'View', exact: true }).last().getByRole('button', { name: 'Table' }).click();
+    await page.getByRole('group', { name: 'Lag history view' }).getByRole('button', { name: 'Table' }).click();
     await expect(page.getByRole('table', { name: 'Message lag over time' })).toContainText('unknown');
   },
 );
@@ -323,7 +323,7 @@ test('the chart library is not loaded before a chart is shown', async ({ page })
   await openHealthy(page, world, place);
   await expect(page.getByTestId('raft-lane')).toHaveCount(3);
   expect(held).toEqual([]);
-  await page.getByRole('button', { name: 'Show' }).click();
+  await page.getByRole('button', { name: 'Show lag history' }).click();
   await expect(page.locator('.recharts-wrapper')).toBeVisible();
   await expect.poll(() => held.length).toBeGreaterThan(0);
 });

@@ -129,7 +129,7 @@ test(
 test('a missing stream and an inaccessible account each show their own error', { tag: '@full' }, async ({ page }) => {
   await openDemo(page, world);
   await goTo(page, 'streams/APP/NONE/messages');
-  await expect(page.getByText('The stream no longer exists.')).toBeVisible();
+  await expect(page.getByText('The stream does not exist.')).toBeVisible();
   await goTo(page, 'streams/NOBODY/NONE/messages');
   await expect(page.getByText('Conclave has no access to this stream’s account.')).toBeVisible();
   await expect(page.getByRole('link', { name: 'Set up access to NOBODY' })).toBeVisible();

@@ -62,7 +62,7 @@ function configItems(t: Translate, config: ReportedStreamConfig): readonly KeyVa
       label: t('streams:storage'),
       value: config.storage === null ? unknownText : t(`streams:storages.${config.storage}`),
     },
-    { label: t('streams:replicas'), value: formatCount(config.replicas) },
+    { label: t('streams:replicaCount'), value: formatCount(config.replicas) },
     {
       label: t('streams:placement'),
       value: placement === '' ? t('streams:anywhere') : <Name text={placement} className="type-mono" />,

@@ -17,6 +17,7 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount, formatDuration } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { describeAckPolicy, describeDeliverPolicy, describeReplicas } from './consumer-text';
 
 interface ConfigProps {
   readonly consumer: ConsumerModel;
@@ -85,7 +86,7 @@ const describedFields = new Set([
   ...['durable_name', 'name', 'description', 'filter_subject', 'filter_subjects', 'deliver_policy', 'opt_start_seq'],
   ...['opt_start_time', 'replay_policy', 'ack_policy', 'ack_wait', 'max_deliver', 'backoff', 'max_ack_pending'],
   ...['deliver_subject', 'deliver_group', 'num_replicas', 'mem_storage', 'inactive_threshold', 'pause_until'],
-  ...['priority_groups'],
+  ...['priority_groups', 'max_waiting'],
 ]);
 
 function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
@@ -97,7 +98,15 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
   return [
     ...given(t('consumer:description'), config.description === '' ? null : <Name text={config.description} />),
     { label: t('consumer:filters'), value: <Filters subjects={filters} /> },
-    { label: t('consumer:policy'), value: describeDeliverPolicy(t, config) },
+    { label: t('consumer:policy'), value: t(`consumer:policies.${config.deliverPolicy}`) },
+    ...given(
+      t('consumer:startSequence'),
+      config.deliverPolicy === 'by_start_sequence' ? formatCount(config.optStartSeq) : null,
+    ),
+    ...given(
+      t('consumer:startTime'),
+      config.optStartTime === null ? null : formatExact(Date.parse(config.optStartTime)),
+    ),
     ...given(t('consumer:replay'), config.replayPolicy === 'instant' ? null : t('consumer:replays.original')),
     { label: t('consumer:ack'), value: t(`consumer:acks.${config.ackPolicy}`) },
     ...given(t('consumer:ackWait'), hasAcks && config.backoff.length === 0 ? lasting(config.ackWait) : null),
@@ -107,14 +116,15 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
     ),
     ...given(t('consumer:maxDeliver'), hasAcks ? describeLimit(t, config.maxDeliver) : null),
     ...given(t('consumer:maxAckPending'), hasAcks ? describeLimit(t, config.maxAckPending) : null),
+    ...given(t('consumer:maxWaiting'), config.deliverSubject === '' ? formatCount(config.maxWaiting) : null),
     ...given(
       t('consumer:deliverTo'),
       config.deliverSubject === '' ? null : <Name text={config.deliverSubject} className="type-mono break-all" />,
     ),
     ...given(t('consumer:queue'), config.deliverGroup === '' ? null : <Name text={config.deliverGroup} />),
     {
-      label: t('consumer:replicas'),
-      value: config.replicas === 0 ? t('consumer:asStream') : formatCount(config.replicas),
+      label: t('streams:replicaCount'),
+      value: describeReplicas(t, config),
     },
     { label: t('consumer:storage'), value: t(config.memoryStorage ? 'consumer:memory' : 'consumer:asStream') },
     ...given(t('consumer:inactive'), config.inactiveThreshold === 0 ? null : lasting(config.inactiveThreshold)),
@@ -123,13 +133,6 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
 
 function describeLimit(t: Translate, limit: ConsumerConfig['maxDeliver']): string {
   return limit === 'unlimited' ? t('consumer:noLimit') : formatCount(limit);
-}
-
-function describeDeliverPolicy(t: Translate, { deliverPolicy, optStartSeq, optStartTime }: ConsumerConfig): string {
-  return t(`consumer:policies.${deliverPolicy}`, {
-    sequence: formatCount(optStartSeq),
-    time: optStartTime === null ? '' : formatExact(Date.parse(optStartTime)),
-  });
 }
 
 /** The rest are counted. */
@@ -156,8 +159,8 @@ function partialItems(t: Translate, { config }: ConsumerModel): readonly KeyValu
   return [
     ...(description === '' ? [] : [{ label: t('consumer:description'), value: <Name text={description} /> }]),
     { label: t('consumer:filters'), value: <Filters subjects={filterSubjects} /> },
-    { label: t('consumer:policy'), value: <Name text={config.deliverPolicy} className="type-mono" /> },
-    { label: t('consumer:ack'), value: <Name text={config.ackPolicy} className="type-mono" /> },
+    { label: t('consumer:policy'), value: describeDeliverPolicy(t, config.deliverPolicy) },
+    { label: t('consumer:ack'), value: describeAckPolicy(t, config.ackPolicy) },
     { label: t('consumer:maxDeliver'), value: describeLimit(t, config.maxDeliver) },
     { label: t('consumer:maxAckPending'), value: describeLimit(t, config.maxAckPending) },
     ...(deliverSubject === null

@@ -61,7 +61,7 @@ export function HistoryPanel(props: HistoryPanelProps) {
           onChoose={onSpan}
         />
         <Segmented
-          label={t('lag:view')}
+          label={t('lag:history.view')}
           current={view}
           options={(['', 'table'] as const).map((id) => ({
             id,

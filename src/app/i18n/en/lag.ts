@@ -2,7 +2,7 @@
 export default {
   raftLog: 'Raft log',
   term: 'term {{term}}',
-  view: 'View',
+  view: 'Raft log view',
   views: { lanes: 'Lanes', table: 'Table' },
   source: {
     tooOld: 'A server older than 2.10.26 does not report its Raft log. Lag in entries is as reported by the leader.',
@@ -128,7 +128,8 @@ export default {
     title: 'Message lag over time',
     worst: 'top five',
     drawing: 'Message lag over time. Use the arrow keys to move the cursor.',
-    show: 'Show',
+    show: 'Show lag history',
+    view: 'Lag history view',
     closed: 'The lag of each replica over the last hour or day.',
     span: 'Time range',
     spans: { minutes: '10 min', hour: '1 h', day: '24 h' },

@@ -178,7 +178,7 @@ export default {
     unreadable: 'The response could not be parsed.',
     aborted: 'The request was cancelled.',
     disconnected: 'Conclave is not connected to the cluster.',
-    gone: 'The stream no longer exists.',
+    gone: 'The stream does not exist.',
     noLeader: 'The stream or the meta group has no leader.',
   },
 } as const;

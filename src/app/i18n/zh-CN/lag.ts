@@ -1,7 +1,7 @@
 export default {
   raftLog: 'Raft 日志',
   term: '任期 {{term}}',
-  view: '视图',
+  view: 'Raft 日志视图',
   views: { lanes: '泳道', table: '表格' },
   source: {
     tooOld: '有服务器的版本低于 2.10.26，不报告 Raft 日志。滞后条目数来自领导者的报告。',
@@ -103,7 +103,8 @@ export default {
     title: '消息滞后趋势',
     worst: '前五名',
     drawing: '消息滞后趋势。使用方向键移动光标。',
-    show: '显示',
+    show: '显示滞后趋势',
+    view: '滞后趋势视图',
     closed: '各副本在最近一小时或一天内的滞后。',
     span: '时间范围',
     spans: { minutes: '10 分钟', hour: '1 小时', day: '24 小时' },

@@ -165,7 +165,7 @@ export default {
     unreadable: '无法解析响应。',
     aborted: '请求已取消。',
     disconnected: 'Conclave 未连接到集群。',
-    gone: '此流已不存在。',
+    gone: '此流不存在。',
     noLeader: '此流或元组当前没有领导者。',
   },
 } as const;
