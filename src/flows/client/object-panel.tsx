@@ -11,6 +11,7 @@ import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { ConfirmDialog } from './confirm-dialog';
+import { formatModified } from './modified-text';
 
 export interface ObjectPanelProps {
   readonly stream: StreamKey;
@@ -41,7 +42,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
               label: t('buckets:objects.digest'),
               value: <span className="type-mono wrap-anywhere">{literal(digest)}</span>,
             },
-            { label: t('buckets:objects.modified'), value: <Name text={modified} /> },
+            { label: t('buckets:objects.modified'), value: formatModified(modified) },
             ...(misnamed
               ? [{ label: t('buckets:objects.misnamedLabel'), value: t('buckets:objects.misnamedBody') }]
               : []),

@@ -25,6 +25,7 @@ import { Name } from '../../widgets/name';
 import { StreamGone } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
 import { describeQueryFailure } from './failure-text';
+import { formatModified } from './modified-text';
 import { ObjectPanel } from './object-panel';
 import { OrphanedChunksNotice } from './orphaned-chunks';
 import { Transfers } from './transfers';
@@ -188,7 +189,7 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
       priority: 3,
       first: 'descending',
       compare: (a, b) => (a.modified < b.modified ? -1 : Number(a.modified > b.modified)),
-      cell: ({ modified }) => <Name text={modified.slice(0, 19).replace('T', ' ')} className="text-text-2" />,
+      cell: ({ modified }) => <span className="text-text-2">{formatModified(modified)}</span>,
     },
   ];
 }

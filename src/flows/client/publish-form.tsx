@@ -155,6 +155,7 @@ function Headers({ draft, faults, onChange }: PublishFormProps) {
               label={t('client:publish.headerName', { number: index + 1 })}
               labelHidden
               mono
+              placeholder={t('client:publish.headerNameHint')}
               value={name}
               error={fault === 'value' ? undefined : error}
               onChange={(event) => set(index, { name: event.target.value })}
@@ -163,6 +164,7 @@ function Headers({ draft, faults, onChange }: PublishFormProps) {
               label={t('client:publish.headerValue', { number: index + 1 })}
               labelHidden
               mono
+              placeholder={t('client:publish.headerValueHint')}
               value={value}
               error={fault === 'value' ? error : undefined}
               onChange={(event) => set(index, { value: event.target.value })}

@@ -1,0 +1,8 @@
+import { formatMoment } from '../../ui/locale';
+import { unknownText } from '../../widgets/format';
+
+/** An object's modification time in the local time zone. Clients set it, so it can be missing or invalid. */
+export function formatModified(modified: string): string {
+  const ms = Date.parse(modified);
+  return Number.isNaN(ms) ? unknownText : formatMoment(ms);
+}
