@@ -24,7 +24,8 @@ interface PlacementToolbarProps {
 export function PlacementToolbar({ values, set, zoom, onZoom, onPng, onCsv }: PlacementToolbarProps) {
   const { t } = useTranslation();
   return (
-    <div className="flex shrink-0 items-center gap-x-4 gap-y-2 overflow-x-auto p-0.5 @3xl:flex-wrap">
+    // Positioned, so that the hidden labels scroll with the row instead of widening the page.
+    <div className="relative flex shrink-0 items-center gap-x-4 gap-y-2 overflow-x-auto p-0.5 @3xl:flex-wrap">
       <Choices values={values} set={set} />
       <Zooms zoom={zoom} onZoom={onZoom} />
       <div role="group" aria-label={t('placement:export')} className="flex shrink-0 gap-1 @3xl:ml-auto">

@@ -71,7 +71,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
     id: string,
     header: string,
     read: (consumer: ConsumerModel) => Count | null,
-    priority: 2 | 3 = 3,
+    priority: 2 | 3 | 4 = 3,
   ): Column<ConsumerModel> => ({
     id,
     header,
@@ -97,7 +97,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
     {
       id: 'kind',
       header: t('streams:consumer.kind'),
-      width: '5rem',
+      width: '7.5rem',
       priority: 3,
       cell: ({ config }) => {
         if (config === null) return unknownText;
@@ -109,15 +109,15 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
     number('pending', t('streams:consumer.pending'), (consumer) => consumer.pending, 2),
     {
       ...number('ackPending', t('streams:consumer.ackPending'), (consumer) => consumer.ackPending, 2),
-      width: '8.75rem',
+      width: '9.25rem',
     },
     number('redelivered', t('streams:consumer.redelivered'), (consumer) => consumer.redelivered),
-    { ...number('waiting', t('streams:consumer.waiting'), (consumer) => consumer.waiting), width: '7.5rem' },
-    number('ackFloor', t('streams:consumer.ackFloor'), (consumer) => consumer.ackFloor.streamSeq),
+    { ...number('waiting', t('streams:consumer.waiting'), (consumer) => consumer.waiting, 4), width: '8.75rem' },
+    number('ackFloor', t('streams:consumer.ackFloor'), (consumer) => consumer.ackFloor.streamSeq, 4),
     {
       id: 'copies',
       header: t('streams:replicas'),
-      width: 'minmax(9rem, 2fr)',
+      width: 'minmax(7rem, 4fr)',
       priority: 3,
       cell: (consumer) => <ReplicaSummary copies={consumer.replicas} />,
     },

@@ -74,7 +74,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
     {
       id: 'way',
       header: t('streams:feeds.way'),
-      width: 'minmax(9rem, 1fr)',
+      width: 'minmax(11.5rem, 1fr)',
       priority: 2,
       cell: (row) => t(`streams:feeds.${row.way}.${row.kind}`),
     },

@@ -18,7 +18,9 @@ export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
           data-testid="copy-row"
           {...replicaAttributes(replica)}
           className={clsx(
-            'grid grid-cols-[5rem_minmax(0,1fr)] gap-x-3 border-b border-line px-3 py-2 last:border-b-0',
+            'grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 border-b border-line px-3 py-2 last:border-b-0',
+            // A long status wraps here, although it is truncated in a table.
+            '[&_.truncate]:whitespace-normal',
             replica.presence.kind !== 'answering' && 'hatched',
           )}
         >

@@ -86,7 +86,7 @@ function Topology({ topology, told: hasReports }: { readonly topology: TopologyM
           padding="none"
         >
           <ZonePicks servers={servers} chosen={selected} onChoose={choose} />
-          <div className="p-3">
+          <div className={values.view === 'graph' ? 'py-3 @md:px-3' : 'p-3'}>
             {values.view === 'graph' ? (
               <TopologyGraph topology={topology} selected={selected} link={link} onSelect={choose} onLink={show} />
             ) : (

@@ -58,7 +58,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'stream',
       header: t('lag:board.stream'),
-      width: 'minmax(9rem, 2fr)',
+      width: 'minmax(10.5rem, 2fr)',
       compare: (a, b) => compareNames(a.name, b.name),
       cell: ({ name, accountName }) => (
         <span className="flex min-w-0 items-baseline gap-2">
@@ -70,7 +70,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'server',
       header: t('lag:board.server'),
-      width: 'minmax(5rem, 1fr)',
+      width: 'minmax(5rem, 0.8fr)',
       compare: (a, b) => compareNames(a.server, b.server),
       cell: ({ server, role }) => (
         <span className="flex min-w-0 items-center gap-1.5">
@@ -96,7 +96,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'entries',
       header: t('lag:board.entries'),
-      width: 'minmax(10rem, 2fr)',
+      width: 'minmax(10rem, 3fr)',
       priority: 3,
       cell: ({ log }) => <RaftLogIndicator status={log} />,
     },
@@ -113,7 +113,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'peak',
       header: t('lag:board.peak'),
-      width: '9rem',
+      width: '8rem',
       align: 'end',
       priority: 3,
       first: 'descending',

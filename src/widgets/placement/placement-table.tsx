@@ -9,6 +9,7 @@ import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { Crown } from '../crown';
 import { formatBytesParts, formatCount } from '../format';
 import { Name } from '../name';
 import { Quantity } from '../quantity';
@@ -64,7 +65,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
     {
       id: 'name',
       header: t('placement:stream'),
-      width: 'minmax(8rem, 2fr)',
+      width: 'minmax(8rem, 3fr)',
       compare: byOrder,
       cell: ({ stream }) => <Name text={stream.name} className="type-strong" />,
     },
@@ -86,7 +87,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
     {
       id: 'copies',
       header: t('placement:measure.copies'),
-      width: 'minmax(16rem, 4fr)',
+      width: 'minmax(12.5rem, 6fr)',
       priority: 2,
       cell: ({ cells }) => <ReplicaStates cells={cells} />,
     },
@@ -94,12 +95,12 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       id: 'survives',
       header: t('placement:tolerance'),
       width: '9.5rem',
-      priority: 2,
+      priority: 3,
       compare: (a, b) => survivalRank(a) - survivalRank(b),
       cell: ({ survival }) => <span className="text-text-2">{faultToleranceLabel(t, survival, false)}</span>,
     },
-    number('behind', t('placement:sorts.behind'), furthestBehind, '10rem'),
-    number('messages', t('placement:messages'), ({ stream }) => stream.state?.messages ?? null, '7rem'),
+    number('behind', t('placement:sorts.behind'), furthestBehind, '9.5rem'),
+    number('messages', t('placement:messages'), ({ stream }) => stream.state?.messages ?? null, '6.5rem'),
     {
       ...number('size', t('placement:measure.bytes'), ({ bytes }) => bytes, '6rem'),
       cell: ({ bytes }) => <Quantity reading={formatBytesParts(bytes)} />,
@@ -127,18 +128,23 @@ function number(
 
 /**
  * Lists each server with its replica's state. Healthy followers are the norm, so only screen readers get their label.
+ * On a narrow screen that applies to all states, which leaves the room to the names.
  */
 function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) {
   const { t } = useTranslation();
   return (
-    <span className="flex min-w-0 gap-3">
+    <span className="flex min-w-0 gap-2.5">
       {cells.map(({ server, state, replica }) => (
         <span key={server} className="inline-flex min-w-4 items-center gap-1">
           <Mark tone={replica?.mark ?? 'busy'} size={10} />
           <Name text={server} className="truncate" />
-          <span className={state === 'follower' ? 'sr-only' : 'shrink-0 text-text-3'}>
-            {t(`placement:legend.${state}`)}
-          </span>
+          {state === 'leader' ? (
+            <Crown />
+          ) : (
+            <span className={state === 'follower' ? 'sr-only' : 'shrink-0 text-text-3 @max-6xl:sr-only'}>
+              {t(`placement:legend.${state}`)}
+            </span>
+          )}
         </span>
       ))}
     </span>

@@ -72,7 +72,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
     {
       id: 'spread',
       header: t('placement:zones.spread'),
-      width: 'minmax(9rem, 2fr)',
+      width: 'minmax(12.5rem, 2fr)',
       cell: ({ spread }) => <SpreadStatus spread={spread} />,
     },
     {

@@ -81,7 +81,7 @@ function totalColumns(t: Translate): readonly Column<TotalsRow>[] {
     ...measures.map((measure, index): Column<TotalsRow> => ({
       id: measure,
       header: t(`placement:measure.${measure}`),
-      width: 'minmax(5.5rem, 1fr)',
+      width: 'minmax(5.75rem, 1fr)',
       align: 'end',
       priority: index < 2 ? 1 : 2,
       compare: (a, b) => (measured(a.totals, measure) ?? -1) - (measured(b.totals, measure) ?? -1),

@@ -26,7 +26,7 @@ import {
 } from './lane-text';
 
 /** Name, Raft log and stream data side by side; stacked on a phone. */
-export const laneGrid = 'grid gap-x-6 gap-y-2 @3xl:grid-cols-[9rem_minmax(0,3fr)_minmax(0,2fr)]';
+export const laneGrid = 'grid gap-x-6 gap-y-2 @3xl:grid-cols-[11rem_minmax(0,3fr)_minmax(0,2fr)]';
 
 export interface LaneProps {
   readonly log: RaftLog;

@@ -5,7 +5,7 @@ import { withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { widthInCharacters } from '../text-width';
 import type { lineBetween } from './layout';
-import { formatRtt, linkAttributes, useLinkTexts } from './link-text';
+import { formatShortRtt, linkAttributes, useLinkTexts } from './link-text';
 
 interface Point {
   readonly x: number;
@@ -48,7 +48,7 @@ export function LinkLine({ link, line, selected, faint, look, labelAt, onSelect 
       {selected && <line {...line} className="stroke-accent stroke-[6] opacity-40" />}
       <Strokes link={link} line={line} thin={look === 'thin'} />
       {showsRtt ? (
-        <LineLabel at={along(line, labelAt)} text={formatRtt(link.rtt)} mark={isMarked ? link.mark : null} />
+        <LineLabel at={along(line, labelAt)} text={formatShortRtt(link.rtt)} mark={isMarked ? link.mark : null} />
       ) : (
         isMarked && <Glyph mark={link.mark} {...along(line, look === 'thin' ? 0.3 : 0.5)} />
       )}

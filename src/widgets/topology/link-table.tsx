@@ -61,14 +61,14 @@ function useColumns(): readonly Column<TopologyLink>[] {
       {
         id: 'from',
         header: t('topology:from'),
-        width: 'minmax(7rem,1.2fr)',
+        width: 'minmax(6rem,1.2fr)',
         compare: (a, b) => compareNaturally(a.from, b.from),
         cell: ({ from }) => <Name text={from} />,
       },
       {
         id: 'to',
         header: t('topology:to'),
-        width: 'minmax(7rem,1.2fr)',
+        width: 'minmax(6rem,1.2fr)',
         compare: (a, b) => compareNaturally(a.to ?? '', b.to ?? ''),
         cell: (link) => <FarEnd link={link} />,
       },

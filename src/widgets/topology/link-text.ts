@@ -66,8 +66,16 @@ function linkSentence(t: Translate, link: TopologyLink): string {
 
 /** `0.42 ms`, `24 ms`, or a dash if none was measured. */
 export function formatRtt(ms: number | null): string {
-  if (ms === null) return unknownText;
-  return withUnit(formatDecimal(ms, ms < 9.995 ? 2 : ms < 99.95 ? 1 : 0), 'ms');
+  return ms === null ? unknownText : withUnit(rttNumber(ms), 'ms');
+}
+
+/** With the unit's symbol in every language: in the graph, longer labels overlap. */
+export function formatShortRtt(ms: number): string {
+  return `${rttNumber(ms)} ms`;
+}
+
+function rttNumber(ms: number): string {
+  return formatDecimal(ms, ms < 9.995 ? 2 : ms < 99.95 ? 1 : 0);
 }
 
 export function linkAttributes(link: TopologyLink): DataAttributes {

@@ -7,7 +7,7 @@ export default {
   graph: 'Graph',
   matrixTab: 'Matrix',
   matrix: 'Routes between the servers of {{cluster}}',
-  matrixHint: 'Each row shows the routes that its server reports.',
+  matrixHint: 'Each row shows the routes that its server reports, with their RTT in ms.',
   links: 'Links',
   filter: 'Filter links',
   kindHead: 'Type',

@@ -6,7 +6,7 @@ export default {
   graph: '拓扑图',
   matrixTab: '矩阵',
   matrix: '{{cluster}} 各服务器之间的路由',
-  matrixHint: '每行显示该服务器报告的路由。',
+  matrixHint: '每行显示该服务器报告的路由及其 RTT（毫秒）。',
   links: '链路',
   filter: '筛选链路',
   kindHead: '类型',
