@@ -170,7 +170,7 @@ export interface ReportedConsumerConfig {
   readonly ackPolicy: string;
   readonly deliverPolicy: string;
   readonly filterSubjects: readonly string[];
-  /** 0 inherits the stream's count. */
+  /** 0: the server decides, from the stream. */
   readonly replicas: number;
   readonly memory: boolean;
   readonly maxAckPending: Limit;

@@ -45,6 +45,36 @@ describe('a consumer', () => {
     });
   });
 
+  it.each([
+    ['an ephemeral one has a single replica', false, { mark: 'ok', group: { quorum: { have: 1, need: 1, of: 1 } } }],
+    ["a durable one has the stream's count", true, { mark: 'crit', group: { quorum: { have: 1, need: 2, of: 3 } } }],
+  ])('without a replica count of its own: %s', (_, durable, expected) => {
+    const consumer = aConsumer('C', {
+      config: {
+        ...{ durable, replicas: 0, description: '', deliverSubject: null, ackPolicy: 'explicit', deliverPolicy: 'all' },
+        ...{
+          filterSubjects: [],
+          memory: false,
+          maxAckPending: 1000,
+          ackWait: null,
+          maxDeliver: 'unlimited',
+          other: {},
+        },
+      },
+      group: {
+        cluster: null,
+        leader: serverName('n1'),
+        replicas: [],
+        raftGroup: null,
+        leaderSince: null,
+        desired: null,
+      },
+    });
+    const reportOf = (name: string) =>
+      three.withStream('S', peers, { config: true, consumers: name === 'n1' ? [consumer] : [] }).placementOf(name, 20);
+    expect(only([...three.liveness(0), ...peers.map(reportOf)], 100)).toMatchObject(expected);
+  });
+
   it('has no unprocessed count without a responding leader, because followers report 0', () => {
     const after = only([...poll(0, peers, 'n2'), ...poll(2_000, ['n1', 'n3'], 'n2')], 2_100);
     expect(after).toMatchObject({

@@ -1,7 +1,7 @@
 import { deepEqual } from '../../base/equality';
 import { consumerKey, type ConsumerKey, type ConsumerName, type ServerName, type StreamName } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
-import type { ReportedConsumer } from '../../replies/jsz';
+import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
 import type { PeerFacts } from '../../replies/raft';
 import { isNewer } from '../facts/stamp';
 import type { BlockKey } from '../inventory/inventory';
@@ -143,6 +143,15 @@ function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<Consumer
   return byName;
 }
 
+/**
+ * `replicas: 0` inherits the stream's count, except that an ephemeral consumer of a Limits stream then has one replica.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L402
+ */
+function replicaCountOf({ replicas, durable }: ReportedConsumerConfig, stream: StreamModel): number | null {
+  if (replicas > 0) return replicas;
+  return !durable && stream.config?.retention === 'limits' ? 1 : stream.configuredReplicas;
+}
+
 function consumerRow(
   context: AssemblyContext,
   key: ConsumerKey,
@@ -152,8 +161,7 @@ function consumerRow(
   previous: ConsumerModel | undefined,
 ): ConsumerModel {
   const reportedConfig = records.find(({ detail }) => detail.config)?.detail.config ?? null;
-  // `replicas: 0` inherits the stream's count.
-  const configured = reportedConfig ? reportedConfig.replicas || stream.configuredReplicas : null;
+  const configured = reportedConfig && replicaCountOf(reportedConfig, stream);
   const claims = records.filter(({ snapshot, detail }) => claimsLeadership(snapshot.name, detail.group, configured));
   const claim = strongestClaim(claims.filter(({ snapshot }) => snapshot.responding).map(claimOf));
   const leader = records.find(({ snapshot }) => snapshot.name === claim?.server) ?? null;
