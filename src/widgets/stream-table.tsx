@@ -151,7 +151,7 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
     {
       id: 'state',
       header: t('streams:state'),
-      width: 'minmax(9rem, 1fr)',
+      width: 'minmax(10rem, 1fr)',
       first: 'descending',
       compare: (a, b) => severity[a.mark] - severity[b.mark],
       cell: (stream) => <Health stream={stream} />,

@@ -71,7 +71,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
     id: string,
     header: string,
     read: (consumer: ConsumerModel) => Count | null,
-    priority: 2 | 3 | 4 = 3,
+    priority: 2 | 3 = 3,
   ): Column<ConsumerModel> => ({
     id,
     header,
@@ -112,8 +112,15 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       width: '9.25rem',
     },
     number('redelivered', t('streams:consumer.redelivered'), (consumer) => consumer.redelivered),
-    { ...number('waiting', t('streams:consumer.waiting'), (consumer) => consumer.waiting, 4), width: '8.75rem' },
-    number('ackFloor', t('streams:consumer.ackFloor'), (consumer) => consumer.ackFloor.streamSeq, 4),
+    {
+      ...number('waiting', t('streams:consumer.waiting'), (consumer) => consumer.waiting),
+      width: '8.75rem',
+      isOptional: true,
+    },
+    {
+      ...number('ackFloor', t('streams:consumer.ackFloor'), (consumer) => consumer.ackFloor.streamSeq),
+      isOptional: true,
+    },
     {
       id: 'copies',
       header: t('streams:replicas'),

@@ -47,7 +47,7 @@ export default {
     even: '已同步',
     behind_other: '滞后 {{count}} 个条目',
     onItsWay_other: '{{count}} 个条目传输中',
-    last_other: '最近联系时滞后 {{count}} 个条目',
+    last_other: '上次报告时滞后 {{count}} 个条目',
     unknown: '未知',
   },
   store: {

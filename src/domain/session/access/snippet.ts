@@ -38,18 +38,18 @@ export const nscSystemAccountLookup = `SYS=$(nsc describe operator --field nats.
  * Keeps anonymous clients out of the default account by giving it its own users, alongside the system account's. Its
  * streams stay in place. Tested on 2.10.27 and 2.15.1; hash the password with `nats server passwd`.
  */
-export const disableAnonymousSnippet = `# beside accounts, in every server, then restart or reload
+export const disableAnonymousSnippet = `# Add this next to accounts on every server, then restart or reload.
 authorization {
   users: [
     { user: "app", password: "$2a$11$..." }
   ]
 }
-# and without any no_auth_user`;
+# Also remove no_auth_user, if it is set.`;
 
 function configuration(account: string, system: string, to: string): string {
   return `accounts {
   ${nameText(account)} {
-    # beside what is there
+    # Add this to the account's existing settings.
     exports: [
       { service: "$JS.API.>", response_type: stream, accounts: [${JSON.stringify(system)}] }
     ]
