@@ -1,4 +1,5 @@
 import { useId, type ReactNode } from 'react';
+import { FieldCaption, GroupCaption, type ConfigKeyProp } from './field-caption';
 
 interface RadioOption<Value extends string> {
   readonly value: Value;
@@ -8,7 +9,7 @@ interface RadioOption<Value extends string> {
   readonly disabled?: boolean;
 }
 
-export interface RadioFieldProps<Value extends string> {
+export interface RadioFieldProps<Value extends string> extends ConfigKeyProp {
   readonly label: string;
   readonly value: Value;
   readonly options: readonly RadioOption<Value>[];
@@ -22,13 +23,14 @@ export interface RadioFieldProps<Value extends string> {
 
 /** A radio group whose options each have a line of help. Arrow keys move the selection. */
 export function RadioField<Value extends string>(props: RadioFieldProps<Value>) {
-  const { label, value, options, onValue, hint, error, disabled = false, field } = props;
+  const { label, configKey, value, options, onValue, hint, error, disabled = false, field } = props;
   const name = useId();
   const note = `${name}-note`;
   const hasNote = hint !== undefined || error !== undefined;
   return (
     <fieldset className="flex min-w-0 flex-col gap-1" aria-describedby={hasNote ? note : undefined} disabled={disabled}>
-      <legend className="type-label pb-1 text-text-3">{label}</legend>
+      <legend className={configKey === undefined ? 'type-label pb-1 text-text-3' : 'sr-only'}>{label}</legend>
+      {configKey !== undefined && <GroupCaption label={label} configKey={configKey} />}
       {hasNote && (
         <div id={note} className="type-small text-text-3">
           {error !== undefined && <p className="text-crit-ink">{error}</p>}
@@ -56,7 +58,7 @@ export function RadioField<Value extends string>(props: RadioFieldProps<Value>) 
   );
 }
 
-export interface CheckFieldProps {
+export interface CheckFieldProps extends ConfigKeyProp {
   readonly label: string;
   readonly checked: boolean;
   readonly onChecked: (checked: boolean) => void;
@@ -67,7 +69,8 @@ export interface CheckFieldProps {
 }
 
 /** A checkbox with a line of help. */
-export function CheckField({ label, checked, onChecked, hint, error, disabled = false, field }: CheckFieldProps) {
+export function CheckField(props: CheckFieldProps) {
+  const { label, configKey, checked, onChecked, hint, error, disabled = false, field } = props;
   const id = useId();
   const note = `${id}-note`;
   return (
@@ -84,7 +87,9 @@ export function CheckField({ label, checked, onChecked, hint, error, disabled = 
         onChange={({ target }) => onChecked(target.checked)}
       />
       <div className="min-w-0">
-        <label htmlFor={id}>{label}</label>
+        <FieldCaption configKey={configKey}>
+          <label htmlFor={id}>{label}</label>
+        </FieldCaption>
         <div id={note} className="type-small text-text-3">
           {error !== undefined && <p className="text-crit-ink">{error}</p>}
           {hint}

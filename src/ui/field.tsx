@@ -6,18 +6,19 @@ import {
   type SelectHTMLAttributes,
   type TextareaHTMLAttributes,
 } from 'react';
+import { FieldCaption, type ConfigKeyProp } from './field-caption';
 
 const box =
   'w-full rounded-control border border-line-strong bg-canvas px-2 text-text placeholder:text-text-3 aria-invalid:border-crit disabled:text-text-3';
 
-interface FieldParts {
+interface FieldParts extends ConfigKeyProp {
   readonly label: string;
   /** Shown below the field, even while there is an error. */
   readonly hint?: ReactNode;
   /** The validation error. */
   readonly error?: string | undefined;
   /** Shows the label only to screen readers. */
-  readonly labelHidden?: boolean;
+  readonly labelHidden?: boolean | undefined;
 }
 
 interface Wiring {
@@ -31,6 +32,7 @@ function Field({
   hint,
   error,
   labelHidden,
+  configKey,
   children,
 }: FieldParts & { readonly children: (w: Wiring) => ReactNode }) {
   const id = useId();
@@ -38,9 +40,11 @@ function Field({
   const hasNote = hint !== undefined || error !== undefined;
   return (
     <div className="flex min-w-0 flex-col gap-1">
-      <label htmlFor={id} className={labelHidden === true ? 'sr-only' : 'type-label text-text-3'}>
-        {label}
-      </label>
+      <FieldCaption configKey={configKey}>
+        <label htmlFor={id} className={labelHidden === true ? 'sr-only' : 'type-label text-text-3'}>
+          {label}
+        </label>
+      </FieldCaption>
       {children({
         id,
         'aria-invalid': error === undefined ? undefined : true,
@@ -65,11 +69,12 @@ export function TextField({
   hint,
   error,
   labelHidden,
+  configKey,
   mono,
   ...rest
 }: FieldInputProps<InputHTMLAttributes<HTMLInputElement>>) {
   return (
-    <Field {...parts(label, hint, error, labelHidden)}>
+    <Field {...{ label, hint, error, labelHidden, configKey }}>
       {(wiring) => (
         <input
           autoComplete="off"
@@ -89,11 +94,12 @@ export function TextArea({
   hint,
   error,
   labelHidden,
+  configKey,
   mono,
   ...rest
 }: FieldInputProps<TextareaHTMLAttributes<HTMLTextAreaElement>>) {
   return (
-    <Field {...parts(label, hint, error, labelHidden)}>
+    <Field {...{ label, hint, error, labelHidden, configKey }}>
       {(wiring) => (
         <textarea
           spellCheck={false}
@@ -136,10 +142,9 @@ export interface SelectProps<Value extends string> extends FieldParts {
 }
 
 /** The native select, which works best on phones and with screen readers and needs no script. */
-export function Select<Value extends string>(props: SelectProps<Value>) {
-  const { label, hint, error, labelHidden, value, options, onValue, disabled } = props;
+export function Select<Value extends string>({ value, options, onValue, disabled, ...field }: SelectProps<Value>) {
   return (
-    <Field {...parts(label, hint, error, labelHidden)}>
+    <Field {...field}>
       {(wiring) => (
         <select
           {...wiring}
@@ -160,18 +165,4 @@ export function Select<Value extends string>(props: SelectProps<Value>) {
       )}
     </Field>
   );
-}
-
-function parts(
-  label: string,
-  hint: ReactNode,
-  error: string | undefined,
-  labelHidden: boolean | undefined,
-): FieldParts {
-  return {
-    label,
-    error,
-    ...(hint === undefined ? {} : { hint }),
-    ...(labelHidden === undefined ? {} : { labelHidden }),
-  };
 }

@@ -24,7 +24,6 @@ import { ConfirmCommandButton, PlanOrPlaceholder } from '../command-run-parts';
 import { nothingTyped } from '../typed-confirmation';
 import { BackupSummary } from './backup-summary';
 import type { RestoreDestination } from './chosen-backup';
-import { WithKey } from './with-key';
 
 interface RestoreFormProps {
   readonly place: RestoreDestination;
@@ -75,53 +74,49 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
   return (
     <div className="flex flex-col gap-4">
       <div className="grid gap-4 @xl:grid-cols-[1fr_11rem]">
-        <WithKey configKey={streamFields.name.wire} layout="field">
-          <TextField
-            label={t('restore:name')}
-            mono
-            value={draft.name}
-            disabled={!mayRename(facts)}
-            hint={t(mayRename(facts) ? 'restore:nameHint' : 'restore:nameFixed')}
-            onChange={(event) => {
-              const name = event.target.value;
-              onChange({ name, subjects: name === config.name ? 'kept' : 'own' });
-            }}
-          />
-        </WithKey>
-        <WithKey configKey={streamFields.replicas.wire} layout="field">
-          <Select
-            label={t('restore:replicas')}
-            value={String(draft.replicas)}
-            options={Array.from({ length: maxStreamReplicas }, (_, less) => ({
-              value: String(less + 1),
-              label: String(less + 1),
-            }))}
-            onValue={(value) => onChange({ replicas: Number(value) })}
-          />
-        </WithKey>
+        <TextField
+          label={t('restore:name')}
+          configKey={streamFields.name.wire}
+          mono
+          value={draft.name}
+          disabled={!mayRename(facts)}
+          hint={t(mayRename(facts) ? 'restore:nameHint' : 'restore:nameFixed')}
+          onChange={(event) => {
+            const name = event.target.value;
+            onChange({ name, subjects: name === config.name ? 'kept' : 'own' });
+          }}
+        />
+        <Select
+          label={t('restore:replicas')}
+          configKey={streamFields.replicas.wire}
+          value={String(draft.replicas)}
+          options={Array.from({ length: maxStreamReplicas }, (_, less) => ({
+            value: String(less + 1),
+            label: String(less + 1),
+          }))}
+          onValue={(value) => onChange({ replicas: Number(value) })}
+        />
       </div>
       {isOther && config.mirror === null && (
-        <WithKey configKey={streamFields.subjects.wire} layout="group" caption={t('restore:subjectsChoice')}>
-          <RadioField
-            label={t('restore:subjectsChoice')}
-            value={draft.subjects}
-            options={[
-              { value: 'own', label: t('restore:own'), help: t('restore:ownHint') },
-              { value: 'kept', label: t('restore:kept'), help: t('restore:keptHint') },
-            ]}
-            onValue={(subjects) => onChange({ subjects })}
-          />
-        </WithKey>
+        <RadioField
+          label={t('restore:subjectsChoice')}
+          configKey={streamFields.subjects.wire}
+          value={draft.subjects}
+          options={[
+            { value: 'own', label: t('restore:own'), help: t('restore:ownHint') },
+            { value: 'kept', label: t('restore:kept'), help: t('restore:keptHint') },
+          ]}
+          onValue={(subjects) => onChange({ subjects })}
+        />
       )}
       {where !== null && (
-        <WithKey configKey={streamFields.placement.wire} layout="checkbox">
-          <CheckField
-            label={t('restore:placement')}
-            hint={where}
-            checked={draft.keepsPlacement}
-            onChecked={(keepsPlacement) => onChange({ keepsPlacement })}
-          />
-        </WithKey>
+        <CheckField
+          label={t('restore:placement')}
+          configKey={streamFields.placement.wire}
+          hint={where}
+          checked={draft.keepsPlacement}
+          onChecked={(keepsPlacement) => onChange({ keepsPlacement })}
+        />
       )}
     </div>
   );

@@ -2,8 +2,8 @@ import { Plus, X } from 'lucide-react';
 import { useFieldArray } from 'react-hook-form';
 import { Button, IconButton } from '../../../ui/button';
 import { TextField } from '../../../ui/field';
+import { GroupCaption } from '../../../ui/field-caption';
 import { useTranslation } from '../../../ui/translate';
-import { GroupCaption } from './config-key';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
 
@@ -15,7 +15,7 @@ export function EntriesControl(place: FormFieldSlot) {
   return (
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
       <legend className="sr-only">{place.label}</legend>
-      <GroupCaption place={place} />
+      <GroupCaption label={place.label} configKey={notes.configKey} />
       {fields.map(({ id }, index) => (
         <Entry key={id} path={`${place.path}.${index}`} number={index + 1} onRemove={() => remove(index)} />
       ))}

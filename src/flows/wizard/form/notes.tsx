@@ -3,7 +3,7 @@ import { supportsRelease } from '../../../domain/config/schema/release';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { useFormFrame } from './frame';
-import { fieldOf } from './path';
+import { fieldOf, keyOfPath } from './path';
 import { problemsAt, type ShownProblem } from './problems';
 
 /** The data needed to render the control at one path of the form. */
@@ -14,8 +14,9 @@ export interface FormFieldSlot {
   readonly help: string;
 }
 
-/** The errors, warnings and hints for a field. */
+/** The configuration key, errors, warnings and hints for a field. */
 export interface FormFieldNotes {
+  readonly configKey: string;
   readonly error: string | undefined;
   readonly warnings: readonly ShownProblem[];
   readonly isLocked: boolean;
@@ -32,6 +33,7 @@ export function useNotes({ path, shape, help }: FormFieldSlot, whole = false): F
   const lock = locks.get(fieldOf(path));
   const field = fields[path];
   return {
+    configKey: keyOfPath(fields, path),
     error: errors.length === 0 ? undefined : joinSentences(errors.map((problem) => problemText(t, problem))),
     warnings: own.filter(({ severity }) => severity === 'warning'),
     isLocked: lock !== undefined,

@@ -4,10 +4,10 @@ import { blankDrafts } from '../../../domain/config/form/draft';
 import type { Shape } from '../../../domain/config/schema/field';
 import { isRecord } from '../../../lib/is-record';
 import { Button, IconButton } from '../../../ui/button';
+import { GroupCaption } from '../../../ui/field-caption';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { ChoiceControl, FlagControl } from './choice-controls';
-import { GroupCaption } from './config-key';
 import { EntriesControl } from './entries-control';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
@@ -60,7 +60,7 @@ function PartControl({ place, shape }: { readonly place: FormFieldSlot; readonly
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
       <legend className="sr-only">{place.label}</legend>
       <div className="flex items-center justify-between gap-2">
-        <GroupCaption place={place} />
+        <GroupCaption label={place.label} configKey={notes.configKey} />
         <Button
           size="small"
           data-field={place.path}
@@ -89,7 +89,7 @@ function PartsControl({ place, shape }: { readonly place: FormFieldSlot; readonl
   return (
     <fieldset className="flex min-w-0 flex-col gap-2" disabled={notes.isLocked}>
       <legend className="sr-only">{place.label}</legend>
-      <GroupCaption place={place} />
+      <GroupCaption label={place.label} configKey={notes.configKey} />
       {fields.map(({ id }, index) => {
         const item = { name: place.label, number: index + 1 };
         return (

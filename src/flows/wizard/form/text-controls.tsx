@@ -1,7 +1,6 @@
 import { useId } from 'react';
 import { TextArea, TextField } from '../../../ui/field';
 import { literal } from '../../../widgets/literal';
-import { WithConfigKey } from './config-key';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';
@@ -15,9 +14,10 @@ export function TextControl(place: FormFieldSlot) {
   const typed = textOf(value);
   const names = suggestions?.(place.path) ?? [];
   return (
-    <WithConfigKey path={place.path}>
+    <>
       <TextField
         label={place.label}
+        configKey={notes.configKey}
         hint={<NoteLines notes={notes} />}
         error={notes.error}
         mono={place.shape.kind !== 'text'}
@@ -34,7 +34,7 @@ export function TextControl(place: FormFieldSlot) {
           ))}
         </datalist>
       )}
-    </WithConfigKey>
+    </>
   );
 }
 
@@ -54,18 +54,17 @@ export function LinesControl(place: FormFieldSlot) {
   const notes = useNotes(place, true);
   const lines = textOf(value).split('\n').length;
   return (
-    <WithConfigKey path={place.path}>
-      <TextArea
-        label={place.label}
-        hint={<NoteLines notes={notes} />}
-        error={notes.error}
-        mono
-        rows={Math.min(Math.max(lines + 1, 2), 10)}
-        value={textOf(value)}
-        disabled={notes.isLocked}
-        data-field={place.path}
-        onChange={({ target }) => set(target.value)}
-      />
-    </WithConfigKey>
+    <TextArea
+      label={place.label}
+      configKey={notes.configKey}
+      hint={<NoteLines notes={notes} />}
+      error={notes.error}
+      mono
+      rows={Math.min(Math.max(lines + 1, 2), 10)}
+      value={textOf(value)}
+      disabled={notes.isLocked}
+      data-field={place.path}
+      onChange={({ target }) => set(target.value)}
+    />
   );
 }

@@ -2,7 +2,6 @@ import type { Limit } from '../../../domain/base/count';
 import type { Shape } from '../../../domain/config/schema/field';
 import { TextField } from '../../../ui/field';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { WithConfigKey } from './config-key';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { formatServerDefault, readBack } from './read-back';
@@ -17,20 +16,19 @@ export function UnitControl(place: FormFieldSlot) {
   const text = textOf(value);
   const read = readBack(place.shape, text);
   return (
-    <WithConfigKey path={place.path}>
-      <TextField
-        label={place.label}
-        hint={<NoteLines notes={notes} read={read === null ? null : t('wizard:readAs', { value: read })} />}
-        error={notes.error}
-        mono
-        inputMode="text"
-        placeholder={placeholderOf(t, place.shape, filledIn[place.path] || fields[place.path]?.serverDefault)}
-        value={text}
-        disabled={notes.isLocked}
-        data-field={place.path}
-        onChange={({ target }) => set(target.value)}
-      />
-    </WithConfigKey>
+    <TextField
+      label={place.label}
+      configKey={notes.configKey}
+      hint={<NoteLines notes={notes} read={read === null ? null : t('wizard:readAs', { value: read })} />}
+      error={notes.error}
+      mono
+      inputMode="text"
+      placeholder={placeholderOf(t, place.shape, filledIn[place.path] || fields[place.path]?.serverDefault)}
+      value={text}
+      disabled={notes.isLocked}
+      data-field={place.path}
+      onChange={({ target }) => set(target.value)}
+    />
   );
 }
 
