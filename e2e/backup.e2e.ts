@@ -95,7 +95,7 @@ test(
 
     await dialog.getByRole('link', { name: 'Restore a backup…' }).click();
     const restore = page.getByTestId('restore');
-    await restore.getByLabel(/Select a \.tar file created by Conclave/).setInputFiles(path);
+    await restore.getByLabel('Backup files').setInputFiles(path);
     await expect(restore.getByTestId('restore-holds')).toContainText('49');
     // An existing stream is never overwritten.
     const send = restore.getByRole('button', { name: 'Restore SHELF' });

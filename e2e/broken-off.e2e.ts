@@ -95,7 +95,7 @@ async function backUp(page: Page, path: string): Promise<string> {
 /** Starts a restore and resolves once the given number of bytes has been sent. */
 async function startRestore(page: Page, path: string, upTo: number) {
   const restore = page.getByTestId('restore');
-  await restore.getByLabel(/Select a \.tar file created by Conclave/).setInputFiles(path);
+  await restore.getByLabel('Backup files').setInputFiles(path);
   const send = restore.getByRole('button', { name: 'Restore BIG' });
   // Enabled only once the servers have been up for a while: until then they would delete the restored consumers.
   await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });

@@ -1,4 +1,4 @@
-import { useState, type DragEvent } from 'react';
+import { useId, useState, type DragEvent } from 'react';
 import { maxBackupBytes, type BackupFault, type ChosenFile } from '../../domain/account/backup/backup';
 import { droppedFiles, namedFiles } from '../../ui/dropped-files';
 import { formatList, formatNumber } from '../../ui/locale';
@@ -21,6 +21,7 @@ interface BackupFilesProps {
 /** Picker and drop zone for a backup's files or their folder. */
 export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
   const { t } = useTranslation();
+  const id = useId();
   const [isOver, setOver] = useState(false);
   const drop = async (transfer: DataTransfer) => {
     const dropped = await droppedFiles(transfer, maxFiles).catch(() => 'unreadable' as const);
@@ -43,22 +44,25 @@ export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
       data-testid="restore-file"
       className={`flex flex-col gap-2 rounded-control border border-dashed p-3 ${isOver ? 'border-accent bg-raised' : 'border-line-strong'}`}
     >
-      <label className="flex flex-col gap-1.5">
-        <span>{t('restore:fileHint', { limit: formatBytes(maxBackupBytes) })}</span>
-        <span className="flex flex-wrap items-center gap-2">
-          <input
-            type="file"
-            multiple
-            className="type-small max-w-full text-text-2 file:mr-2 file:h-7 file:rounded-control file:border file:border-solid file:border-line-strong file:bg-panel file:px-2.5 file:text-text pointer-coarse:file:h-9"
-            onChange={({ target }) => {
-              if (target.files !== null && target.files.length > 0) onFiles(namedFiles(target.files));
-            }}
-          />
-          <span className="type-small text-text-3">{t('restore:drop')}</span>
-        </span>
+      <label htmlFor={id} className="type-label text-text-3">
+        {t('restore:files')}
       </label>
+      <input
+        id={id}
+        aria-describedby={`${id}-hints`}
+        type="file"
+        multiple
+        className="type-small max-w-full text-text-2 file:mr-2 file:h-7 file:rounded-control file:border file:border-solid file:border-line-strong file:bg-panel file:px-2.5 file:text-text pointer-coarse:file:h-9"
+        onChange={({ target }) => {
+          if (target.files !== null && target.files.length > 0) onFiles(namedFiles(target.files));
+        }}
+      />
+      <div id={`${id}-hints`} className="type-small text-text-3">
+        <p>{t('restore:fileHint', { limit: formatBytes(maxBackupBytes) })}</p>
+        <p>{t('restore:drop')}</p>
+      </div>
       {files.length > 0 && (
-        <p className="type-small wrap-anywhere text-text-3">
+        <p className="wrap-anywhere text-text-2">
           {t('restore:chosen', {
             names: formatList(
               [

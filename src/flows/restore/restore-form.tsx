@@ -38,7 +38,14 @@ interface RestoreFormProps {
 /** Shows a backup's contents, the settings of the restored stream and the plan. */
 export function RestoreForm({ place, isShown, canSend, facts, before, onStart }: RestoreFormProps) {
   const { t } = useTranslation();
-  const [draft, setDraft] = useState(() => restoreDraftOf(facts, before));
+  // `before` comes from the audit log: it may arrive after the file was chosen, and it goes once a new attempt starts.
+  // The form follows it only until the user changes a setting or starts the restore.
+  const [ownDraft, setDraft] = useState<RestoreDraft | null>(null);
+  const draft = ownDraft ?? restoreDraftOf(facts, before);
+  const start = (plan: Plan) => {
+    setDraft(draft);
+    onStart(plan);
+  };
   const isRefused = isTooNew(facts, useLowestVersion());
   return (
     <>
@@ -53,7 +60,7 @@ export function RestoreForm({ place, isShown, canSend, facts, before, onStart }:
             <Fields facts={facts} draft={draft} onChange={(part) => setDraft({ ...draft, ...part })} />
           </Panel>
           {/* Only while shown, because the plan is refreshed every two seconds. */}
-          {isShown && <RestorePlan place={place} canSend={canSend} facts={facts} draft={draft} onStart={onStart} />}
+          {isShown && <RestorePlan place={place} canSend={canSend} facts={facts} draft={draft} onStart={start} />}
         </>
       )}
     </>

@@ -47,7 +47,6 @@ export function RestoreScreen() {
             <div hidden={!isIdle} className="flex flex-col gap-4">
               {before !== null && <UnfinishedRestores stream={restoredStream(before)} isAgain />}
               <ChosenBackup
-                key={before === null ? '' : again}
                 place={place}
                 before={before}
                 onOther={() => set({ again: '' })}

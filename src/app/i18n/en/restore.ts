@@ -12,6 +12,7 @@ export default {
   chooseAccount: 'Select the account to restore into',
   chooseAccountBody: 'Then select the backup. You can review its contents and confirm before anything is sent.',
   file: 'Backup',
+  files: 'Backup files',
   fileHint:
     'Select a .tar file created by Conclave, or both files from a nats CLI backup folder: backup.json and either stream.arc.s2 or stream.tar.s2. Maximum size: {{limit}}.',
   drop: 'You can also drop files or a folder here.',

@@ -9,6 +9,7 @@ export default {
   chooseAccount: '请选择要恢复到的账户',
   chooseAccountBody: '然后选择备份。发送任何内容之前，可先查看备份内容并确认。',
   file: '备份',
+  files: '备份文件',
   fileHint:
     '请选择 Conclave 创建的 .tar 文件，或 nats CLI 备份文件夹中的两个文件：backup.json，以及 stream.arc.s2 或 stream.tar.s2。最大 {{limit}}。',
   drop: '也可将文件或文件夹拖放到此处。',
