@@ -52,7 +52,7 @@ test(
     await expect(page).toHaveURL(/open=evacuation/);
     await expect(verdict(page)).toHaveAttribute('data-state', 'left');
     await expect(rows(page, 'stays').filter({ hasText: 'PINNED' })).toContainText('az:c');
-    await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('already has a replica');
+    await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('already on every other server');
     await expect(rows(page, 'waits').first()).toContainText('ready');
     await expectClean(page);
 

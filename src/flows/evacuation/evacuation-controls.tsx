@@ -4,11 +4,10 @@ import type {
   EvacuationRequest,
   EvacuationRun,
 } from '../../domain/actions/evacuation/evacuation';
-import { alarmIn } from '../../domain/actions/evacuation/next-step';
 import { useAccountNames } from '../../state/use-account-names';
 import { Button } from '../../ui/button';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { countByPhase, describeEvacuationAlarm } from './evacuation-text';
+import { alarmBeforeStart, countByPhase, describeEvacuationAlarm } from './evacuation-text';
 
 export interface EvacuationControlsProps {
   readonly place: Pick<EvacuationRun, 'server' | 'domain'>;
@@ -51,10 +50,9 @@ function describeRefusal(
   { rows, verdict }: Evacuation,
   nameOf: (account: string) => string,
 ): string | null {
-  const moving = rows.filter(({ phase }) => phase.kind === 'moves' || phase.kind === 'fills');
-  const alarm = alarmIn(cluster, domain, new Set(moving.map(({ stream }) => stream.key)));
+  const alarm = alarmBeforeStart(cluster, domain, rows);
   if (alarm !== null) return describeEvacuationAlarm(t, alarm, nameOf);
   const leads = verdict.kind === 'left' && verdict.leadsMeta;
-  const open = rows.some(({ phase }) => phase.kind === 'waits') || moving.length > 0 || leads;
+  const open = rows.some(({ phase }) => ['waits', 'moves', 'fills'].includes(phase.kind)) || leads;
   return open ? null : t('evacuate:nothing');
 }

@@ -14,7 +14,7 @@ import { literal } from '../../widgets/literal';
 import { EvacuationControls } from './evacuation-controls';
 import { BeforeStart, Progress, VerdictView } from './evacuation-parts';
 import { EvacuationTable } from './evacuation-table';
-import { describeEvacuationAlarm } from './evacuation-text';
+import { alarmBeforeStart, describeEvacuationAlarm } from './evacuation-text';
 
 export interface EvacuationDialogProps {
   readonly server: ServerName;
@@ -35,6 +35,8 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
   const known = useMemo(() => cluster && evacuation(cluster, server, domain, run), [cluster, server, domain, run]);
   const [pace, setPace] = useState<EvacuationPace>('paced');
   const [refused, setRefused] = useState<EvacuationAnswer | null>(null);
+  const isPending = cluster !== null && known !== null && run === null && known.verdict.kind !== 'safe';
+  const obstacle = isPending ? alarmBeforeStart(cluster, domain, known.rows) : null;
   const evacuate = useEvacuate();
   const ask = async (kind: EvacuationRequest['kind']) => {
     setRefused(null);
@@ -69,6 +71,11 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
           {refused !== null && (
             <Notice tone="warn" title={t('evacuate:refused')} announce>
               {describeEvacuationAlarm(t, refused, nameOf)}
+            </Notice>
+          )}
+          {refused === null && obstacle !== null && (
+            <Notice tone="warn" title={t('evacuate:cannotStart')}>
+              {describeEvacuationAlarm(t, obstacle, nameOf)}
             </Notice>
           )}
           <Progress known={known} run={run} />

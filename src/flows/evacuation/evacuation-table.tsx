@@ -69,7 +69,8 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
     {
       id: 'phase',
       header: t('evacuate:column.phase'),
-      width: 'minmax(9rem, 4fr)',
+      width: 'minmax(9rem, 5fr)',
+      priority: 2,
       cell: ({ phase }) => {
         const { tone, text } = describeEvacuationPhase(t, phase);
         return (
@@ -83,7 +84,6 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       id: 'copies',
       header: t('evacuate:column.replicas'),
       width: '9rem',
-      priority: 2,
       cell: (row) => <ReplicasCell row={row} />,
     },
     {
@@ -98,7 +98,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       id: 'candidate',
       header: t('evacuate:column.candidate'),
       width: 'minmax(7rem, 2fr)',
-      priority: 2,
+      priority: 3,
       cell: ({ candidates }) => candidateText(t, candidates),
     },
   ];

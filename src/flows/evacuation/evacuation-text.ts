@@ -1,10 +1,12 @@
 import type {
   EvacuationAlarm,
+  EvacuationCluster,
   EvacuationPhase,
   EvacuationRow,
   EvacuationVerdict,
 } from '../../domain/actions/evacuation/evacuation';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { alarmIn } from '../../domain/actions/evacuation/next-step';
+import { streamPlace, type DomainName, type StreamKey } from '../../domain/base/ids';
 import type { EvacuationAnswer } from '../../state/use-evacuation';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
@@ -107,3 +109,9 @@ const groups = {
   stays: 'staying',
   failed: 'staying',
 } as const;
+
+/** What prevents an evacuation from starting now, if anything. */
+export function alarmBeforeStart(cluster: EvacuationCluster, domain: DomainName, rows: readonly EvacuationRow[]) {
+  const moving = rows.filter(({ phase }) => phase.kind === 'moves' || phase.kind === 'fills');
+  return alarmIn(cluster, domain, new Set(moving.map(({ stream }) => stream.key)));
+}
