@@ -82,7 +82,7 @@ test('a stream is created by keyboard alone, and the server reports the entered 
     retention: 'limits',
     storage: 'file',
   });
-  await page.getByRole('link', { name: 'Open KEYS' }).press('Enter');
+  await page.getByRole('link', { name: 'Open stream KEYS' }).press('Enter');
   await expect(page.getByTestId('stream-title')).toBeVisible();
 
   // One field changes; all others are sent back unchanged.
@@ -110,7 +110,7 @@ test('a field that the servers reject is omitted, and the stream is then created
   await page.getByRole('button', { name: 'Create METERS' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'failed', { timeout: 15_000 });
   // There is no stream to open.
-  await expect(page.getByRole('link', { name: 'Open METERS' })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: 'Open stream METERS' })).toHaveCount(0);
   await page.getByRole('button', { name: 'Omit these fields' }).click();
   await page.getByRole('button', { name: 'Review again' }).click();
   await page.getByRole('button', { name: 'Create METERS' }).click();

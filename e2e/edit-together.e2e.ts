@@ -154,7 +154,7 @@ test('concurrent edits of a consumer are merged too', { tag: '@full' }, async ({
   await expect(conflict).toHaveText(/Maximum deliveries.*3.*5.*9/);
   await conflict.getByRole('button', { name: 'Keep current value' }).click();
   await expect(page.getByText('No changes yet.')).toBeVisible();
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', { name: 'Restore previous input' }).click();
   await conflict.getByRole('button', { name: 'Use my change' }).click();
   await pressEnter(page.getByRole('button', { name: 'Apply to W' }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });

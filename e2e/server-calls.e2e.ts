@@ -41,7 +41,7 @@ test.describe('actions on a single server', { tag: '@full' }, () => {
     const idle = await idleClient(server, 'idle <b>one</b>');
     await openHealthy(page, world, `servers/${server}`);
     const row = page.getByTestId('client-row').filter({ hasText: 'idle <b>one</b>' });
-    await row.getByRole('button', { name: 'Reconnect…' }).click({ timeout: 20_000 });
+    await row.getByRole('button', { name: 'Ask to reconnect…' }).click({ timeout: 20_000 });
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('The server does not close the connection');
     await expectClean(page);

@@ -208,7 +208,7 @@ async function create(page: Page, world: World) {
   await page.getByRole('button', { name: 'Create ORDERS' }).click();
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
 
-  await page.getByRole('link', { name: 'Open ORDERS' }).click();
+  await page.getByRole('link', { name: 'Open stream ORDERS' }).click();
   await page.getByRole('link', { name: 'New consumer…' }).click();
   await field('Durable name').fill('NEW');
   await page.locator('[data-template="workers"]').click();

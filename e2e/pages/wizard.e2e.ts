@@ -17,7 +17,7 @@ test('a draft survives a reload, and a name in use is rejected before anything i
   await expect(check(page)).toHaveAttribute('data-errors', '0');
   await page.getByRole('button', { name: 'Start over' }).click();
   await expect(field(page, 'Name')).toHaveValue('');
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', { name: 'Restore previous input' }).click();
   await expect(field(page, 'Name')).toHaveValue('KEPT');
   await field(page, 'Name').fill('EVENTS');
   await expect(check(page)).not.toHaveAttribute('data-errors', '0');

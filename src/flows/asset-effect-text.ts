@@ -30,7 +30,7 @@ export function describeAssetEffect(t: Translate, command: Command, effect: Asse
         ...describeProblems(t, effect.problems),
         ...(effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : []),
         ...(effect.candidates.length > 0
-          ? [t('effects:streamPlaced', { candidates: nameList(effect.candidates, maxItemsShown) })]
+          ? [t('effects:streamPlaced', { candidates: nameList(t, effect.candidates, maxItemsShown) })]
           : []),
       ];
     case 'streamChanges':
@@ -63,7 +63,7 @@ function describeProblems(t: Translate, problems: readonly ConfigProblem[]): rea
   const fields = [...new Set(problems.map(({ field }) => field))].filter((field) => field !== '');
   return fields.length === 0
     ? [t('effects:notJson')]
-    : [t('effects:problems', { fields: nameList(fields, maxItemsShown) })];
+    : [t('effects:problems', { fields: nameList(t, fields, maxItemsShown) })];
 }
 
 function describeChanges(t: Translate, changes: readonly ConfigChange[]): readonly string[] {
@@ -72,7 +72,7 @@ function describeChanges(t: Translate, changes: readonly ConfigChange[]): readon
   return [
     ...changes.slice(0, maxItemsShown).map((change) => changeText(t, change)),
     ...(rest > 0 ? [t('effects:moreChanges', { count: rest })] : []),
-    ...(finals.length > 0 ? [t('effects:final', { fields: nameList(finals, maxItemsShown) })] : []),
+    ...(finals.length > 0 ? [t('effects:final', { fields: nameList(t, finals, maxItemsShown) })] : []),
   ];
 }
 

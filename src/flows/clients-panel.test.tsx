@@ -50,7 +50,7 @@ it('a leaf node is labelled as such and cannot be asked to reconnect, which its 
         .map((button) => button.textContent),
     };
   };
-  expect(await buttonsOf('shop')).toMatchObject({ buttons: ['Reconnect…', 'Kick…'] });
+  expect(await buttonsOf('shop')).toMatchObject({ buttons: ['Ask to reconnect…', 'Kick…'] });
   expect(await buttonsOf('leaf1')).toMatchObject({
     text: expect.stringContaining('leaf node') as string,
     buttons: ['Kick…'],

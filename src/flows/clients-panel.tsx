@@ -107,7 +107,7 @@ function clientColumns(
     {
       id: 'actions',
       header: t('actions:clients.actions'),
-      width: '11rem',
+      width: '13.5rem',
       align: 'end',
       cell: (client) => {
         const { cid } = client;

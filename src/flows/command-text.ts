@@ -49,7 +49,7 @@ export function describeEffect(
     case 'leaderChanges': {
       if (basis.leader === null || effect.candidates.length === 0 || !isStepDown(command)) return [];
       const candidates =
-        command.preferred === null ? nameList(effect.candidates, maxNamesShown, 'or') : literal(command.preferred);
+        command.preferred === null ? nameList(t, effect.candidates, maxNamesShown, 'or') : literal(command.preferred);
       return [t(`effects:${command.kind}`, { leader: literal(basis.leader), candidates })];
     }
     case 'copyGoes': {
@@ -58,8 +58,8 @@ export function describeEffect(
       const server = literal(effect.from);
       const texts = {
         server,
-        candidates: nameList(effect.candidates, maxNamesShown, 'or'),
-        left: nameList(effect.left, maxNamesShown),
+        candidates: nameList(t, effect.candidates, maxNamesShown, 'or'),
+        left: nameList(t, effect.left, maxNamesShown),
       };
       return [
         t(`effects:${command.kind}`, texts),
@@ -145,12 +145,12 @@ function describeScale(t: Translate, effect: Extract<Plan['effect'], { kind: 're
   return [
     ...(more && candidates.length > 0
       ? [
-          t('effects:scaleUp', { count, candidates: nameList(candidates, maxNamesShown, 'comma') }),
+          t('effects:scaleUp', { count, candidates: nameList(t, candidates, maxNamesShown, 'comma') }),
           t('effects:amount', { messages: formatCount(effect.messages), bytes: formatBytes(effect.bytes) }),
           t('effects:choice'),
         ]
       : []),
-    ...(more ? [] : [t('effects:scaleDown', { count, present: nameList(present, maxNamesShown) })]),
+    ...(more ? [] : [t('effects:scaleDown', { count, present: nameList(t, present, maxNamesShown) })]),
     to === 1 ? t('effects:singleReplica') : t('effects:quorum', { ...sizes, count: after.of - after.need }),
     ...(to % 2 === 0 ? [t('effects:noGain', { of: to, less: to - 1 })] : []),
     t('effects:onlyReplicas'),
@@ -165,12 +165,12 @@ function describeRescue(t: Translate, effect: Extract<Plan['effect'], { kind: 'q
   return [
     isLower
       ? t('effects:metaRescue', {
-          survivors: nameList(survivors, maxNamesShown),
+          survivors: nameList(t, survivors, maxNamesShown),
           need,
           need0: before.need,
           of0: before.of,
         })
-      : t('effects:emptyVotes', { survivors: nameList(survivors, maxNamesShown), need }),
+      : t('effects:emptyVotes', { survivors: nameList(t, survivors, maxNamesShown), need }),
     ...splitBrainWarning(t, missing.map(literal), unidentified),
     t(isLower ? 'effects:rescueThen' : 'effects:emptyVotesThen'),
     ...(leaderless === null ? [] : [t('effects:leaderless', { duration: formatDuration(leaderless) })]),

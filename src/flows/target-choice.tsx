@@ -127,7 +127,7 @@ function PlaceChoice({ command, plan, onChange }: PlaceProps) {
       value: tag,
       label: t(servers.length === 0 ? 'moves:anyWithTag' : 'moves:serverWithTag', {
         tag: literal(tag),
-        servers: nameList(servers, maxNamesShown, 'comma'),
+        servers: nameList(t, servers, maxNamesShown, 'comma'),
       }),
     })),
   ];

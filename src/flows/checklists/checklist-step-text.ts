@@ -62,7 +62,7 @@ export function describeChecklistStep(
     case 'start':
       return [
         t('checks:start.open', name),
-        ...(step.others.length > 0 ? [t('checks:start.others', { servers: serverNames(step.others) })] : []),
+        ...(step.others.length > 0 ? [t('checks:start.others', { servers: serverNames(t, step.others) })] : []),
       ];
     case 'remove': {
       const { have, need, of } = step.quorum ?? { have: null, need: 0, of: 0 };
@@ -97,7 +97,7 @@ function describeReportedHealth(
   return [
     ...(healthy > 0 ? [t('checks:health.healthy', { count: healthy, age })] : []),
     ...(unreported.length > 0
-      ? [t('checks:health.unreported', { count: unreported.length, servers: serverNames(unreported) })]
+      ? [t('checks:health.unreported', { count: unreported.length, servers: serverNames(t, unreported) })]
       : []),
   ];
 }
@@ -169,7 +169,7 @@ function describeImpact(
 ): readonly string[] {
   return streams.length === 0
     ? []
-    : [t(`checks:stop.${kind}`, { count: streams.length, streams: streamNames(streams) })];
+    : [t(`checks:stop.${kind}`, { count: streams.length, streams: streamNames(t, streams) })];
 }
 
 /** Describes an unmet precondition. */
@@ -184,17 +184,17 @@ function describeBlocker(t: Translate, blocker: Blocker): string {
     case 'silent':
       return t('checks:hindrance.silent', {
         count: blocker.servers.length,
-        servers: serverNames(blocker.servers),
+        servers: serverNames(t, blocker.servers),
       });
     case 'leaving':
       return t('checks:hindrance.leaving', {
         count: blocker.servers.length,
-        servers: serverNames(blocker.servers),
+        servers: serverNames(t, blocker.servers),
       });
     case 'unhealthy':
       return t('checks:hindrance.unhealthy', {
         count: blocker.servers.length,
-        servers: serverNames(blocker.servers),
+        servers: serverNames(t, blocker.servers),
         reason: shorten(literal(blocker.reason), 200),
       });
     case 'ghosts':
@@ -205,16 +205,16 @@ function describeBlocker(t: Translate, blocker: Blocker): string {
     case 'unread':
       return t(`checks:hindrance.${blocker.kind}`, {
         count: blocker.streams.length,
-        streams: streamNames(blocker.streams),
+        streams: streamNames(t, blocker.streams),
       });
   }
 }
 
-function serverNames(servers: readonly ServerName[]): string {
-  return nameList(servers, maxNamesShown);
+function serverNames(t: Translate, servers: readonly ServerName[]): string {
+  return nameList(t, servers, maxNamesShown);
 }
 
-function streamNames(streams: readonly StreamModel[]): string {
+function streamNames(t: Translate, streams: readonly StreamModel[]): string {
   const names = streams.map(({ accountName, name }) => `${accountName}/${name}`);
-  return nameList(names, maxNamesShown);
+  return nameList(t, names, maxNamesShown);
 }

@@ -9,7 +9,7 @@ export default {
     streamCancelMove: 'Cancel change…',
     streamScale: 'Scale…',
     streamDelete: 'Delete…',
-    clientNudge: 'Reconnect…',
+    clientNudge: 'Ask to reconnect…',
     clientClose: 'Kick…',
     serverReload: 'Reload…',
     metaRescue: 'Rescue…',
@@ -241,7 +241,7 @@ export default {
     copyAnswers: 'This replica is responding. Move it instead of removing it.',
     copySilent: 'This replica is not responding. It can be removed, but not moved.',
     othersIncomplete:
-      'Some of the other replicas are not responding or are missing messages, so this one may still be needed.',
+      'Some replicas are not responding or are missing messages, so a replica that would be removed may still be needed.',
     noRoomElsewhere: 'No other server is eligible for the replica.',
     tooFewServers:
       'Too few servers are eligible for this many replicas. Check free storage, placement tags, the cluster and the number of servers.',
@@ -264,7 +264,8 @@ export default {
       'This server is not responding to Conclave, but the leader is still in contact with it. The server is running: check the network path to it.',
     serverAnswers: 'This server is responding. Removing it would disable its JetStream and make its data inaccessible.',
     noQuorum: 'Too few peers are responding for a quorum, either now or after the removal.',
-    streamsLost: 'Streams would be lost. Delete them, or accept the loss by typing the server name and their count.',
+    streamsLost:
+      'Streams would be lost. Delete them, or accept the loss by typing the server name and the number of lost streams below.',
     streamsStay: 'Some streams have no other eligible server. They would lose a replica or stay on this server.',
     streamsUnknown: 'More streams could be lost: the streams of at least one account cannot be read.',
     anotherRunning: 'Another peer change is in progress in this tab or another tab of this browser.',

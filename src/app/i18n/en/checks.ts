@@ -115,7 +115,7 @@ export default {
     link: 'Decommission…',
     title: 'Decommission {{server}}',
     lead: 'Each step unlocks when the cluster shows that the previous one is done. Progress is read from the cluster, so anyone who opens this URL sees the same state.',
-    back: 'Server {{server}}',
+    back: 'Open server {{server}}',
     unknownBody:
       'No server with this name is responding or listed in the meta group: it has been removed or never existed. Do not restart it with the same name and data directory. To reuse the machine, give it a new server name and an empty data directory.',
     ended: '{{server}} is decommissioned',
@@ -132,7 +132,7 @@ export default {
     beginBody:
       'You stop and start the servers on their hosts; Conclave tracks the progress and sends no restart requests. Once you begin, a server counts as restarted when it has a new start time.',
     notReady: 'Resolve the problems above first.',
-    again: 'Start over…',
+    again: 'Start over',
     overall: 'Check before and after the restart',
     current: 'Current server: {{server}}',
     servers: 'Restart order',

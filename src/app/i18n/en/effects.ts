@@ -12,7 +12,7 @@ export default {
     'Creates a new replica on {{candidates}} and, once it is in sync, removes the one on {{server}}. The stream stays available.',
   moveLeader: 'This replica is the leader. Another server takes over, which briefly delays publishers.',
   amount: 'Messages to replicate: {{messages}} ({{bytes}}).',
-  choice: 'The meta leader chooses the server. Under the known placement rules, it picks the first one listed.',
+  choice: 'The meta leader chooses the server, most likely the first one listed.',
   streamCancelMove: 'Cancels the replica change in progress. The stream returns to its previous peers.',
   status: 'Current status: {{status}}',
   streamDelete:
@@ -28,8 +28,8 @@ export default {
   serverRemoveWarning:
     'Do this only if the server will never return. A server that is down temporarily catches up automatically; one that returns after removal loses its JetStream data.',
   rebuilt_zero: 'No known stream has a replica on this server.',
-  rebuilt_one: '{{count}} replicated stream gets a new replica on another server.',
-  rebuilt_other: '{{count}} replicated streams each get a new replica on another server.',
+  rebuilt_one: '{{count}} replicated stream gets a new replica on another server, if one is eligible.',
+  rebuilt_other: '{{count}} replicated streams each get a new replica on another server, if one is eligible.',
   consumersReset:
     'Consumers whose only replica is on this server lose their state, so messages they had acknowledged are delivered again. Conclave cannot determine which consumers are affected.',
   underReplicated_one: '{{count}} of these streams stays under-replicated: no other server is eligible.',
@@ -143,6 +143,10 @@ export default {
   consumerUnpin: 'Group {{group}} is pinned to {{client}}. After unpinning, the next client that pulls is pinned.',
   consumerUnpinSince:
     'Group {{group}} has been pinned to {{client}} since {{since}}. After unpinning, the next client that pulls is pinned.',
+  moreNames: {
+    and: '{{names}} and {{more}} more',
+    or: '{{names}} or {{more}} more',
+  },
   rescue: {
     refused: '{{server}} rejected the request: {{description}}.',
     remove:

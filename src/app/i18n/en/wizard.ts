@@ -5,10 +5,10 @@ export default {
     edit: 'Edit {{name}}',
     lead: 'In account {{account}}.',
     leadDomain: 'In account {{account}}, domain {{domain}}.',
-    open: 'Open {{name}}',
+    open: 'Open stream {{name}}',
   },
   consumer: {
-    create: 'New consumer on {{stream}}',
+    create: 'New consumer',
     edit: 'Edit {{name}}',
     open: 'Open stream {{stream}}',
     lead: 'On stream {{stream}}.',
@@ -216,7 +216,7 @@ export default {
   draft: {
     restored: 'Draft restored. Last edited {{age}} ago.',
     restart: 'Start over',
-    undo: 'Undo',
+    undo: 'Restore previous input',
     replaced: 'Your input was replaced.',
   },
   placement: {
@@ -238,7 +238,7 @@ export default {
     size: 'Message size',
     perDay: 'Per day',
     perDayValue: '{{one}} per replica, {{all}} in total',
-    settled: 'When full',
+    settled: 'Maximum size',
     perReplica: '{{size}} per replica',
     reachedAfter: 'reached after {{time}}',
     reachedAfterYears: 'reached after more than 10 years',

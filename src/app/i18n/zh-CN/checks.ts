@@ -27,7 +27,7 @@ export default {
     done: '元组的所有对等节点响应正常，每个流的副本齐全且已同步。',
   },
   health: {
-    healthy_other: '截至 {{age}} 前，{{count}} 台服务器报告健康。',
+    healthy_other: '截至 {{age}}前，{{count}} 台服务器报告健康。',
     unreported_other: '{{servers}} 尚未报告健康状况。',
     none: '尚无服务器报告健康状况。健康检查要求所有服务器均为 2.11.6 或更高版本，且当前用户有权发起请求。',
   },
@@ -55,13 +55,13 @@ export default {
   stop: {
     open: '请在 {{server}} 的主机上运行此命令。在跛脚鸭模式下，服务器会移交领导者、排空客户端，然后退出，默认在两分钟内完成。如果进程管理器会立即重启它，请先关闭该行为。',
     command: '在 {{server}} 的主机上运行的命令',
-    missedPoll: '{{server}} 已有 {{age}} 无响应。再错过一次轮询即视为已停止。',
-    stopped: '{{server}} 已有 {{age}} 无响应，视为已停止。',
-    shutdown: '{{server}} 已于 {{age}} 前通告关闭，视为已停止。',
+    missedPoll: '{{server}} 已有 {{age}}无响应。再错过一次轮询即视为已停止。',
+    stopped: '{{server}} 已有 {{age}}无响应，视为已停止。',
+    shutdown: '{{server}} 已于 {{age}}前通告关闭，视为已停止。',
     lameduck:
-      '{{server}} 已于 {{age}} 前进入跛脚鸭模式，其 JetStream 已关闭。客户端全部断开后进程退出，默认在两分钟内。',
+      '{{server}} 已于 {{age}}前进入跛脚鸭模式，其 JetStream 已关闭。客户端全部断开后进程退出，默认在两分钟内。',
     draining:
-      '{{server}} 已于 {{age}} 前进入跛脚鸭模式。它会继续响应，并在客户端全部断开后退出，默认在两分钟内。在它恢复之前，请勿停止其他服务器。',
+      '{{server}} 已于 {{age}}前进入跛脚鸭模式。它会继续响应，并在客户端全部断开后退出，默认在两分钟内。在它恢复之前，请勿停止其他服务器。',
     offline:
       '{{server}} 仍有响应，但对等节点报告其离线，说明它处于跛脚鸭模式。它会在客户端全部断开后退出，默认在两分钟内。在它恢复之前，请勿停止其他服务器。',
     notResponding: '{{server}} 无响应。',
@@ -93,7 +93,7 @@ export default {
     link: '退役…',
     title: '退役 {{server}}',
     lead: '集群显示上一步已完成后，下一步才会解锁。进度读取自集群，任何人打开此 URL 看到的状态都相同。',
-    back: '服务器 {{server}}',
+    back: '打开服务器 {{server}}',
     unknownBody:
       '没有此名称的服务器响应，元组中也没有它：它已被移除，或从未存在。请勿使用相同的名称和数据目录重启它。如需重新使用这台机器，请使用新的服务器名称和空的数据目录。',
     ended: '{{server}} 已退役',
@@ -109,7 +109,7 @@ export default {
     beginBody:
       '服务器需在各自的主机上手动停止和启动；Conclave 只跟踪进度，不发送重启请求。开始之后，服务器的启动时间更新即视为已重启。',
     notReady: '请先解决上述问题。',
-    again: '重新开始…',
+    again: '重新开始',
     overall: '重启前后的检查',
     current: '当前服务器：{{server}}',
     servers: '重启顺序',

@@ -10,7 +10,7 @@ export default {
   streamMove: '在 {{candidates}} 上创建新副本，待其同步后移除 {{server}} 上的副本。期间流保持可用。',
   moveLeader: '此副本是领导者。另一台服务器将接任，发布者会短暂等待。',
   amount: '待复制的消息数：{{messages}}（{{bytes}}）。',
-  choice: '目标服务器由元组领导者选择。按已知的放置规则，它会选择列出的第一台。',
+  choice: '目标服务器由元组领导者选择，最可能是列出的第一台。',
   streamCancelMove: '取消进行中的副本变更，流将恢复为原来的对等节点。',
   status: '当前状态：{{status}}',
   streamDelete:
@@ -22,7 +22,7 @@ export default {
   serverRemoveWarning:
     '仅在该服务器不会再恢复时执行。暂时停机的服务器会自动追赶；被移除后再恢复的服务器，其 JetStream 数据会被清空。',
   rebuilt_zero: '已知的流在此服务器上都没有副本。',
-  rebuilt_other: '{{count}} 个多副本流将在其他服务器上获得新副本。',
+  rebuilt_other: '{{count}} 个多副本流将在其他服务器上获得新副本（如有可放置的服务器）。',
   consumersReset:
     '唯一副本位于此服务器的消费者将丢失状态，已确认的消息会被重新投递。Conclave 无法确定哪些消费者受影响。',
   underReplicated_other: '其中 {{count}} 个流将持续副本不足：没有其他可放置的服务器。',
@@ -56,7 +56,7 @@ export default {
     '如果 {{missing}} 或 {{count}} 个身份不明的对等节点中有任何一个仍在无法访问的地方运行，将出现两个各自决策的元组（脑裂），可能丢失数据。',
   rescueThen:
     '必须在这五分钟内在此逐台移除故障服务器。只有这样，多数副本位于故障服务器上的流才能选出领导者。被移除后再恢复的服务器，其 JetStream 数据会被清空。',
-  leaderless: '元组已有 {{duration}} 没有领导者。',
+  leaderless: '元组已有 {{duration}}没有领导者。',
   clientNudge:
     '向客户端发送跛脚鸭模式通知，如同其服务器即将关闭。有的客户端会重连到其他服务器，有的则保持连接。服务器不会关闭连接。',
   clientClose: '立即关闭连接。客户端通常会自动重连到此服务器或其他服务器。',
@@ -102,6 +102,10 @@ export default {
   consumerResetBefore: '最后投递的序列号：{{delivered}}。确认下限：{{floor}}。待确认：{{ackPending}}。',
   consumerUnpin: '组 {{group}} 已固定到 {{client}}。取消固定后，下一个发起拉取的客户端将被固定。',
   consumerUnpinSince: '组 {{group}} 自 {{since}} 起固定到 {{client}}。取消固定后，下一个发起拉取的客户端将被固定。',
+  moreNames: {
+    and: '{{names}} 及另外 {{more}} 个',
+    or: '{{names}} 或另外 {{more}} 个',
+  },
   rescue: {
     refused: '{{server}} 拒绝了请求：{{description}}。',
     remove:

@@ -4,10 +4,10 @@ export default {
     edit: '编辑 {{name}}',
     lead: '位于账户 {{account}}。',
     leadDomain: '位于账户 {{account}}，域 {{domain}}。',
-    open: '打开 {{name}}',
+    open: '打开流 {{name}}',
   },
   consumer: {
-    create: '在 {{stream}} 上新建消费者',
+    create: '新建消费者',
     edit: '编辑 {{name}}',
     open: '打开流 {{stream}}',
     lead: '位于流 {{stream}}。',
@@ -207,7 +207,7 @@ export default {
   draft: {
     restored: '已恢复草稿。上次编辑于 {{age}}前。',
     restart: '重新开始',
-    undo: '撤销',
+    undo: '还原之前的输入',
     replaced: '已输入的内容已被替换。',
   },
   placement: {
@@ -227,7 +227,7 @@ export default {
     size: '消息大小',
     perDay: '每天',
     perDayValue: '每个副本 {{one}}，共 {{all}}',
-    settled: '写满时',
+    settled: '最大占用',
     perReplica: '每个副本 {{size}}',
     reachedAfter: '{{time}}后达到',
     reachedAfterYears: '10 年以上才会达到',

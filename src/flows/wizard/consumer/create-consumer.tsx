@@ -29,8 +29,8 @@ const empty: InitialConfig<typeof consumerFields> = {
 /** Creates a consumer: `/c/$cluster/streams/$account/$stream/create/consumer`. */
 export function CreateConsumer({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
-  const { account, name } = streamPlace(stream);
-  const title = t('wizard:consumer.create', { stream: shorten(literal(name), 60) });
+  const { account } = streamPlace(stream);
+  const title = t('wizard:consumer.create');
   return (
     <WithInitialData key={stream} ask="streamConfig" args={{ stream }} account={account} title={title}>
       {({ config }) => (

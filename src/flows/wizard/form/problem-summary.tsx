@@ -42,7 +42,7 @@ export function ProblemSummary({ problems, gaps, onGo }: ProblemSummaryProps) {
               >
                 <Mark tone={problem.severity === 'error' ? 'crit' : 'warn'} className="mt-1" />
                 <span className="min-w-0 wrap-anywhere">
-                  <span className="type-strong">{problem.place}</span>{' '}
+                  <span className="type-strong block">{problem.place}</span>{' '}
                   <span className="text-text-2">{problem.text}</span>
                   {problem.code !== null && (
                     <span className="type-mono block text-text-3">
