@@ -13,7 +13,7 @@ const banned = {
     [/\bled by\b/i, 'leader'],
     [/\b(nobody|somebody)\b/i, 'a noun: no server, another client'],
     [/\banew\b/i, 'again'],
-    [/\bat last\b/i, 'when last seen'],
+    [/\bat last\b/i, 'when last reported'],
     [/\bby itself\b/i, 'automatically'],
     [/\bfor good\b/i, 'permanently'],
     [/\bgo(es)? on\b/i, 'continue'],

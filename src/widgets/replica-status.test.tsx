@@ -102,8 +102,8 @@ describe('the Raft log indicator', () => {
   });
 
   it('is unknown for a replica that is not responding, and labels the last known lag as such', () => {
-    expect(log({ kind: 'unknown', lastEntries: 1_070 })).toBe('unknown: 1,070 entries behind at last report');
-    expect(log({ kind: 'unknown', lastEntries: 1 })).toBe('unknown: 1 entry behind at last report');
+    expect(log({ kind: 'unknown', lastEntries: 1_070 })).toBe('unknown: 1,070 entries behind when last reported');
+    expect(log({ kind: 'unknown', lastEntries: 1 })).toBe('unknown: 1 entry behind when last reported');
     expect(log({ kind: 'unknown', lastEntries: null })).toBe('unknown: unknown');
   });
 });

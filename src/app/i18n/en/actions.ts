@@ -168,7 +168,7 @@ export default {
     },
   },
   notVerified: {
-    timeout: 'Sent, but not confirmed. The action may still complete: check before retrying.',
+    timeout: 'Sent, but not verified. The action may still complete: check before retrying.',
     connectionLost: 'Sent, but the connection was lost, so the outcome is unknown. Check before retrying.',
     leaderless:
       'Sent, but there is no leader now. The peers that could take over may not be responding: check the servers.',

@@ -82,5 +82,6 @@ export default {
   toolBackup: 'Back up',
   toolRestore: 'Restore',
   toolOlder: 'Before nats CLI 0.5.0, the commands are “nats stream backup” and “nats stream restore”.',
-  toolHint: 'No stream with this name may exist: the restore creates it with its original configuration.',
+  toolHint:
+    'The restore creates the stream with its original configuration, so a stream with this name must not already exist.',
 } as const;

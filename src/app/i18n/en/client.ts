@@ -44,7 +44,7 @@ export default {
     '10109': 'The stream is sealed and accepts no more messages.',
     '10166': 'The stream does not allow a per-message TTL.',
   },
-  jobLost: 'Conclave lost track of this operation.',
+  jobLost: 'Conclave lost track of this operation. Check its result before retrying.',
   leaving: {
     title: 'Stop running operations?',
     restore: 'Restore of {{name}}: a partial stream will remain in the cluster.',

@@ -19,7 +19,7 @@ export default {
 
   replicasBeyondStream: 'A consumer cannot have more replicas than its stream (R{{most}}).',
   replicasUnlikeStream:
-    'With Interest or Work queue retention, replicas must match the stream (R{{most}}) or be left empty.',
+    'With Interest or Work Queue retention, replicas must match the stream (R{{most}}) or be left empty.',
 
   ackWaitNegative: 'The ack wait cannot be negative.',
   backoffNegative: 'Backoff intervals cannot be negative.',
@@ -42,7 +42,7 @@ export default {
   heartbeatTooShort: 'Enter at least {{least}}.',
   pushWithPriority: 'Priority policies apply only to pull consumers.',
   flowControlNeedsHeartbeat: 'Flow control requires an idle heartbeat.',
-  pullOfWorkQueueNeedsAck: 'Work queue streams require acknowledgements.',
+  pullOfWorkQueueNeedsAck: 'Work Queue streams require acknowledgements.',
   pullWithRateLimit: 'A rate limit applies only to push consumers.',
   pullWithHeartbeat: 'An idle heartbeat applies only to push consumers. Pull requests set their own.',
   pullWithFlowControl: 'Flow control applies only to push consumers.',
@@ -75,8 +75,8 @@ export default {
   priorityGroupsWithoutPolicy: 'Priority groups require a priority policy.',
   priorityTimeoutWithoutPolicy: 'A pinned TTL requires a priority policy.',
 
-  workQueueNeedsExplicit: 'Work queue streams require the ack policy Explicit.',
-  workQueueNeedsAll: 'Work queue streams require the deliver policy All.',
+  workQueueNeedsExplicit: 'Work Queue streams require the ack policy Explicit.',
+  workQueueNeedsAll: 'Work Queue streams require the deliver policy All.',
   workQueueSecondUnfiltered:
     'This work queue already has consumer {{consumer}}. Each additional consumer needs a non-overlapping filter.',
   workQueueFilterTaken:

@@ -4,7 +4,8 @@ export default {
   offline: 'The servers are not running this consumer',
   goneBody: 'No responding server reports a consumer with this name on the stream.',
   deleted: 'This consumer was deleted',
-  deletedBody: 'The consumer was deleted after you opened this page. Its messages are still in the stream.',
+  deletedBody:
+    'The consumer was deleted after you opened this page. Its messages are still in the stream, unless Interest retention removed them.',
   streamGone: 'Stream not found',
   toStream: 'Open stream {{stream}}',
   recreated: 'This consumer was re-created with the same name',

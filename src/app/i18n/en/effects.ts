@@ -124,7 +124,7 @@ export default {
   consumerUpdate: 'Delivery and acknowledgement state is preserved.',
   consumerDelete: 'Deletes the consumer and its delivery and acknowledgement state. The messages stay in the stream.',
   consumerDeleteInterest:
-    'Deletes the consumer and its delivery and acknowledgement state. The stream uses interest retention, so messages that no other consumer is interested in are deleted too.',
+    'Deletes the consumer and its delivery and acknowledgement state. The stream uses Interest retention, so messages that no other consumer is interested in are deleted too.',
   consumerDeleteCounts:
     'Outstanding acks: {{ackPending}}. Unprocessed messages: {{pending}}. Waiting pulls: {{waiting}}.',
   consumerBound: 'A client is currently bound to this consumer.',

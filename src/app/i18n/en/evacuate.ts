@@ -59,7 +59,7 @@ export default {
   more_other: '{{server}} (or {{count}} others)',
   state: {
     plan: 'Not started',
-    found: 'Moves off this server are in progress that were not started in this tab. Resume to move the rest.',
+    found: 'Moves off this server are in progress, but they were not started in this tab. Resume to move the rest.',
     running: 'Running',
     paused: 'Paused: running moves continue, and no new ones start',
     stopped: 'Stopped automatically',

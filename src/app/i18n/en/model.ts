@@ -51,8 +51,8 @@ export default {
     behind_other: '{{count}} entries behind',
     onItsWay_one: '{{count}} entry in flight',
     onItsWay_other: '{{count}} entries in flight',
-    last_one: '{{count}} entry behind at last report',
-    last_other: '{{count}} entries behind at last report',
+    last_one: '{{count}} entry behind when last reported',
+    last_other: '{{count}} entries behind when last reported',
     unknown: 'unknown',
   },
   store: {

@@ -91,7 +91,7 @@ export default {
     retention: {
       limits: 'Limits',
       interest: 'Interest',
-      workqueue: 'Work queue',
+      workqueue: 'Work Queue',
     },
     storage: {
       file: 'File',
@@ -211,7 +211,7 @@ export default {
   },
   template: {
     eventLog: 'Event log',
-    workQueue: 'Work queue',
+    workQueue: 'Work Queue',
     interest: 'Interest',
     latestValue: 'Latest value per subject',
     keyValue: 'Key-value bucket',

@@ -30,7 +30,7 @@ export default {
 
   replicasTooMany: 'The maximum number of replicas is {{most}}.',
   replicasEven:
-    'R{{replicas}} tolerates no more failures than one replica fewer, and each write waits for one more replica.',
+    'R{{replicas}} tolerates no more failures than a stream with one replica fewer, and each write waits for one more replica.',
   maxAgeNegative: 'The maximum age cannot be negative.',
   maxAgeTooShort: 'Enter at least {{least}}, or leave empty for no limit.',
   duplicateWindowNegative: 'The duplicate window cannot be negative.',
@@ -103,7 +103,7 @@ export default {
   placementPreferred: 'A preferred leader is not allowed in a stream configuration.',
   placementImpossible: 'Not enough eligible servers: {{fitting}} found, {{replicas}} needed.',
   placementOnSilent:
-    'Not enough eligible servers are responding: {{fitting}} of {{replicas}} needed. The remaining replicas will be missing until the other servers return.',
+    'Not enough eligible servers are responding: {{fitting}} found, {{replicas}} needed. The remaining replicas will be missing until the other servers return.',
   placementUnknown_one: 'Placement may fail: the eligibility of {{count}} server is unknown.',
   placementUnknown_other: 'Placement may fail: the eligibility of {{count}} servers is unknown.',
   accountStreams: 'The account has reached its stream limit ({{streams}} of {{most}}).',
@@ -121,7 +121,7 @@ export default {
     'This change needs {{needed}} more memory, but meta leader {{server}} has only {{free}} unreserved.',
 
   storageChanged: 'The storage type cannot be changed from {{before}}.',
-  workQueueChanged: 'Retention cannot be changed to or from Work queue.',
+  workQueueChanged: 'Retention cannot be changed to or from Work Queue.',
   retentionChanged: 'Changing retention requires nats-server 2.10 or later.',
   unsealed: 'A sealed stream cannot be unsealed.',
   denyDeleteLifted: 'This setting cannot be disabled once enabled.',

@@ -29,7 +29,7 @@ export default {
   consumers: 'Consumers',
   storage: 'Storage',
   storages: { file: 'File', memory: 'Memory' },
-  retentions: { limits: 'Limits', interest: 'Interest', workqueue: 'Work queue' },
+  retentions: { limits: 'Limits', interest: 'Interest', workqueue: 'Work Queue' },
   none: 'No streams',
   noneBody: 'The responding servers report no streams in any account.',
   noneFiltered: 'No streams match the filter',

@@ -29,7 +29,7 @@ export default {
   check: '先检查流',
   checkHint: '服务器在发送数据前会检查所有消息是否损坏，检查期间不报告进度。',
   memory: '此流使用内存存储。2.15 之前的服务器只能备份使用文件存储的流。',
-  large: '此备份可能超过浏览器内备份 {{limit}} 的上限。nats CLI 没有此限制。',
+  large: '此备份可能超过浏览器内的备份上限（{{limit}}）。nats CLI 没有此限制。',
   start: '备份',
   again: '重新备份',
   stage: {
@@ -45,12 +45,12 @@ export default {
   stopped: '备份已停止，未保存任何内容。',
   failed: '备份失败。',
   fault: {
-    notArchive: '数据不是流的备份，或使用了更新的格式。',
+    notArchive: '数据不是流的备份，或使用了较新版本的格式。',
     truncated: '备份被截断：数据末尾缺失。',
     damaged: '备份已损坏：校验和不匹配。',
     serverFailed: '服务器在备份数据中报告无法读取此流。请查看服务器日志，然后更换领导者重试。',
     gap: '部分备份数据在传输中丢失，请重试。',
-    stalled: '服务器停止了发送数据，请重试。',
+    stalled: '服务器已停止发送数据，请重试。',
     nothing: '未找到备份。nats CLI 创建的文件夹包含 backup.json，以及 stream.arc.s2 或 stream.tar.s2。',
     noDescription: '缺少 backup.json。请将它与同一文件夹中的数据文件一起选择。',
     notDescription: 'backup.json 描述的不是流，或已被修改。请使用备份中的原始文件。',
@@ -71,5 +71,5 @@ export default {
   toolBackup: '备份',
   toolRestore: '恢复',
   toolOlder: '在 nats CLI 0.5.0 之前，对应命令为“nats stream backup”和“nats stream restore”。',
-  toolHint: '不能已存在同名的流：恢复时会按原有配置创建该流。',
+  toolHint: '恢复时会按原有配置创建该流，因此不能存在同名的流。',
 } as const;

@@ -21,7 +21,7 @@ export default {
     servers: '“servers”必须是列表，例如 [{ "name": "Production", "urls": ["wss://nats.example.com"] }]。',
     accountPrefix: '该值必须是字符串，例如 "{account}.$JS.API"。',
     audit:
-      '“audit”必须是对象，例如 { "policy": "required" }。policy 也可以是 "best-effort" 或 "off"，subject 为可选项。',
+      '“audit”必须是对象，例如 { "policy": "required" }。“policy”也可以是 "best-effort" 或 "off"，“subject”为可选项。',
     allowWriting: '该值必须是 true 或 false，不带引号。',
   },
 } as const;

@@ -30,7 +30,7 @@ export default {
     token: '令牌',
   },
   credsFault: {
-    tooLong: '内容超过 {{limit}}，不是有效的凭据。请选择该用户的 .creds 文件。',
+    tooLong: '内容超过 {{limit}}，不可能是凭据。请选择该用户的 .creds 文件。',
     unreadable: '无法读取文件。请选择 .creds 文件本身，而不是其所在文件夹。',
     none: '未找到凭据。请粘贴完整的 .creds 文件，包括 JWT 和种子。',
     brokenContext: '内容看起来是 nats CLI 上下文，但不是有效的 JSON。请选择未经修改的上下文文件。',
@@ -40,7 +40,7 @@ export default {
   credsFile: '凭据文件',
   jwt: '用户 JWT',
   jwtHint: '仅适用于 Bearer 令牌用户，服务器对其不要求签名。',
-  anonymousHint: '服务器会以其 no_auth_user 身份登录，该用户通常不属于系统账户。',
+  anonymousHint: '将以服务器的 no_auth_user 身份登录，该用户通常不属于系统账户。',
   advanced: '高级',
   inboxPrefix: '收件箱前缀',
   inboxPrefixHint: '适用于只能在特定前缀下接收回复的用户，例如 _INBOX_observer。',
@@ -61,7 +61,7 @@ export default {
   },
   plainPage: '此页面通过 HTTP 加载。网络链路上的任何人都可以篡改页面并窃取凭据。',
   plainReadOnly:
-    '因此 Conclave 为只读。如需变更，请通过 HTTPS 提供页面，或在其 config.json 中设置 "allowWriting": true。',
+    '因此 Conclave 处于只读模式。如需变更，请通过 HTTPS 提供页面，或在其 config.json 中设置 "allowWriting": true。',
   demo: {
     title: '演示集群 {{name}}',
     body: '已随 Conclave 在本机启动。',

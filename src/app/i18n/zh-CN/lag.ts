@@ -22,10 +22,10 @@ export default {
     behind: {
       gaining_other: '{{server}} 滞后 {{count}} 条消息，正以 {{rate}} 的速率追赶（已完成 {{share}}，剩余 {{left}}）。',
       losing_other: '{{server}} 滞后 {{count}} 条消息，且滞后没有缩小。',
-      still_other: '{{server}} 滞后 {{count}} 条消息，且未在存储消息。',
+      still_other: '{{server}} 滞后 {{count}} 条消息，且没有存入新消息。',
       unknown_other: '{{server}} 滞后 {{count}} 条消息，追赶速率尚未测得。',
     },
-    others_other: '另有 {{count}} 个副本滞后或滞后未知。',
+    others_other: '另有 {{count}} 个副本滞后或滞后情况未知。',
   },
   axis: {
     log: 'Raft 日志：滞后于领导者的条目数',
@@ -72,7 +72,7 @@ export default {
   progress: {
     gaining: '正以 {{rate}} 的速率追赶（已完成 {{share}}，剩余 {{left}}）',
     losing: '滞后没有缩小',
-    still: '未在存储消息',
+    still: '没有存入新消息',
     unknown: '追赶速率尚未测得',
   },
   board: {
@@ -89,7 +89,7 @@ export default {
     entries: 'Raft 日志',
     since: '滞后时长',
     peak: '峰值（24 小时）',
-    asOf: '更新',
+    asOf: '更新时间',
     noReplicated: '没有多副本的流。',
     inSync_other: '{{count}} 个副本均已同步。',
     behind_other: '{{of}} 个副本中有 {{count}} 个滞后，最严重的是 {{server}} 上的 {{stream}}。',
@@ -121,7 +121,7 @@ export default {
     size_other: '{{count}} 个副本的历史占用 {{bytes}}，上限 {{budget}}。',
     droppedReplicas_other: '已丢弃 {{count}} 个副本的历史，以便记录滞后更严重的副本。',
   },
-  notRespondingFor: '已无响应 {{age}}',
+  notRespondingFor: '已 {{age}}无响应',
   asOf: '截至 {{time}}',
   table: {
     server: '服务器',

@@ -37,7 +37,7 @@ export default {
     before: '{{leader}} 在监控开始时已是领导者',
     elected: '{{leader}} 当选',
     seen: '观察到 {{leader}} 为领导者',
-    electing: '无领导者：选举',
+    electing: '无领导者：选举中',
     noQuorum: '无领导者：未达法定人数',
     vacant: '无领导者',
     unseen: '未监控：领导者未知',

@@ -37,8 +37,8 @@ export default {
   },
   contact: {
     self: '有响应',
-    fresh: '{{age}}前联系',
-    late: '{{age}}前联系',
+    fresh: '{{age}}前有联系',
+    late: '{{age}}前有联系',
     lost: '已失联 {{age}}',
     unknown: '未知',
   },

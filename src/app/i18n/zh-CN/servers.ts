@@ -6,8 +6,8 @@ export default {
   report: {
     streams: '流',
     consumers: '消费者',
-    messages: '消息',
-    bytes: '字节',
+    messages: '消息数',
+    bytes: '字节数',
     requests: 'API 请求',
     errors: 'API 错误',
   },
@@ -59,7 +59,7 @@ export default {
   differs: '与其他服务器不同',
   lastSeen: '最近响应于 {{time}}',
   unknown: '未找到服务器',
-  unknownBody: '没有此名称的服务器响应过，也没有元组列出它。',
+  unknownBody: '此名称的服务器从未响应，也不在任何元组中。',
   all: '所有服务器',
   none: '尚未发现服务器。',
 } as const;
