@@ -2,18 +2,17 @@ import { keepIdentity } from '../../base/equality';
 import type { LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
 import type { Finding } from '../model/finding';
-import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
-import type { DiagnosisRule } from './rule';
-import { apiLimitReached } from './rules/api-limit';
-import { consumerDelivery } from './rules/consumer-delivery';
-import { metaLeaderless } from './rules/meta-leaderless';
-import { metaNoQuorum } from './rules/meta-no-quorum';
-import { metaOneShort } from './rules/meta-one-short';
-import { metaRescue } from './rules/meta-rescue';
-import { serverNotResponding } from './rules/server-not-responding';
-import { serverUnhealthy } from './rules/server-unhealthy';
-import { storageFull } from './rules/storage-full';
-import { streamOffline } from './rules/stream-offline';
+import type { FindingRule } from './finding-rule';
+import { apiLimitReached } from './finding-rules/api-limit';
+import { consumerDelivery } from './finding-rules/consumer-delivery';
+import { metaLeaderless } from './finding-rules/meta-leaderless';
+import { metaNoQuorum } from './finding-rules/meta-no-quorum';
+import { metaOneShort } from './finding-rules/meta-one-short';
+import { metaRescue } from './finding-rules/meta-rescue';
+import { serverNotResponding } from './finding-rules/server-not-responding';
+import { serverUnhealthy } from './finding-rules/server-unhealthy';
+import { storageFull } from './finding-rules/storage-full';
+import { streamOffline } from './finding-rules/stream-offline';
 import {
   streamDegraded,
   streamFull,
@@ -21,9 +20,10 @@ import {
   streamNoQuorum,
   streamStalled,
   streamUnavailable,
-} from './rules/streams';
+} from './finding-rules/streams';
+import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
 
-const rules: readonly DiagnosisRule[] = [
+const rules: readonly FindingRule[] = [
   serverNotResponding,
   metaLeaderless,
   metaNoQuorum,

@@ -1,6 +1,6 @@
 import type { DurationMs } from '../../../base/time';
+import type { FindingRule } from '../finding-rule';
 import { bad, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** Servers send an advisory each time; the finding clears after this long (ms) without one. */
 const clearAfterMs: DurationMs = 300_000;
@@ -9,7 +9,7 @@ const clearAfterMs: DurationMs = 300_000;
  * A server's JetStream API queue overflowed. It dropped the requests, and their senders get no response.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L881
  */
-export const apiLimitReached: DiagnosisRule = ({ servers, now }) =>
+export const apiLimitReached: FindingRule = ({ servers, now }) =>
   [...servers.values()].flatMap<RuleResult>(({ name, apiLimit }) => {
     if (apiLimit === null || now - apiLimit.at > clearAfterMs) return [];
     return bad({

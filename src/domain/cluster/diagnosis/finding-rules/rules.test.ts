@@ -6,7 +6,7 @@ import type { JszTotals } from '../../../replies/jsz';
 import type { Observation } from '../../../replies/observation';
 import type { HealthError } from '../../../replies/servers';
 import type { ClusterModel } from '../../model/cluster-model';
-import type { DiagnosisRule } from '../rule';
+import type { FindingRule } from '../finding-rule';
 import { apiLimitReached } from './api-limit';
 import { metaLeaderless } from './meta-leaderless';
 import { metaNoQuorum } from './meta-no-quorum';
@@ -29,7 +29,7 @@ function after(...clusters: readonly TestCluster[]): ClusterModel {
     (clusters.length - 1) * 2_000 + 100,
   );
 }
-const verdicts = (rule: DiagnosisRule, model: ClusterModel) =>
+const verdicts = (rule: FindingRule, model: ClusterModel) =>
   rule(model).map((verdict) => (verdict.kind === 'bad' ? verdict.candidate : { unknown: verdict.id }));
 
 describe('a server that is not responding', () => {

@@ -1,13 +1,13 @@
 import { streamPlace } from '../../../base/ids';
 import type { ConsumerModel } from '../../model/cluster-model';
+import type { FindingRule } from '../finding-rule';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 import { maxFindingsPerRule } from './stream-groups';
 
 const codes = { stalled: 'consumerStalled', unbound: 'consumerUnbound' } as const;
 
 /** Messages are unprocessed, and no client receives them. */
-export const consumerDelivery: DiagnosisRule = ({ consumers }) => {
+export const consumerDelivery: FindingRule = ({ consumers }) => {
   const found = [...consumers.values()].flatMap<RuleResult>((consumer) => {
     if (consumer.mark === 'unknown') return Object.values(codes).flatMap((code) => unknown(idOf(code, consumer)));
     return consumer.delivery === 'open' ? [] : verdict(codes[consumer.delivery], consumer);

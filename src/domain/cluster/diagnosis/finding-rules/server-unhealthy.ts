@@ -3,11 +3,11 @@ import type { HealthError } from '../../../replies/servers';
 import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import { isUnhealthy } from '../../model/health';
 import { isInService, isOutOfService } from '../../model/presence';
+import type { FindingRule } from '../finding-rule';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** A server reports itself unhealthy for a reason not shown elsewhere, such as a stream that it cannot write. */
-export const serverUnhealthy: DiagnosisRule = (model) =>
+export const serverUnhealthy: FindingRule = (model) =>
   [...model.servers.values()].flatMap<RuleResult>((server) => {
     const { name, presence, health } = server;
     const id = `serverUnhealthy:${name}`;

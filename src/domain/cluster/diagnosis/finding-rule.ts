@@ -2,4 +2,4 @@ import type { ClusterModel } from '../model/cluster-model';
 import type { RuleResult } from './hysteresis';
 
 /** Evaluates one model, statelessly. Called only while Conclave's connection is live. */
-export type DiagnosisRule = (model: ClusterModel) => readonly RuleResult[];
+export type FindingRule = (model: ClusterModel) => readonly RuleResult[];

@@ -2,8 +2,8 @@ import type { ServerName } from '../../../base/ids';
 import type { StreamModel } from '../../model/cluster-model';
 import type { FindingCode, FindingSubject, Severity } from '../../model/finding';
 import { isOutOfService } from '../../model/presence';
+import type { FindingRule } from '../finding-rule';
 import { raiseAfter, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** The summary's counts are not capped. */
 export const maxFindingsPerRule = 50;
@@ -18,7 +18,7 @@ interface StreamRuleSpec {
  * Builds a stream rule with one finding per set of missing servers: a dead server with 300 streams is one problem.
  * Streams without a missing server are listed individually.
  */
-export function streamRule({ code, severity, isBad }: StreamRuleSpec): DiagnosisRule {
+export function streamRule({ code, severity, isBad }: StreamRuleSpec): FindingRule {
   return (model) => {
     const groups = new Map<string, StreamModel[]>();
     const unknown: RuleResult[] = [];

@@ -1,13 +1,13 @@
 import type { DurationMs } from '../../../base/time';
 import { isStuck } from '../../raft/leadership';
+import type { FindingRule } from '../finding-rule';
 import { bad, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** A leader transfer takes about 2 s, so gaps up to this are normal. */
 const normalGap: DurationMs = 5_000;
 
 /** Enough peers respond for an election, but there has been no leader for more than 5 s. */
-export const metaLeaderless: DiagnosisRule = ({ metas, now }) =>
+export const metaLeaderless: FindingRule = ({ metas, now }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum }) => {
     const id = `metaLeaderless:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);

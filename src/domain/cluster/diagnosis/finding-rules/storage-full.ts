@@ -1,14 +1,14 @@
 import { approximate } from '../../../base/count';
 import type { ServerModel } from '../../model/cluster-model';
 import { isNearlyFull } from '../../model/storage';
+import type { FindingRule } from '../finding-rule';
 import { bad, raiseAfter, unknown, type FindingCandidate, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /**
  * A server is out of storage: it rejects writes near its own limit, and disables JetStream if the disk is full.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L619
  */
-export const storageFull: DiagnosisRule = ({ servers }) =>
+export const storageFull: FindingRule = ({ servers }) =>
   [...servers.values()].flatMap<RuleResult>((server) => {
     const { name, presence, totals } = server;
     const id = `storageFull:${name}`;

@@ -2,11 +2,11 @@ import type { ServerName } from '../../../base/ids';
 import type { ClusterModel } from '../../model/cluster-model';
 import { isInLameDuck } from '../../model/presence';
 import { isSeenByLeader } from '../../model/seen-by-leader';
+import type { FindingRule } from '../finding-rule';
 import { bad, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** A server missed two polls or is in lame duck mode. The meta and stream rules report the consequences separately. */
-export const serverNotResponding: DiagnosisRule = ({ servers, metas }) =>
+export const serverNotResponding: FindingRule = ({ servers, metas }) =>
   [...servers.values()].flatMap<RuleResult>(({ name, presence }) => {
     if (isInLameDuck(presence)) return lameDuckResult(name);
     const id = `serverSilent:${name}`;

@@ -1,8 +1,8 @@
+import type { FindingRule } from '../finding-rule';
 import { bad, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** The meta group's quorum is below a majority for five minutes, which risks a split brain. */
-export const metaRescue: DiagnosisRule = ({ metas }) =>
+export const metaRescue: FindingRule = ({ metas }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, rescue }) => {
     const id = `metaRescue:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);

@@ -1,10 +1,10 @@
 import type { DomainName } from '../../../base/ids';
 import type { StreamModel } from '../../model/cluster-model';
+import type { FindingRule } from '../finding-rule';
 import { bad, raiseAfter, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** Servers do not run streams created by a newer version. One finding covers them all. */
-export const streamOffline: DiagnosisRule = ({ streams }) => {
+export const streamOffline: FindingRule = ({ streams }) => {
   const domains = new Map<DomainName, StreamModel[]>();
   for (const stream of streams.values())
     if (stream.offline !== null) domains.set(stream.domain, [...(domains.get(stream.domain) ?? []), stream]);

@@ -1,9 +1,9 @@
 import { isOutOfService } from '../../model/presence';
+import type { FindingRule } from '../finding-rule';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** Exactly a quorum of meta peers respond and others do not: one more failure stops all administration. */
-export const metaOneShort: DiagnosisRule = ({ metas }) =>
+export const metaOneShort: FindingRule = ({ metas }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers, rescue }) => {
     const id = `metaOneShort:${domain}`;
     const { have, need, of } = quorum;

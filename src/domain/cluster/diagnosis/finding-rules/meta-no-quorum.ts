@@ -1,9 +1,9 @@
 import { isNotResponding } from '../../model/presence';
+import type { FindingRule } from '../finding-rule';
 import { bad, raiseAfter, unknown, type RuleResult } from '../hysteresis';
-import type { DiagnosisRule } from '../rule';
 
 /** Too few meta peers respond to elect a leader, so nothing can be created or changed. */
-export const metaNoQuorum: DiagnosisRule = ({ metas }) =>
+export const metaNoQuorum: FindingRule = ({ metas }) =>
   [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers }) => {
     const id = `metaNoQuorum:${domain}`;
     const { have, need, of } = quorum;
