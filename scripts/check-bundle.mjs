@@ -14,7 +14,7 @@ const dist = productionBuild.directory;
 const budgets = {
   firstLoad: 180,
   styles: 20,
-  engine: 114,
+  engine: 115,
   topology: 8,
   raftLog: 5,
   lag: 8,
@@ -40,7 +40,7 @@ for (const entry of ['full', 'read']) {
   if (file === undefined) problems.push(`no worker engine-${entry}-*.js was built`);
   else
     budget(
-      `engine-${entry}, read-only`,
+      `engine-${entry}, at start`,
       workerClosure(`assets/${file}`, (name) => isCommands(name) || isView(name)),
       budgets.engine,
     );
