@@ -16,6 +16,7 @@ export interface Provenance {
 export function provenanceLabel(t: Translate, { by, at, isStale = false }: Provenance): string {
   if (at === null) return '';
   const server = shorten(literal(by), 40);
-  if (isStale) return t(by === '' ? 'model:told.keptAt' : 'model:told.kept', { server, time: formatMoment(at) });
-  return t(by === '' ? 'model:told.saidAt' : 'model:told.said', { server, time: formatClock(at) });
+  if (isStale)
+    return t(by === '' ? 'model:provenance.staleAt' : 'model:provenance.stale', { server, time: formatMoment(at) });
+  return t(by === '' ? 'model:provenance.reportedAt' : 'model:provenance.reported', { server, time: formatClock(at) });
 }

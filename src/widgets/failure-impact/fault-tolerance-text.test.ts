@@ -41,7 +41,7 @@ describe("the cluster's fault tolerance summary", () => {
     const nextLoss = [{ server: serverName('n2'), stops: 1 }];
     const metas = [{ domain: domainName(''), survives: 2, of: 5 }];
     expect(reported({ nextLoss }, { survives: 0, metas })).toBe(
-      'Single point of failure: n2; Meta group tolerates losing 2 of 5 peers',
+      'Single point of failure (excluding R1 streams): n2; Meta group tolerates losing 2 of 5 peers',
     );
   });
 
@@ -50,7 +50,7 @@ describe("the cluster's fault tolerance summary", () => {
     const stopping = ['EAST', 'WEST'].map((name) => ({ name, streams: 1, metas: 0 }));
     const zones = [{ kind: 'cluster', of: 2, stopping }];
     expect(reported({ nextLoss, metaNextLoss: [serverName('n3')] }, { survives: 0, zones })).toBe(
-      'Single points of failure: n2, n3; Does not tolerate losing any of these clusters: EAST, WEST',
+      'Single points of failure (excluding R1 streams): n2, n3; Does not tolerate losing any of these clusters: EAST, WEST',
     );
     expect(reported({}, { survives: 0 })).toBe('Fault tolerance: none');
   });

@@ -75,11 +75,11 @@ export default {
   crown: 'leader',
   ago: '{{age}} ago',
   /** Which server reported a value, and when. */
-  told: {
-    said: 'reported by {{server}} at {{time}}',
-    saidAt: 'reported at {{time}}',
-    kept: 'last known value, reported by {{server}} at {{time}}',
-    keptAt: 'last known value, reported at {{time}}',
+  provenance: {
+    reported: 'reported by {{server}} at {{time}}',
+    reportedAt: 'reported at {{time}}',
+    stale: 'last known value, reported by {{server}} at {{time}}',
+    staleAt: 'last known value, reported at {{time}}',
   },
   partial: {
     chip: 'Partial: {{have}} of {{of}}',

@@ -127,8 +127,8 @@ export default {
     anyMoreExcept_other:
       'Fault tolerance: any {{servers}} of the {{of}} remaining servers (excluding {{count}} R1 streams)',
     critical_zero: 'Fault tolerance: none',
-    critical_one: 'Single point of failure: {{servers}}',
-    critical_other: 'Single points of failure: {{servers}}',
+    critical_one: 'Single point of failure (excluding R1 streams): {{servers}}',
+    critical_other: 'Single points of failure (excluding R1 streams): {{servers}}',
     meta: 'Meta group tolerates losing {{peers}} of {{of}} peers',
     nothing: 'Nothing replicated would be stopped by a server failure',
     zone: 'Tolerates losing any one zone ({{kind}})',

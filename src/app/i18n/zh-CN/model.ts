@@ -64,11 +64,11 @@ export default {
   quorum: '{{have}}/{{of}} 可用 · 法定人数 {{need}}',
   crown: '领导者',
   ago: '{{age}}前',
-  told: {
-    said: '由 {{server}} 于 {{time}} 报告',
-    saidAt: '报告于 {{time}}',
-    kept: '最后已知值，由 {{server}} 于 {{time}} 报告',
-    keptAt: '最后已知值，报告于 {{time}}',
+  provenance: {
+    reported: '由 {{server}} 于 {{time}} 报告',
+    reportedAt: '报告于 {{time}}',
+    stale: '最后已知值，由 {{server}} 于 {{time}} 报告',
+    staleAt: '最后已知值，报告于 {{time}}',
   },
   partial: {
     chip: '部分数据：{{have}}/{{of}}',

@@ -99,7 +99,7 @@ export default {
     anyMore: '容错能力：剩余 {{of}} 台服务器中的任意 {{servers}} 台',
     anyMoreExcept_other: '容错能力：剩余 {{of}} 台服务器中的任意 {{servers}} 台（{{count}} 个 R1 流除外）',
     critical_zero: '容错能力：无',
-    critical_other: '单点故障：{{servers}}',
+    critical_other: '单点故障（不含 R1 流）：{{servers}}',
     meta: '元组可容忍 {{of}} 个对等节点中的 {{peers}} 个发生故障',
     nothing: '没有会因服务器故障而中断的多副本资源',
     zone: '可容忍任一可用区（{{kind}}）故障',

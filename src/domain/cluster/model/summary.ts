@@ -28,7 +28,7 @@ export interface Summary {
   readonly single: readonly { readonly server: ServerName; readonly streams: number }[];
   /** Streams without a replica on a responding server. */
   readonly unreachable: number;
-  /** Unavailable streams whose known replicas are all on servers in `silent`. */
+  /** Unavailable streams whose known replicas are all on servers in `unresponsive`. */
   readonly stranded: number;
   /** Streams whose state is unknown. */
   readonly unknown: number;
