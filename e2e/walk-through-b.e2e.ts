@@ -85,7 +85,7 @@ async function expectReport(row: Locator, world: World, name: string) {
     messages: String(state.messages),
     deleted: String(state.num_deleted ?? 0),
     lost: '0',
-    storage: 'file',
+    storage: 'File',
     consumers: String(consumers.length),
   };
   for (const [column, text] of Object.entries(facts)) await expect(cell(row, column)).toHaveText(text, quick);

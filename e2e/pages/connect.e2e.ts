@@ -69,7 +69,7 @@ test('invalid credentials are rejected with a reason before anything is sent', a
   for (const [text, words] of [
     [whole.slice(0, whole.indexOf('BEGIN USER')), 'The seed (the line that starts with SU) is missing'],
     ['no credentials', 'No credentials found'],
-    [JSON.stringify({ creds: '/home/ada/sys.creds' }), 'Choose or paste them instead: /home/ada/sys.creds'],
+    [JSON.stringify({ creds: '/home/ada/sys.creds' }), 'keeps its credentials in /home/ada/sys.creds'],
   ] as const) {
     await field.fill(text);
     await expect(page.getByText(words)).toBeVisible();

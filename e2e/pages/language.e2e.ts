@@ -45,7 +45,7 @@ test.describe('in a Chinese browser', () => {
       await goTo(page, path);
       await expect(page.locator(shown).first()).toBeAttached();
       expect(await untranslated(page), path).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth), path).toBe(390);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth), path).toBe(390);
     }
   });
 
