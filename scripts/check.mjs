@@ -15,7 +15,7 @@ const checks = {
   // Checks the wizards' validation, and the configuration they expect servers to report back, on every release line.
   rules: {
     files: ['stream', 'consumer'].flatMap((kind) =>
-      ['agreement', 'round-trip'].map((test) => `src/domain/${kind}-config/${test}.real.test.ts`),
+      ['agreement', 'round-trip'].map((test) => `src/domain/config/${kind}/${test}.real.test.ts`),
     ),
     env: { CONCLAVE_EVERY_LINE: '1' },
   },
