@@ -5,17 +5,11 @@ import { demoAccounts } from './accounts.mjs';
 import { serverConfig } from './config.mjs';
 import { makeTemporaryFolder } from './folder.mjs';
 import { endLeftOvers, startGuardian } from './guardian.mjs';
-import {
-  agreedMetaLeader,
-  removeMember,
-  unheard,
-  waitForMetaLeader,
-  waitUntilHealthy,
-  waitUntilMember,
-} from './membership.mjs';
+import { agreedMetaLeader, removeMember, waitForMetaLeader, waitUntilHealthy, waitUntilMember } from './membership.mjs';
 import { choosePorts, releasePort } from './ports.mjs';
 import { SeparateRoutes } from './routes.mjs';
 import { Server } from './server.mjs';
+import { hasStartupRace, unseenSinceStart } from './startup-race.mjs';
 import { stateFile, writeState } from './state.mjs';
 import { oneCluster, singleServers, superCluster } from './topology.mjs';
 import { isAtLeast, serverVersion } from './version.mjs';
@@ -44,6 +38,8 @@ import { isAtLeast, serverVersion } from './version.mjs';
  */
 
 const REMOVED_NAME_IS_REFUSED_MS = 5 * 60_000;
+/** A server can lose the race again when it is restarted, or be cut off for another reason. */
+const MAX_RESTARTS_AFTER_RACE = 2;
 
 /** A cluster or super-cluster running on 127.0.0.1. Created by `startCluster`. */
 export class Cluster {
@@ -182,6 +178,7 @@ export class Cluster {
     const server = this.#find(name);
     if (server.state !== 'stopped') throw new Error(`${name} is ${server.state} already`);
     await this.#launch(server);
+    await this.#recoverFromStartupRace([server]);
   }
 
   /**
@@ -208,7 +205,7 @@ export class Cluster {
       throw error;
     }
     if (server.place.kind !== 'member') return;
-    if (!isAtLeast(this.version, 2, 11) && (await unheard(this.#servers)).includes(server)) await this.restart(name);
+    await this.#recoverFromStartupRace([server]);
     await waitUntilMember(() => this.#servers, name);
   }
 
@@ -262,21 +259,13 @@ export class Cluster {
   /**
    * Waits until every running server reports healthy (it follows the meta leader and has recovered all its streams and
    * consumers) and is a peer of the meta group. Until then requests may be dropped without an error, especially after a
-   * start with existing data. A server that the meta leader does not see is restarted, which fixes it.
+   * start with existing data.
    * @param {number} [timeoutMs] defaults to 30,000
    */
   async waitUntilHealthy(timeoutMs = 30_000) {
-    if (this.#servers.some(({ place }) => place.kind === 'member')) await this.#waitUntilHeard(timeoutMs);
+    if (this.#servers.some(({ place }) => place.kind === 'member')) await this.waitForMetaLeader(timeoutMs);
+    await this.#recoverFromStartupRace(this.#servers);
     await waitUntilHealthy(this.#servers, timeoutMs);
-  }
-
-  /** @param {number} timeoutMs */
-  async #waitUntilHeard(timeoutMs) {
-    await this.waitForMetaLeader(timeoutMs);
-    for (const { name } of await unheard(this.#servers)) {
-      await this.stop(name);
-      await this.start(name);
-    }
   }
 
   /** Every server with its process state, and the meta leader if the servers agree on one. */
@@ -336,6 +325,19 @@ export class Cluster {
       jetstream: this.#options.jetstream,
     });
     await server.start(this.#options.binary, config, () => this.#saveState());
+  }
+
+  /** @param {readonly Server[]} started */
+  async #recoverFromStartupRace(started) {
+    if (!hasStartupRace(this.version)) return;
+    let suspects = started.filter(({ state, place }) => state === 'running' && place.kind === 'member');
+    for (let round = 0; round < MAX_RESTARTS_AFTER_RACE && suspects.length > 0; round += 1) {
+      suspects = await unseenSinceStart(this.#servers, suspects);
+      for (const server of suspects) {
+        await server.signal('SIGTERM', 'stopped');
+        await this.#launch(server);
+      }
+    }
   }
 
   /** @param {Server} server */

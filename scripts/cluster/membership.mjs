@@ -92,29 +92,12 @@ async function areMembers(servers, some) {
 }
 
 /**
- * Running followers that the meta leader still has not seen several seconds after its election. On 2.10.27 this happens
- * in a few percent of simultaneous starts of three or five servers, less often to a server that joins later, and
- * persists until the server is restarted.
  * @param {readonly Server[]} servers
- * @returns {Promise<Server[]>}
+ * @returns {Promise<Member[] | undefined>} the peers as reported by the server that considers itself the meta leader
  */
-export async function unheard(servers) {
-  const found = async () => {
-    const leader = await agreedMetaLeader(servers);
-    if (leader === undefined) return undefined;
-    const heard = new Set((await membersOf(leader)).filter(isHeard).map(({ name }) => name));
-    return running(servers).filter(({ name }) => !heard.has(name));
-  };
-  const none = async () => (await found())?.length === 0;
-  const all = waitFor(none, { what: 'the meta leader has contact with all running servers', timeoutMs: 10_000 });
-  return all.then(
-    () => [],
-    async () => (await found()) ?? [],
-  );
+export function metaPeers(servers) {
+  return Promise.any(running(servers).map(membersOf)).catch(() => undefined);
 }
-
-/** Followers respond to every heartbeat, once a second. @param {Member} member */
-const isHeard = ({ active }) => active < 5e9;
 
 /**
  * Removes a stopped server from the meta group, retrying until the leader no longer lists it. Does nothing if it is not

@@ -27,6 +27,8 @@ import { waitFor } from './wait.mjs';
 export class Server {
   /** @type {import('./process.mjs').ProcessIdentity | undefined} */
   #process;
+  /** When the process was last started, in ms of the monotonic clock. */
+  startedAt = 0;
 
   /**
    * @param {string} dir of this server, absolute
@@ -84,6 +86,7 @@ export class Server {
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     writeFileSync(this.configPath, config, { mode: 0o600 });
     const log = openSync(this.logPath, 'a', 0o600);
+    this.startedAt = performance.now();
     // In its own session, so that Ctrl-C reaches only the parent, which then shuts the servers down cleanly.
     const child = spawn(binary, ['-c', this.configPath], { detached: true, stdio: ['ignore', log, log] });
     closeSync(log);

@@ -450,13 +450,13 @@ describeLines('2.10', '2.9')('on five %s servers', (line) => {
       } finally {
         await cluster.start(server);
       }
-      // The stream does not reappear when the server returns.
+      // The server drops the stream when it returns; 2.10 may do so only in its check for orphans, 30 s later.
       await waitFor(async () => (await replicas('WIDE')).length === 5, {
         what: 'the replicas of the restarted server',
       });
-      await waitFor(async () => (await replicas('GONE')).length === 0, { what: 'no replica' });
+      await waitFor(async () => (await replicas('GONE')).length === 0, { what: 'no replica', timeoutMs: 60_000 });
     },
-    120_000,
+    180_000,
   );
 
   it('a dead server is removed from the meta group once the data loss is confirmed, and a running one is not', async () => {

@@ -368,6 +368,7 @@ describeLines('2.10')('reading a stream on nats-server %s', (line) => {
       logins,
     };
     cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], accounts });
+    await cluster.waitUntilHealthy();
     await api('STREAM.CREATE.ONE', { name: 'ONE', subjects: ['ONE.>'], num_replicas: 3, allow_direct: true });
     await publish('ONE', 30);
   });
