@@ -41,6 +41,25 @@ describe('a value changed by key presses', () => {
     expect(shown()).toBe(7);
   });
 
+  it('is not written over an external URL change that came after the key press', () => {
+    const { press, address, rest, shown, written } = start();
+    press(2);
+    address('7');
+    rest();
+    expect(shown()).toBe(7);
+    expect(written).toEqual([]);
+  });
+
+  it('is still written if an older URL of its own arrives after the key press', () => {
+    const { press, address, rest, written } = start();
+    press(2);
+    rest();
+    press(3);
+    address('2');
+    rest();
+    expect(written).toEqual(['2', '3']);
+  });
+
   it('does not revert to an older URL that it wrote itself', () => {
     const { press, rest, address, shown } = start();
     press(2);
