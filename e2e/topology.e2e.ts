@@ -80,6 +80,9 @@ test.describe('five real servers', () => {
       await expect(links(page, '[data-link-state="both"]')).toHaveCount(6);
       // No route counts as missing, because the server at its other end is not responding.
       await expect(page.getByTestId('topology-headline')).toHaveAttribute('data-missing', '0');
+      await expect(page.getByTestId('topology-headline')).toContainText('4 links are closed.', {
+        timeout: settleTimeout,
+      });
       await world.cluster.start('n3');
       await allUp(page, 10);
       await expectWhole(page);

@@ -50,10 +50,11 @@ function Headline({ topology, tally }: { readonly topology: TopologyModel; reado
     [...links, ...servers.filter(({ presence }) => presence !== null)].map((one) => one.mark),
     'unknown',
   );
-  const { missing, oneWay } = tally.states;
-  const unknown = links.filter((link) => !isUp(link) && !['missing', 'oneWay'].includes(link.state)).length;
+  const { missing, oneWay, ended } = tally.states;
+  const unknown = links.filter((link) => !isUp(link) && !['missing', 'oneWay', 'ended'].includes(link.state)).length;
   const parts = [
     missing > 0 && t('topology:headline.missing', { count: missing }),
+    ended > 0 && t('topology:headline.ended', { count: ended }),
     oneWay > 0 && t('topology:headline.oneWay', { count: oneWay }),
     tally.outliers > 0 && t('topology:headline.slow', { count: tally.outliers }),
     unknown > 0 && t('topology:headline.unknown', { count: unknown }),
