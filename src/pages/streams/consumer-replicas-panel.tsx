@@ -10,9 +10,12 @@ import { replicaAttributes } from '../../widgets/data-attributes';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
 import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
-import { ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
+import { replicaHref, ReplicaName } from './replica-cells';
 
-/** Lists the consumer's replicas. They hold only positions, so there is no stream data status. */
+/**
+ * Lists the consumer's replicas. They hold only positions, so there is no stream data status. All rows come from the
+ * leader's report, whose age is shown under the page's title.
+ */
 export function ConsumerReplicasPanel({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -59,14 +62,6 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       width: 'minmax(7rem, 2fr)',
       priority: 2,
       cell: (replica) => <RaftLogIndicator status={replica.log} />,
-    },
-    {
-      id: 'asOf',
-      header: t('streams:asOf'),
-      width: '5rem',
-      align: 'end',
-      priority: 3,
-      cell: (replica) => <ReplicaAge replica={replica} />,
     },
   ];
 }
