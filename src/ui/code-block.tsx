@@ -22,13 +22,18 @@ export function CodeBlock({ text, label, copy, copied }: CodeBlockProps) {
     }
   };
   return (
-    <div className="relative rounded-control border border-line bg-canvas">
-      <pre tabIndex={0} aria-label={label} role="group" className="type-mono overflow-x-auto p-2 pr-10 whitespace-pre">
+    <div className="relative flex items-start rounded-control border border-line bg-canvas">
+      <pre
+        tabIndex={0}
+        aria-label={label}
+        role="group"
+        className="type-mono min-w-0 grow overflow-x-auto p-2 whitespace-pre"
+      >
         {text}
       </pre>
       <IconButton
         label={done ? copied : copy}
-        className="absolute top-0.5 right-0.5 bg-canvas"
+        className="m-0.5"
         onClick={(event) => void take(event.currentTarget.parentElement?.querySelector('pre') ?? null)}
         onBlur={() => {
           setDone(false);
