@@ -1,11 +1,6 @@
-import {
-  maxStreamReplicas,
-  type Command,
-  type LeaderPlacement,
-  type PeerTarget,
-  type Plan,
-} from '../domain/actions/commands/command';
+import type { Command, LeaderPlacement, PeerTarget, Plan } from '../domain/actions/commands/command';
 import type { ServerName } from '../domain/base/ids';
+import { maxStreamReplicas } from '../domain/cluster/raft/quorum';
 import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-text';

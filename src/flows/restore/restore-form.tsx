@@ -8,7 +8,8 @@ import {
   type RestoreCommand,
   type RestoreDraft,
 } from '../../domain/account/backup/restore-draft';
-import { maxStreamReplicas, type Plan } from '../../domain/actions/commands/command';
+import type { Plan } from '../../domain/actions/commands/command';
+import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
 import { streamFields } from '../../domain/config/stream/fields';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';

@@ -57,12 +57,6 @@ export type Command =
   | { readonly kind: 'serverEvacuate'; readonly domain: DomainName; readonly server: ServerName }
   | AssetCommand;
 
-/**
- * Servers reject more replicas (error 10052).
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L711
- */
-export const maxStreamReplicas = 5;
-
 /** What the operator must confirm before a rescue. */
 export const rescueChecks = ['off', 'stayOff', 'noneElsewhere'] as const;
 export type RescueCheck = (typeof rescueChecks)[number];

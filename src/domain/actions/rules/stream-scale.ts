@@ -1,8 +1,9 @@
 import { natsCommand } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { constraintsOf, placementContext, tagOf } from '../../cluster/placement/constraints';
+import { maxStreamReplicas } from '../../cluster/raft/quorum';
 import type { Action, PermitContext, Verification } from '../commands/action';
-import { maxStreamReplicas, type Command, type Effect, type GroupSize } from '../commands/command';
+import type { Command, Effect, GroupSize } from '../commands/command';
 import { noPreflight, noPreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf, isChanging, isInSync, peersOf } from '../preconditions/group';

@@ -12,3 +12,9 @@ export interface Quorum {
 export function quorumOf(peers: number): number {
   return Math.floor(peers / 2) + 1;
 }
+
+/**
+ * The largest Raft group of a stream. Servers reject more replicas (error 10052).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L711
+ */
+export const maxStreamReplicas = 5;

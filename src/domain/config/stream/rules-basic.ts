@@ -1,5 +1,6 @@
 import { compare, type Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
+import { maxStreamReplicas } from '../../cluster/raft/quorum';
 import { durationNs, goDuration, millisecond, second } from '../schema/duration';
 import { codeOfUnknownField, unsupportedFields } from '../schema/release';
 import { isServerMetadata } from '../schema/server-metadata';
@@ -111,15 +112,9 @@ export function checkLimits(config: StreamConfig, { room }: StreamContext, probl
   }
 }
 
-/**
- * `StreamMaxReplicas`.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L711
- */
-export const maxReplicas = 5;
-
 function checkReplicas(replicas: Count, problems: StreamProblemCollector): void {
   problems.when(replicas < 0, 'replicasNegative', 'replicas');
-  problems.when(replicas > maxReplicas, 'replicasTooMany', 'replicas', { most: maxReplicas });
+  problems.when(replicas > maxStreamReplicas, 'replicasTooMany', 'replicas', { most: maxStreamReplicas });
   problems.when(replicas === 2 || replicas === 4, 'replicasEven', 'replicas', { replicas });
 }
 

@@ -1,6 +1,7 @@
 import { add, compare, subtract, type Count, type Limit } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ServerModel } from '../../cluster/model/cluster-model';
+import { maxStreamReplicas } from '../../cluster/raft/quorum';
 import {
   limitsFor,
   type AccountLimits,
@@ -12,7 +13,6 @@ import {
 import type { StreamConfig } from './fields';
 import { previewPlacement } from './placement-preview';
 import type { StreamProblemCollector } from './problem-collector';
-import { maxReplicas } from './rules-basic';
 
 /**
  * Checks server capacity and account limits. `config` is the effective configuration.
@@ -48,7 +48,7 @@ function checkPlacement(
 ): void {
   const choice = replicasToPlace(config, edited);
   // Another rule reports a replica count above the maximum.
-  if (choice === null || room.fit.servers.size === 0 || config.replicas > maxReplicas) return;
+  if (choice === null || room.fit.servers.size === 0 || config.replicas > maxStreamReplicas) return;
   const {
     sure,
     unresponsive: notResponding,
