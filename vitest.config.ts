@@ -11,8 +11,9 @@ export default defineConfig({
   test: {
     environment: 'node',
     maxWorkers: 4,
-    // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
-    testTimeout: 60_000,
+    // A last resort: waits have their own timeouts, up to 30 s, with more specific errors. A search for
+    // counterexamples takes longer.
+    testTimeout: process.env['CONCLAVE_SEARCH'] ? 1_800_000 : 60_000,
     hookTimeout: 120_000,
     setupFiles: ['scripts/test/vitest-file.mjs'],
     projects: [

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm run check:<name>`: checks on real servers that take too long for `npm test`. Arguments after `--` go to the test
+ * `npm run check:<name>`: checks that take too long for `npm test`. Arguments after `--` go to the test
  * runner: `npm run check:truth -- --grep kill`.
  */
 import { prepareLines } from './nats-server/tested-lines.mjs';
@@ -10,7 +10,14 @@ import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
 import { runPackage } from './setup/run.mjs';
 
-/** @type {Readonly<Record<string, { files: readonly string[], env?: Record<string, string>, browser?: boolean }>>} */
+/**
+ * @typedef {object} Check
+ * @property {readonly string[]} files
+ * @property {Record<string, string>} [env]
+ * @property {'real' | 'unit' | 'browser'} [kind] defaults to `real`
+ */
+
+/** @type {Readonly<Record<string, Check>>} */
 const checks = {
   // Checks the wizards' validation, and the configuration they expect servers to report back, on every release line.
   rules: {
@@ -25,23 +32,27 @@ const checks = {
     env: { CONCLAVE_FULL: '1', CONCLAVE_EVACUATED_STREAMS: '60' },
   },
   // A healthy cluster shows no problems for ten minutes.
-  calm: { files: ['calm.check'], browser: true },
+  calm: { files: ['calm.check'], kind: 'browser' },
   // Checks what pages show in twenty failure scenarios.
-  truth: { files: ['truth.check'], browser: true },
+  truth: { files: ['truth.check'], kind: 'browser' },
+  // Tries every property on new random cases.
+  properties: { files: [], env: { CONCLAVE_FULL: '1', CONCLAVE_SEARCH: '1' }, kind: 'unit' },
 };
 
 requireNode();
 const check = checks[process.argv[2] ?? ''];
 if (check === undefined) throw new Error(`which check? ${Object.keys(checks).join(', ')}`);
+const { kind = 'real' } = check;
 await ensureDependencies();
-const lines = await prepareLines();
+const lines = kind === 'unit' ? {} : await prepareLines();
 /** @param {string} runner @param {readonly string[]} words @param {Record<string, string>} [env] */
 const run = (runner, words, env) =>
   runPackage(runner, [...words, ...check.files, ...process.argv.slice(3)], {
     env: { ...lines, ...check.env, ...env },
     onLine: (line) => console.log(line),
   });
-const { code } = check.browser ? await runInBrowser() : await run('vitest/vitest.mjs', ['run', '--project=real']);
+const { code } =
+  kind === 'browser' ? await runInBrowser() : await run('vitest/vitest.mjs', ['run', `--project=${kind}`]);
 process.exitCode = code;
 
 async function runInBrowser() {
