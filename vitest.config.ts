@@ -11,9 +11,8 @@ export default defineConfig({
   test: {
     environment: 'node',
     maxWorkers: 4,
-    // A last resort: waits have their own timeouts, up to 30 s, with more specific errors. A search for
-    // counterexamples takes longer.
-    testTimeout: process.env['CONCLAVE_SEARCH'] ? 1_800_000 : 60_000,
+    // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
+    testTimeout: 60_000,
     hookTimeout: 120_000,
     setupFiles: ['scripts/test/vitest-file.mjs'],
     projects: [
@@ -23,6 +22,8 @@ export default defineConfig({
           name: 'unit',
           include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs'],
           exclude: [...configDefaults.exclude, real],
+          // The slowest property takes two minutes on a busy machine, and ten times that in `check:properties`.
+          testTimeout: process.env['CONCLAVE_SEARCH'] ? 3_000_000 : 300_000,
           ...shared,
         },
       },

@@ -68,7 +68,6 @@ describe('the smallest sets that stop something', () => {
       polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
       expectBruteForce(rowsOf(replay.model));
     },
-    240_000,
   );
 
   test.prop([anyLargeCluster], tries(1_000))(
@@ -77,7 +76,6 @@ describe('the smallest sets that stop something', () => {
       const whole = cluster.up.length === 0 ? cluster : revived(cluster);
       expectBruteForce(settled(cluster, whole));
     },
-    240_000,
   );
 
   test.prop([anyLargeCluster, fc.integer({ min: 1, max: 6 })])(

@@ -48,7 +48,6 @@ describe('the failure impact', () => {
         });
       }
     },
-    240_000,
   );
 
   test.prop([anyScenario, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5'])])(

@@ -38,7 +38,6 @@ describe('the fault tolerance of a cluster', () => {
       polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
       expectBruteForce(rowsOf(replay.model));
     },
-    240_000,
   );
 
   test.prop([anyLargeCluster])('is exact in clusters of up to eight servers', (cluster) => {
