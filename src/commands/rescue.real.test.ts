@@ -9,7 +9,9 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { rescueChecks, type Command, type Outcome, type Plan } from '../domain/actions/commands/command';
 import { rescueAfter } from '../domain/actions/rules/meta-rescue';
 import { domainName, serverName } from '../domain/base/ids';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import type { Finding } from '../domain/cluster/model/finding';
+import type { ClusterRow } from '../engine/protocol';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { leaderlessLonger } from '../testing/leaderless';
 import { prove, summarizeOutcome } from '../testing/proofs';
@@ -21,9 +23,15 @@ const rescue: Command = { kind: 'metaRescue', domain: hub, checks: rescueChecks 
 interface Jsz {
   readonly meta_cluster?: { readonly leader?: string; readonly rescue?: boolean; readonly cluster_size?: number };
   readonly account_details?: readonly {
-    readonly stream_detail?: readonly { readonly name: string; readonly state: { readonly messages: number } }[];
+    readonly stream_detail?: readonly {
+      readonly name: string;
+      readonly state: { readonly messages: number };
+      readonly cluster?: { readonly leader?: string };
+    }[];
   }[];
 }
+
+const streamsIn = (jsz: Jsz) => (jsz.account_details ?? []).flatMap(({ stream_detail: details }) => details ?? []);
 
 describeLines('2.14')('two of three %s servers permanently lost', (line) => {
   const pages: TestPage[] = [];
@@ -101,6 +109,13 @@ describeLines('2.14')('two of three %s servers permanently lost', (line) => {
     expect(connected).toMatchObject({ ok: true });
     const row = page.watch('cluster');
     await row.until((rows) => only(rows).metas[0]?.quorum.have === 3, 'three peers');
+    // A removal asks for confirmation of whatever the page has not read, and of data that the survivor lacks.
+    const isRead = ({ access, streams }: ClusterRow['accounts'][number]) =>
+      access !== 'unknown' && streams !== 'unknown';
+    await row.until((rows) => only(rows).accounts.length === 2 && only(rows).accounts.every(isRead), 'both accounts');
+    const isReplicated = ({ replicas }: StreamModel) =>
+      replicas.filter(({ state }) => state?.messages === 10).length === 3;
+    await page.watch('streams').until((rows) => rows.some(isReplicated), 'all messages on all replicas');
     await until(page, rescue, 'hasLeader');
     for (const name of lost) await cluster.kill(name);
     await row.until((rows) => only(rows).metas[0]?.leadership.kind === 'noQuorum', 'the loss of the quorum', 40_000);
@@ -109,9 +124,12 @@ describeLines('2.14')('two of three %s servers permanently lost', (line) => {
       return;
     }
     await until(page, rescue, 'tooSoon');
-    // After a real ten minutes, it would no longer report a leader; here that takes up to 20 s.
-    const forgot = async () => !((await cluster.monitor(survivor, '/jsz')) as Jsz).meta_cluster?.leader;
-    await waitFor(forgot, { what: 'no leader, as reported by the server itself' });
+    // After a real ten minutes, it would report no leader of any group; here that takes up to 20 s.
+    const forgot = async () => {
+      const own = (await cluster.monitor(survivor, '/jsz?streams=true')) as Jsz;
+      return !own.meta_cluster?.leader && streamsIn(own).every((stream) => !stream.cluster?.leader);
+    };
+    await waitFor(forgot, { what: 'no leader, as reported by the server itself', timeoutMs: 60_000 });
     skipped = rescueAfter;
     const plan = await until(page, rescue, 'allowed');
     expect(plan.effect).toMatchObject({ survivors: [survivor], missing: lost, cluster: cluster.clusterName });
@@ -131,7 +149,6 @@ describeLines('2.14')('two of three %s servers permanently lost', (line) => {
     }
     const jsz = (await cluster.monitor(survivor, '/jsz?streams=true')) as Jsz;
     expect(jsz.meta_cluster?.cluster_size).toBe(1);
-    const streams = (jsz.account_details ?? []).flatMap(({ stream_detail: details }) => details ?? []);
-    expect(streams.find(({ name }) => name === 'KEPT')?.state.messages).toBe(10);
+    expect(streamsIn(jsz).find(({ name }) => name === 'KEPT')?.state.messages).toBe(10);
   }, 120_000);
 });
