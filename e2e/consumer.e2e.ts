@@ -148,3 +148,19 @@ test('a pinned client is shown and unpinned, after which this page can fetch @fu
     await expect(page.getByTestId('delivery')).toHaveCount(fetched);
   }
 });
+
+test('a disconnected page calls the leader unknown, not missing @full', async ({ page }) => {
+  await made('unseen');
+  await opened(page, 'unseen');
+  const main = page.getByRole('main');
+  await expect(main).toContainText(/Leader: n\d\./);
+  const names = world.cluster.servers.map(({ name }) => name);
+  for (const name of names) await world.cluster.freeze(name);
+  try {
+    await expect(page.getByText('Disconnected from the cluster').first()).toBeVisible({ timeout: 60_000 });
+    await expect(main).toContainText('The leader is unknown.');
+    await expect(main).not.toContainText('No leader');
+  } finally {
+    for (const name of names) await world.cluster.thaw(name);
+  }
+});

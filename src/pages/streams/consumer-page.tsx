@@ -18,7 +18,7 @@ import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { consumerAttributes, leaderOf } from '../../widgets/data-attributes';
+import { consumerAttributes } from '../../widgets/data-attributes';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { ConsumerConfigPanel } from './consumer-config-panel';
@@ -191,14 +191,16 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
 function Lead({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();
   const { config } = consumer;
-  const leader = leaderOf(consumer);
+  const { leadership } = consumer.group;
   return (
     <>
       <StreamLink consumer={consumer.key} />
       {' · '}
       {joinSentences([
         config === null ? '' : t(`consumer:kinds.${config.deliverSubject === null ? 'pull' : 'push'}`),
-        leader === '' ? t('consumer:leaderless') : t('consumer:leader', { leader: literal(leader) }),
+        leadership.kind === 'led'
+          ? t('consumer:leader', { leader: literal(leadership.by) })
+          : t(leadership.kind === 'unknown' ? 'consumer:leaderUnknown' : 'consumer:leaderless'),
       ])}{' '}
       <span className="text-text-3">
         <Age at={consumer.asOf} ago />

@@ -18,6 +18,7 @@ export default {
   },
   leader: 'Leader: {{leader}}.',
   leaderless: 'No leader: messages are not being delivered.',
+  leaderUnknown: 'The leader is unknown.',
   paused: 'Paused until {{until}}',
   pausedUnknown: 'Paused',
   pausedLeft: 'No messages are delivered for another {{left}}, unless the consumer is resumed.',

@@ -12,6 +12,7 @@ export default {
   kinds: { pull: '拉取消费者：由客户端请求消息。', push: '推送消费者：由其领导者将消息投递到主题。' },
   leader: '领导者：{{leader}}。',
   leaderless: '没有领导者，消息无法投递。',
+  leaderUnknown: '领导者未知。',
   paused: '暂停至 {{until}}',
   pausedUnknown: '已暂停',
   pausedLeft: '除非恢复此消费者，否则 {{left}}内不会投递消息。',
