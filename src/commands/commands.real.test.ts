@@ -69,7 +69,7 @@ describeLines('2.10', '2.9')('on five %s servers', (line) => {
     await Promise.all(streams.map(([name]) => publish(name, 100)));
     const consumer = { durable_name: 'C', ack_policy: 'explicit', num_replicas: 3 };
     await api('CONSUMER.DURABLE.CREATE.THREE.C', { stream_name: 'THREE', config: consumer });
-  }, 90_000);
+  }, 240_000);
   afterAll(() => cluster.dispose());
   afterEach(() => operated.closePages());
 

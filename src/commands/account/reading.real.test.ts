@@ -340,7 +340,12 @@ describeLines('2.10')('reading a stream on nats-server %s', (line) => {
     expect(await tell('message', { stream: keyOf('A.B'), at: { kind: 'sequence', seq: 1 } })).toEqual(unsendable);
     expect(await tell('sequenceAt', { stream: keyOf('DIRECT'), time: 1e300 })).toEqual(unsendable);
     await api('STREAM.CREATE.EMPTY', { name: 'EMPTY', subjects: ['EMPTY.>'] });
-    // The meta leader may not know the stream yet.
+    // Until the meta leader knows the stream, its "not found" races with the response of the stream's leader.
+    const isListed = async () => {
+      const { streams: names } = (await askAccount('$JS.API.STREAM.NAMES')) as { streams?: string[] | null };
+      return names?.includes('EMPTY');
+    };
+    await waitFor(isListed, { what: 'the empty stream in the list of the meta leader' });
     const isKnown = async () => (await tell('messagePage', everything('EMPTY'))).ok;
     await waitFor(isKnown, { what: 'the empty stream' });
     for (const order of ['newest', 'oldest'])
