@@ -15,6 +15,7 @@ const layers = {
   collect: ['wire', 'transport', 'domain', 'lib'],
   commands: ['collect', 'wire', 'transport', 'domain', 'lib'],
   engine: ['collect', 'wire', 'transport', 'domain', 'lib'],
+  service: ['engine', 'commands', 'transport', 'domain', 'lib'],
   state: ['domain', 'lib'],
   ui: ['lib'],
   widgets: ['ui', 'domain', 'lib'],
@@ -77,7 +78,7 @@ const domainRules = [
 ];
 
 /** Packages that one layer alone may import. */
-const owners = { 'nats\\.ws': 'transport', '@tanstack/react-query': '(state|app)', zustand: 'state' };
+const owners = { 'nats\\.ws': 'transport', 'ws/': 'service', '@tanstack/react-query': '(state|app)', zustand: 'state' };
 
 module.exports = {
   forbidden: [
@@ -98,13 +99,19 @@ module.exports = {
     {
       name: 'pure-layers-know-no-react',
       severity: 'error',
-      from: { path: `${root}/(lib|domain|wire|transport|collect|commands|engine)/`, pathNot: '\\.test\\.' },
+      from: { path: `${root}/(lib|domain|wire|transport|collect|commands|engine|service)/`, pathNot: '\\.test\\.' },
       to: { path: '^node_modules/(react|react-dom|@tanstack|zustand|recharts|i18next)' },
+    },
+    {
+      name: 'node-only-in-the-service',
+      severity: 'error',
+      from: { path: `${root}/`, pathNot: `${root}/(service|testing)/|\\.(test|cli|bench)\\.` },
+      to: { dependencyTypes: ['core'] },
     },
     {
       name: 'commands-only-in-the-full-engine',
       severity: 'error',
-      from: { path: `${root}/`, pathNot: `${root}/(commands/|engine/full\\.ts$)|\\.(test|cli)\\.` },
+      from: { path: `${root}/`, pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli)\\.` },
       to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
     },
     {
