@@ -11,6 +11,7 @@ import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';
+import type { HistoryStore } from './history-store';
 import type { InventoryStore } from './inventory-store';
 import type { KeyStore } from './key-store';
 import type { KnownClusterStore } from './known-cluster-store';
@@ -31,6 +32,8 @@ export interface EngineDeps {
   readonly clusters: KnownClusterStore;
   readonly inventory: InventoryStore;
   readonly audit: AuditStore;
+  /** `null` in the browser, where history lasts as long as the page. */
+  readonly history: HistoryStore | null;
   /** `null` if the browser has no key store, in which case credentials cannot be sealed. */
   readonly keys: KeyStore | null;
   /** Web Locks, shared by all pages of the browser. `null` if unsupported. */

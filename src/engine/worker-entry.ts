@@ -27,6 +27,7 @@ export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: En
     clusters: typeof indexedDB === 'undefined' ? memoryKnownClusterStore() : indexedDbKnownClusterStore(),
     inventory: typeof indexedDB === 'undefined' ? memoryInventoryStore() : indexedDbInventoryStore(),
     audit: typeof indexedDB === 'undefined' ? memoryAuditStore() : indexedDbAuditStore(),
+    history: null,
     keys: indexedDbKeyStore(),
     // Missing in an insecure context, despite what the types say.
     locks: 'locks' in navigator ? navigator.locks : null,

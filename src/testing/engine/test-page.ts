@@ -56,6 +56,7 @@ export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
     clusters: memoryKnownClusterStore(),
     inventory: memoryInventoryStore(),
     audit: memoryAuditStore(),
+    history: null,
     keys: memoryKeyStore(),
     locks: null,
     commands: null,
