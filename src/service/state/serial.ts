@@ -1,0 +1,22 @@
+/** Runs tasks one at a time, in the order in which they were added. */
+export class Serial {
+  #last: Promise<unknown> = Promise.resolve();
+  #size = 0;
+
+  get isIdle(): boolean {
+    return this.#size === 0;
+  }
+
+  /** A task that fails does not stop later ones. */
+  run<T>(task: () => Promise<T>): Promise<T> {
+    this.#size += 1;
+    const result = this.#last.then(task).finally(() => (this.#size -= 1));
+    this.#last = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Resolves when no task is left, including those that are added meanwhile. */
+  async idle(): Promise<void> {
+    while (!this.isIdle) await this.#last;
+  }
+}
