@@ -105,7 +105,7 @@ module.exports = {
     {
       name: 'node-only-in-the-service',
       severity: 'error',
-      from: { path: `${root}/`, pathNot: `${root}/(service|testing)/|\\.(test|cli|bench)\\.` },
+      from: { path: `${root}/`, pathNot: `${root}/(service|testing|wire/fixtures)/|\\.(test|cli|bench)\\.` },
       to: { dependencyTypes: ['core'] },
     },
     {
