@@ -98,6 +98,15 @@ describe('a meta leader step-down', () => {
     expect(sent()).toEqual([]);
   });
 
+  it('is sent once if two pages request it at the same time', async () => {
+    const { commands, run, sent } = await session();
+    const [one, other] = [await commands.plan(command), await commands.plan(command)];
+    const first = commands.run(one, new AbortController().signal);
+    expect(await run(other)).toEqual(ok({ kind: 'aborted', reason: 'planChanged' }));
+    expect(await first).toMatchObject(ok({ kind: 'verified' }));
+    expect(sent()).toHaveLength(1);
+  });
+
   it('is not sent if the leader has stopped responding', async () => {
     const { commands, clock, cluster, run, sent } = await session();
     const plan = await commands.plan(command);

@@ -20,6 +20,7 @@ import type { TransportError } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
 import { changeReplies } from '../wire/ops/change';
 import type { PipelineDeps, RereadScope } from './deps';
+import { inTurn } from './group-queue';
 import { runPreflight } from './preflight';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
@@ -56,14 +57,23 @@ function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
 }
 
 /**
- * Re-reads and rechecks the plan, briefly waits out refusals that one slow round may have caused, sends once, and
- * verifies the result by reading, unless it is cancelled in the meantime.
+ * Waits for its turn, re-reads and rechecks the plan, briefly waits out refusals that one slow round may have caused,
+ * sends once, and verifies the result by reading, unless it is cancelled in the meantime.
  */
-export async function runCommand(
+export function runCommand(
   deps: PipelineDeps,
   plan: Plan,
   isCancelled: () => boolean = () => false,
   deliver: Deliver | null = null,
+): Promise<Outcome> {
+  return inTurn(deps, plan.command, () => checkSendVerify(deps, plan, isCancelled, deliver));
+}
+
+async function checkSendVerify(
+  deps: PipelineDeps,
+  plan: Plan,
+  isCancelled: () => boolean,
+  deliver: Deliver | null,
 ): Promise<Outcome> {
   const scope = rereadScopeOf(plan.command);
   const waitsUntil = deps.clock.now() + recheckTimeout;
