@@ -5,7 +5,7 @@ import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startI18n } from '../../app/i18n/start';
 import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
 import type { ToEngine } from '../../engine/protocol';
-import { idleStatus } from '../../engine/start-engine';
+import { idleStatus } from '../../engine/session-holder';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
 import { rememberedUrls } from '../../state/remembered-urls';

@@ -1,0 +1,46 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { Codec } from './codec';
+
+const codec = new Codec();
+const carried = (value: unknown) => codec.decode(Buffer.from(codec.encode(value)));
+
+describe('the codec', () => {
+  it.each<[string, unknown]>([
+    ['a counter beyond 2^53', 2n ** 64n - 1n],
+    ['a small negative bigint', -1n],
+    ['numbers that JSON lacks', [Number.NaN, Number.POSITIVE_INFINITY, Number.MAX_SAFE_INTEGER, 0.1]],
+    ['bytes', new Uint8Array([0, 255, 7])],
+    ['part of a lag series', new Float64Array([1, Number.NaN, 2.5, 4]).subarray(1, 3)],
+    ['a map', new Map([['a', { count: 1n }]])],
+    ['a set', new Set(['n1', 'n2'])],
+    ['a long text that starts with a byte order mark', `\uFEFF${'x'.repeat(500)}`],
+    ['a key that starts with one', { [`\uFEFF${'x'.repeat(500)}`]: 1 }],
+  ])('carries %s', (_what, value) => {
+    expect(carried({ before: 'x', value })).toStrictEqual({ before: 'x', value });
+  });
+
+  it('carries a key named __proto__ as data', () => {
+    const metadata = carried(JSON.parse('{"__proto__":{"admin":true},"a":1}')) as object;
+    expect(JSON.stringify(metadata)).toBe('{"__proto__":{"admin":true},"a":1}');
+    expect(Object.getPrototypeOf(metadata)).toBe(Object.prototype);
+  });
+
+  it('carries any JSON', () => {
+    for (const text of fc.sample(fc.json({ stringUnit: 'binary' }), { numRuns: 300, seed: 1 }))
+      expect(JSON.stringify(carried(JSON.parse(text)))).toBe(JSON.stringify(JSON.parse(text)));
+  });
+
+  it('omits properties that are undefined', () => {
+    expect(carried({ a: undefined, b: null })).toStrictEqual({ b: null });
+  });
+
+  it('puts a value that was encoded in advance into several messages', () => {
+    const row = codec.preencode({ messages: 5n });
+    expect([carried({ row }), carried([row])]).toStrictEqual([{ row: { messages: 5n } }, [{ messages: 5n }]]);
+  });
+
+  it.each([new Blob(['x']), new Error('x'), new Date(0), new Int32Array(1)])('refuses %o', (value) => {
+    expect(() => codec.encode({ value })).toThrow('cannot encode');
+  });
+});

@@ -1,0 +1,62 @@
+import { OpServer, type OpHandlers } from './op-server';
+import type { FromEngine, ToEngine } from './protocol';
+import type { Audience, SessionHolder } from './session-holder';
+import { WatchBoard } from './watch-board';
+
+/** The engine's side of one page. */
+export interface ServedPage {
+  readonly receive: (message: ToEngine) => void;
+  /** Call when the page is gone. Actions that were already sent are still verified and recorded. */
+  readonly close: () => void;
+}
+
+/** Serves one page from a session that others may share. `ops`: all that this page may request. */
+export function servePage(
+  holder: SessionHolder,
+  ops: Partial<OpHandlers>,
+  post: (message: FromEngine) => void,
+): ServedPage {
+  const board = new WatchBoard(post);
+  const page: Audience = { board, post, isVisible: true };
+  const requests = new OpServer(ops, post, holder.fault);
+  const leave = holder.join(page);
+
+  function handle(message: ToEngine): void {
+    switch (message.type) {
+      case 'req':
+        requests.request(message.id, message.op, message.args);
+        return;
+      case 'abort':
+        requests.abort(message.id);
+        return;
+      case 'credit':
+        board.credit(message.n);
+        return;
+      case 'watch':
+        board.watch(message.id, message.topic, message.filter);
+        break;
+      case 'unwatch':
+        board.unwatch(message.id);
+        break;
+      case 'visible':
+        page.isVisible = message.on;
+        board.setVisible(message.on);
+        break;
+    }
+    holder.adjustPolls();
+  }
+
+  return {
+    receive(message) {
+      try {
+        handle(message);
+      } catch (error) {
+        holder.fault(error);
+      }
+    },
+    close() {
+      requests.stop();
+      leave();
+    },
+  };
+}

@@ -1,0 +1,49 @@
+import { err, ok } from '../lib/result';
+import type { OpHandlers } from './op-server';
+import type { SessionHolder } from './session-holder';
+import type { SignInOp } from './sign-in-ops';
+
+const notAvailable = err({ code: 'notAvailable' } as const);
+
+/** The operations within a session. Call once for each page. */
+export function sessionOps(holder: SessionHolder): Omit<OpHandlers, SignInOp> {
+  const commands = () => holder.session?.commands();
+  return {
+    refresh: async () => {
+      await holder.session?.refresh();
+      return holder.session ? ok(null) : notAvailable;
+    },
+    recording: () => Promise.resolve(holder.session ? ok(holder.session.recording()) : notAvailable),
+    accountAccess: () => Promise.resolve(holder.session ? ok(holder.session.accountAccess()) : notAvailable),
+    evacuate: async (request) => {
+      const port = await commands();
+      return port ? ok(await port.evacuate(request)) : notAvailable;
+    },
+    planCommand: async (command) => {
+      const port = await commands();
+      return port ? ok(await port.plan(command)) : notAvailable;
+    },
+    runCommand: async (plan, signal, sent) => {
+      (await commands())?.onSent(plan, sent);
+      const ran = await holder.session?.run(plan, signal);
+      if (!ran) return notAvailable;
+      return ran.ok ? ran : err({ code: 'refused', reason: ran.error });
+    },
+    connectAccount: async (signIn, signal) => {
+      const port = await commands();
+      return port ? port.connectAccount(signIn, signal) : notAvailable;
+    },
+    disconnectAccount: async (account) => {
+      await (await commands())?.disconnectAccount(account);
+      return ok(null);
+    },
+    clients: async (server) => {
+      const port = await commands();
+      return port ? ok(await port.clients(server)) : notAvailable;
+    },
+    accountQuery: async (request, signal) => {
+      const port = await commands();
+      return port ? ok(await port.accountQuery(request, signal)) : notAvailable;
+    },
+  };
+}
