@@ -12,9 +12,12 @@ import { planNow } from './run';
 /** A stream leader acknowledges within about 10 ms, or up to a second after an election (ms). */
 const ackDeadline = 3000;
 
+/** How long the service may take to identify the cluster and write an entry (ms). A browser goes on sooner. */
+const keepDeadline = 5000;
+
 type RunPlan = () => Promise<Result<Outcome, RefusalReason>>;
 
-/** Runs a plan with an audit entry before and after: in this browser, and in the audit stream if one is configured. */
+/** Runs a plan with an audit entry before and after: locally, and in the audit stream if one is configured. */
 export async function runAudited(
   deps: PipelineDeps,
   plan: Plan,
@@ -23,22 +26,41 @@ export async function runAudited(
   const { audit, clock } = deps;
   const policy = audit.target?.policy ?? 'off';
   const entry = auditEntry(newId(clock.now()), clock.now(), audit.actor(), plan);
-  await audit.keep(entry);
+  if (!(await keep(deps, entry))) {
+    const outcome = { kind: 'aborted', reason: 'auditNotSaved' } as const;
+    // Waiting for the same store again would only delay the outcome.
+    void keep(deps, { ...entry, end: { at: clock.now(), outcome, after: plan.basis } });
+    return ok(outcome);
+  }
   const isPublished = policy !== 'off' && (await publish(deps, entry));
   const kept: AuditEntry = policy === 'off' ? entry : { ...entry, published: isPublished ? 'intent' : 'failed' };
-  if (policy !== 'off') await audit.keep(kept);
+  if (policy !== 'off') await keep(deps, kept);
   if (policy === 'required' && !isPublished) {
     const outcome = { kind: 'aborted', reason: 'auditNotTaken' } as const;
-    await audit.keep({ ...kept, end: { at: clock.now(), outcome, after: plan.basis } });
+    await keep(deps, { ...kept, end: { at: clock.now(), outcome, after: plan.basis } });
     return ok(outcome);
   }
   const ran = await run();
   if (!ran.ok) return ran;
   const after = (await planNow(deps, plan.command)).basis;
   const ended: AuditEntry = { ...kept, end: { at: clock.now(), outcome: ran.value, after } };
-  await audit.keep(ended);
-  if (isPublished && (await publish(deps, ended))) await audit.keep({ ...ended, published: 'whole' });
+  await keep(deps, ended);
+  if (isPublished && (await publish(deps, ended))) await keep(deps, { ...ended, published: 'whole' });
   return ran;
+}
+
+/** Returns whether the entry's action may be sent. A failure has been reported by the store. */
+function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolean> {
+  return new Promise((resolve) => {
+    const cancel = clock.after(keepDeadline, () => resolve(false));
+    audit
+      .keep(entry)
+      .finally(cancel)
+      .then(
+        () => resolve(true),
+        () => resolve(false),
+      );
+  });
 }
 
 /** Returns whether a stream stored the entry, which only its acknowledgement proves. */

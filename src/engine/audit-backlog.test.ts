@@ -59,6 +59,14 @@ describe('the backlog of audit log writes', () => {
     expect(await store.load('C1')).toEqual([entry('1', { published: 'intent' }), entry('2')]);
   });
 
+  it('does not retry a state of an entry that a later one has replaced', async () => {
+    const answers = [() => Promise.reject(new Error('quota')), () => new Promise<void>((done) => setImmediate(done))];
+    const { backlog, clock, store } = backlogOf(() => answers.shift()?.() ?? Promise.resolve());
+    await Promise.all([backlog.put('C1', entry('1')), backlog.put('C1', entry('1', { published: 'whole' }))]);
+    await clock.advance(10_000);
+    expect(await store.load('C1')).toEqual([entry('1', { published: 'whole' })]);
+  });
+
   it('does not treat an unreadable store as empty', async () => {
     const store = memoryAuditStore();
     await store.put('C1', entry('1'));

@@ -10,6 +10,8 @@ const retryAfter: DurationMs = 10_000;
 interface BacklogEntry {
   readonly cluster: string;
   readonly entry: AuditEntry;
+  /** Higher for later writes. */
+  readonly order: number;
 }
 
 export interface AuditBacklogDeps {
@@ -20,17 +22,25 @@ export interface AuditBacklogDeps {
   readonly onError: (error: unknown) => void;
 }
 
-/** Wraps the audit store so that actions wait for it only briefly. Slow or failed writes are completed later. */
+/**
+ * Wraps the audit store so that slow or failed writes are completed later. Actions wait for it only briefly, unless it
+ * is mandatory.
+ */
 export class AuditBacklog implements AuditStore {
   readonly #deps: AuditBacklogDeps;
   /** Entries whose current state is not in the store yet, by id. */
   readonly #missing = new Map<string, BacklogEntry>();
+  #writes = 0;
   #isRetrying = false;
   /** Number of overdue loads. */
   #unread = 0;
 
   constructor(deps: AuditBacklogDeps) {
     this.#deps = deps;
+  }
+
+  get isMandatory(): boolean {
+    return this.#deps.store.isMandatory ?? false;
   }
 
   /** Number of entries that will be lost with this engine unless the store accepts them first. */
@@ -56,14 +66,19 @@ export class AuditBacklog implements AuditStore {
     return entries;
   }
 
-  /** Never rejects. Does not wait while an earlier write is outstanding. */
+  /**
+   * With a mandatory store, resolves only if the entry is written. With any other, never rejects, and does not wait
+   * while an earlier write is outstanding.
+   */
   async put(cluster: string, entry: AuditEntry): Promise<void> {
-    const row = { cluster, entry };
+    this.#writes += 1;
+    const row = { cluster, entry, order: this.#writes };
     const written = this.#write(row);
     if (this.size > 0 || (await withStorageTimeout(this.#deps.clock, written)) !== true) {
       this.#missing.set(entry.id, row);
       this.#deps.onChange();
     }
+    if (this.isMandatory && !(await written)) throw new Error('the audit entry was not written');
   }
 
   async #read(cluster: string): Promise<readonly AuditEntry[]> {
@@ -88,7 +103,8 @@ export class AuditBacklog implements AuditStore {
       return false;
     }
     // Not if a newer state of the entry is waiting.
-    if (this.#missing.get(id) === row) {
+    const waiting = this.#missing.get(id);
+    if (waiting && waiting.order <= row.order) {
       this.#missing.delete(id);
       this.#deps.onChange();
     }

@@ -3,6 +3,11 @@ import { deleteMany, openDatabase, putMany, readRange } from './indexed-db';
 
 /** Persists a cluster's audit log beyond the page's lifetime. */
 export interface AuditStore {
+  /**
+   * No action may be sent unless this store has its entry, as in the service. A browser's store is not mandatory: its
+   * user may be unable to make room, and must still be able to act.
+   */
+  readonly isMandatory?: boolean;
   load(cluster: string): Promise<readonly AuditEntry[]>;
   /** Resolves once the entry is written. Only then is the action sent. */
   put(cluster: string, entry: AuditEntry): Promise<void>;

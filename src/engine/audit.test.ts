@@ -73,6 +73,12 @@ describe('the audit log', () => {
     expect(await store.load('~1')).toEqual([ended]);
   });
 
+  it('holds only the newest 1,000 entries in memory if a mandatory store has the others', async () => {
+    const audit = auditOf({ load: () => Promise.resolve([]), put: () => Promise.resolve(), isMandatory: true });
+    for (let id = 1000; id <= 2001; id += 1) await audit.keep({ ...entry, id: String(id) });
+    expect([audit.entries.size, [...audit.entries.keys()][0]]).toEqual([1000, '1002']);
+  });
+
   it('reports a store failure without blocking actions', async () => {
     const reported: unknown[] = [];
     const full: AuditStore = { load: () => Promise.resolve([]), put: () => Promise.reject(new Error('quota')) };

@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../domain/actions/audit/entry';
+import { auditIdsToEvict, type AuditEntry } from '../domain/actions/audit/entry';
 import type { AuditStore } from './audit-store';
 
 export interface AuditDeps {
@@ -15,6 +15,8 @@ export class Audit {
   #entries: ReadonlyMap<string, AuditEntry> = new Map();
   /** Ids of the entries that are held back until the cluster is identified. */
   readonly #waiting = new Set<string>();
+  /** By id: hands the write of a held-back entry to the action that waits for it. */
+  readonly #onWrite = new Map<string, (written: Promise<void>) => void>();
   /**
    * The cluster that each of this session's entries is stored under. An outcome goes with its start, even after a
    * disconnect.
@@ -42,21 +44,38 @@ export class Audit {
     if (cluster === null) return;
     const waiting = [...this.#waiting].flatMap((id) => this.#entries.get(id) ?? []);
     this.#waiting.clear();
-    for (const entry of waiting) void this.#write(cluster, entry);
+    for (const entry of waiting) {
+      const written = this.#write(cluster, entry);
+      this.#onWrite.get(entry.id)?.(written);
+    }
+    this.#onWrite.clear();
     if (!this.#isLoaded) this.#load(cluster).catch(this.#deps.onError);
     this.#isLoaded = true;
   }
 
   /**
    * Resolves when the write has succeeded or failed. A failure is reported but does not block actions, as the store may
-   * be full.
+   * be full. With a mandatory store, resolves only once the entry is written, and rejects if that fails.
    */
   async keep(entry: AuditEntry): Promise<void> {
-    this.#entries = new Map(this.#entries).set(entry.id, entry);
+    const { isMandatory = false } = this.#deps.store;
+    const entries = new Map(this.#entries);
+    // The service runs for months, and its store has the older entries.
+    if (isMandatory && !entries.has(entry.id)) this.#makeRoom(entries, entry.id);
+    this.#entries = entries.set(entry.id, entry);
     this.#deps.onChange();
     const cluster = this.#places.get(entry.id) ?? this.#cluster;
-    if (cluster === null) this.#waiting.add(entry.id);
-    else await this.#write(cluster, entry);
+    if (cluster !== null) return this.#write(cluster, entry);
+    this.#waiting.add(entry.id);
+    if (isMandatory) await new Promise<void>((resolve) => void this.#onWrite.set(entry.id, resolve));
+  }
+
+  #makeRoom(entries: Map<string, AuditEntry>, added: string): void {
+    for (const id of auditIdsToEvict([...entries.keys(), added])) {
+      if (this.#waiting.has(id)) continue;
+      if (entries.get(id)?.end) this.#places.delete(id);
+      entries.delete(id);
+    }
   }
 
   async #write(cluster: string, entry: AuditEntry): Promise<void> {
@@ -64,6 +83,7 @@ export class Audit {
     try {
       await this.#deps.store.put(cluster, entry);
     } catch (error) {
+      if (this.#deps.store.isMandatory === true) throw error;
       this.#deps.onError(error);
     }
   }

@@ -273,6 +273,7 @@ export default {
     accountNotLive: 'The connection for this account is down or not responding.',
     auditNotTaken:
       'The audit stream did not accept the entry, and this installation requires one before any request is sent. Check the stream and this user’s permissions for its subject.',
+    auditNotSaved: 'The audit entry could not be saved. Check the service’s disk space, or try again in a minute.',
     calledOff: 'The action was cancelled.',
     unsendable: 'A name in the request cannot be used in a subject.',
     nameInUse: 'This name is already in use.',

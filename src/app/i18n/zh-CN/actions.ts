@@ -255,6 +255,7 @@ export default {
     notPermitted: '当前用户无权向该请求的主题发布消息。',
     accountNotLive: '此账户的连接已断开或无响应。',
     auditNotTaken: '审计流未接受该记录，而此部署要求先写入记录才能发送请求。请检查审计流以及当前用户对其主题的权限。',
+    auditNotSaved: '无法保存审计记录。请检查服务的磁盘空间，或一分钟后重试。',
     calledOff: '操作已取消。',
     unsendable: '请求中有名称不能用于主题。',
     nameInUse: '此名称已被使用。',

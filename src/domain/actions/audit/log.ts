@@ -3,11 +3,14 @@ import type { Actor, AuditEntry } from './entry';
 
 /** The dependencies for recording actions. */
 export interface AuditLog {
-  /** `null`: record in this browser only. */
+  /** `null`: record in the browser or the service only. */
   readonly target: AuditTarget | null;
   /** The cluster's name. */
   readonly cluster: () => string;
   readonly actor: () => Actor;
-  /** Saves the entry in this browser. Resolves on success, failure or timeout. */
+  /**
+   * Saves the entry, and resolves when its action may be sent. In a browser that is on success, failure or timeout. In
+   * the service it is only once the entry is on disk: otherwise this rejects or stays pending.
+   */
   readonly keep: (entry: AuditEntry) => Promise<void>;
 }

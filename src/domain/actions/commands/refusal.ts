@@ -79,6 +79,8 @@ export type RefusalReason =
   | 'accountNotLive'
   /** The audit stream did not store the intent, which this installation requires. */
   | 'auditNotTaken'
+  /** The service could not write the audit entry in time, or has not identified the cluster that it belongs to. */
+  | 'auditNotSaved'
   /** A name cannot be used in a subject. */
   | 'unsendable'
   /** An asset with that name already exists. */
