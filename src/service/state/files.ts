@@ -10,6 +10,11 @@ export function errorCode(error: unknown): string | null {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
 }
 
+/** Why a file operation failed, for a message. */
+export function causeOf(error: unknown): string {
+  return errorCode(error) ?? (error instanceof Error ? error.message : String(error));
+}
+
 /** Resolves with `null` if the file or folder does not exist. */
 export async function unlessMissing<T>(reading: Promise<T>): Promise<T | null> {
   try {

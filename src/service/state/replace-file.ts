@@ -1,5 +1,5 @@
-import { open, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { open, rename, rm } from 'node:fs/promises';
+import { dirname, resolve, sep } from 'node:path';
 import { createFolder, fileMode, syncFolder } from './files';
 import { Serial } from './serial';
 
@@ -10,9 +10,9 @@ const writers = new Map<string, Serial>();
 
 /**
  * Replaces a file, or creates it and its folder. After a crash it has either its old or its new content. Calls for one
- * path take effect in order. Large content can be given in parts, so that it is never in memory as a whole.
+ * path take effect in order.
  */
-export async function replaceFile(path: string, content: string | Uint8Array | Iterable<string>): Promise<void> {
+export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
   const file = resolve(path);
   const writer = writers.get(file) ?? new Serial();
   writers.set(file, writer);
@@ -23,13 +23,19 @@ export async function replaceFile(path: string, content: string | Uint8Array | I
   }
 }
 
-async function write(file: string, content: string | Uint8Array | Iterable<string>): Promise<void> {
+/** Resolves when the replacements that have been requested in a folder are done. */
+export async function replacementsDone(folder: string): Promise<void> {
+  const inside = [...writers].filter(([file]) => file.startsWith(`${resolve(folder)}${sep}`));
+  await Promise.all(inside.map(([, writer]) => writer.idle()));
+}
+
+async function write(file: string, content: string | Uint8Array): Promise<void> {
   const unfinished = `${file}${unfinishedSuffix}`;
   await createFolder(dirname(file));
   const handle = await open(unfinished, 'w', fileMode);
   try {
     try {
-      await writeFile(handle, content);
+      await handle.writeFile(content);
       await handle.sync();
     } finally {
       await handle.close();

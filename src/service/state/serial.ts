@@ -2,6 +2,7 @@
 export class Serial {
   #last: Promise<unknown> = Promise.resolve();
   #size = 0;
+  #isClosed = false;
 
   get isIdle(): boolean {
     return this.#size === 0;
@@ -9,6 +10,7 @@ export class Serial {
 
   /** A task that fails does not stop later ones. */
   run<T>(task: () => Promise<T>): Promise<T> {
+    if (this.#isClosed) return Promise.reject(new Error('the state folder is closed'));
     this.#size += 1;
     const result = this.#last.then(task).finally(() => (this.#size -= 1));
     this.#last = result.catch(() => undefined);
@@ -18,5 +20,11 @@ export class Serial {
   /** Resolves when no task is left, including those that are added meanwhile. */
   async idle(): Promise<void> {
     while (!this.isIdle) await this.#last;
+  }
+
+  /** Waits for the tasks that were added so far, and refuses later ones. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.idle();
   }
 }

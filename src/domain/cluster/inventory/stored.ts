@@ -16,6 +16,9 @@ export interface StoredInventory {
   readonly streams: readonly unknown[];
 }
 
+/** Checks all but the rows. */
+export const storedInventory = v.object({ version: v.literal(storedVersion), streams: v.array(v.unknown()) });
+
 export function storeInventory(inventory: Inventory): StoredInventory {
   const all = [...inventory.blocks.values()].flatMap((block) => [...block.values()]);
   const newest =
@@ -25,7 +28,7 @@ export function storeInventory(inventory: Inventory): StoredInventory {
 
 /** Restores stored data, which may be from another build or corrupt. Invalid rows are skipped. */
 export function restoreInventory(stored: unknown): Inventory {
-  const outer = v.safeParse(v.object({ version: v.literal(storedVersion), streams: v.array(v.unknown()) }), stored);
+  const outer = v.safeParse(storedInventory, stored);
   if (!outer.success) return emptyInventory();
   const blocks = new Map<BlockKey, Map<StreamName, RememberedStream>>();
   for (const row of outer.output.streams.slice(0, maxStoredStreams)) {

@@ -1,0 +1,88 @@
+/** One file of the audit log: a JSON line for each state of an entry, of which the last one counts. */
+import { createReadStream } from 'node:fs';
+import { open, type FileHandle } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { createInterface } from 'node:readline';
+import { buffer } from 'node:stream/consumers';
+import * as v from 'valibot';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
+import { isRecord } from '../../lib/is-record';
+import { printable } from '../../lib/plain-json';
+import { createFolder, fileMode, syncFolder } from './files';
+import { replaceFile } from './replace-file';
+
+const newline = 0x0a;
+
+/** Resolves once the entry is on disk. */
+export async function appendEntry(path: string, entry: AuditEntry): Promise<void> {
+  await createFolder(dirname(path));
+  const file = await open(path, 'a+', fileMode);
+  try {
+    const { size } = await file.stat();
+    if (size === 0) await syncFolder(dirname(path));
+    // A crash may have left half a line.
+    const start = size === 0 || (await byteAt(file, size - 1)) === newline ? '' : '\n';
+    try {
+      await file.appendFile(`${start}${printable(JSON.stringify(entry, tagBigInt))}\n`);
+      await file.datasync();
+    } catch (error) {
+      // A full disk takes part of a line, at which tools like jq would stop.
+      await file.truncate(size).catch(() => undefined);
+      throw error;
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+/** Yields `null` for a damaged line. */
+export async function* readEntries(path: string): AsyncGenerator<AuditEntry | null> {
+  for await (const line of createInterface({ input: createReadStream(path), crlfDelay: Infinity })) {
+    if (line !== '') yield parseEntry(line);
+  }
+}
+
+/** Removes the lines that begin before this offset. */
+export async function removeLinesBefore(path: string, offset: number): Promise<void> {
+  const rest = await buffer(createReadStream(path, { start: offset - 1 }));
+  await replaceFile(path, rest.subarray(rest.indexOf(newline) + 1));
+}
+
+async function byteAt(file: FileHandle, position: number): Promise<number | undefined> {
+  return (await file.read(new Uint8Array(1), 0, 1, position)).buffer[0];
+}
+
+function parseEntry(line: string): AuditEntry | null {
+  try {
+    const value: unknown = line.includes('"$bigint"') ? JSON.parse(line, reviveBigInt) : JSON.parse(line);
+    return isEntry(value) ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Counters beyond 2^53 are all that JSON lacks: the rest of an entry is plain data, and configurations are text. */
+function tagBigInt(_key: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? { $bigint: String(value) } : value;
+}
+
+function reviveBigInt(_key: string, value: unknown): unknown {
+  return isRecord(value) && typeof value.$bigint === 'string' ? BigInt(value.$bigint) : value;
+}
+
+const tagged = v.object({ kind: v.string() });
+const basis = v.object({ leader: v.nullable(v.string()), members: v.array(v.string()) });
+const outline = v.object({
+  id: v.string(),
+  at: v.number(),
+  actor: v.object({ user: v.nullable(v.string()) }),
+  command: tagged,
+  request: v.nullable(v.object({ subject: v.string(), body: v.string() })),
+  before: basis,
+  end: v.nullable(v.object({ at: v.number(), outcome: tagged, after: basis })),
+});
+
+/** The outline is enough: the line was written by this program, in this format version. */
+function isEntry(value: unknown): value is AuditEntry {
+  return v.is(outline, value);
+}

@@ -1,0 +1,42 @@
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import type { StartFailure } from '../failure';
+import { fromNewerVersion, notAStateFolder } from './failures';
+import { unlessMissing } from './files';
+import { parseJson } from './json-file';
+import { lockName } from './lock';
+import { replaceFile, unfinishedSuffix } from './replace-file';
+
+/** Increment when earlier versions could no longer read, or would damage, anything in the folder. */
+const formatVersion = 1;
+
+/** This file makes a folder a state folder. */
+const markerName = 'conclave-state.json';
+const marker = v.object({ version: v.number() });
+
+/** What systems put into an otherwise empty folder. */
+const systemNames = ['lost+found', '.DS_Store'];
+
+/** Why this version must leave the folder alone; `null` if it may use it. Changes nothing. */
+export async function checkFormat(folder: string): Promise<StartFailure | null> {
+  // In this order, because a service that is starting right now writes the marker before any data.
+  const names = await readdir(folder);
+  const text = await unlessMissing(readFile(join(folder, markerName), 'utf8'));
+  if (text === null) return names.every(mayPrecedeMarker) ? null : notAStateFolder(folder);
+  const version = parseJson(text, marker)?.version ?? formatVersion;
+  return version > formatVersion ? fromNewerVersion(folder) : null;
+}
+
+/** Always writes, so that a full disk is noticed at the start and not at the first action. */
+export async function writeFormat(folder: string, warn: (text: string) => void): Promise<void> {
+  const path = join(folder, markerName);
+  const text = await unlessMissing(readFile(path, 'utf8'));
+  // Not set aside: without the marker, even for a moment, the folder could be taken for someone else's.
+  if (text !== null && parseJson(text, marker) === null) warn(`${path} is damaged and will be written again.`);
+  await replaceFile(path, `${JSON.stringify({ version: formatVersion })}\n`);
+}
+
+function mayPrecedeMarker(name: string): boolean {
+  return systemNames.includes(name) || name.startsWith(lockName) || name === `${markerName}${unfinishedSuffix}`;
+}

@@ -1,0 +1,54 @@
+import * as v from 'valibot';
+import { clusterName, serverId } from '../../domain/base/ids';
+import { localMs } from '../../domain/base/time';
+import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
+import type { KnownClusterStore } from '../../engine/known-cluster-store';
+import { readJsonFile } from './json-file';
+import { replaceFile } from './replace-file';
+import { Serial } from './serial';
+
+export interface FileKnownClusterStoreDeps {
+  readonly path: string;
+  /** Removes what is stored for a cluster that is no longer known. */
+  readonly evict: (cluster: string) => Promise<void>;
+  readonly warn: (text: string) => void;
+}
+
+const knownClusters = v.array(
+  v.object({
+    store: v.string(),
+    clusters: v.array(v.pipe(v.string(), v.transform(clusterName))),
+    runs: v.array(v.pipe(v.string(), v.transform(serverId))),
+    seenAt: v.pipe(v.number(), v.transform(localMs)),
+    inherited: v.boolean(),
+  }),
+);
+
+/** Keeps the known clusters in one file. */
+export class FileKnownClusterStore implements KnownClusterStore {
+  readonly #deps: FileKnownClusterStoreDeps;
+  readonly #serial = new Serial();
+
+  constructor(deps: FileKnownClusterStoreDeps) {
+    this.#deps = deps;
+  }
+
+  settle(choose: (known: readonly KnownCluster[]) => KnownCluster | null): Promise<KnownCluster | null> {
+    const { path, evict, warn } = this.#deps;
+    return this.#serial.run(async () => {
+      const known: readonly KnownCluster[] = (await readJsonFile(path, knownClusters, warn)) ?? [];
+      const chosen = choose(known);
+      if (!chosen) return null;
+      const evicted = clustersToEvict(known, chosen);
+      // First, so that a crash leaves no files that nothing refers to.
+      for (const { store } of evicted) await evict(store);
+      const others = known.filter((one) => one.store !== chosen.store && !evicted.includes(one));
+      await replaceFile(path, `${JSON.stringify([chosen, ...others])}\n`);
+      return chosen;
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#serial.close();
+  }
+}
