@@ -30,6 +30,8 @@ import { isAtLeast, serverVersion } from './version.mjs';
  * @property {Partial<Record<import('./accounts.mjs').LoginName, string>>} [passwords] random by default
  * @property {boolean} [separateRoutes] sends each route through its own relay, for `cutRoute`; off by default
  * @property {import('./config.mjs').Certificate} [certificate] for the WebSocket listeners, which then use `wss:`
+ * @property {boolean} [websocket] false: the servers have no `websocket` block, and nothing listens at their `wsUrl`
+ * @property {import('./config.mjs').ClientTls} [clientTls] for the client ports; `remove` and `request` then do not work
  * @property {string} [extraConfig] lines added to every server's configuration
  * @property {string} [jetstream] lines added to every server's `jetstream` block, such as `limits { max_ack_pending: 500 }`
  * @property {Record<string, string[]>} [tags] by server name; defaults to `az:a`, `az:b`, `az:c` in turn
@@ -72,6 +74,8 @@ export class Cluster {
     this.clusterName = this.#topology.name;
     /** Cluster names. Multiple clusters are connected by gateways. */
     this.clusters = this.#topology.clusters;
+    this.hasWebSocket = options.websocket ?? true;
+    this.clientTls = options.clientTls;
     this.#temporary = options.dir === undefined;
     this.dir = options.dir === undefined ? makeTemporaryFolder() : resolve(options.dir);
     const { accounts = 'demo', passwords } = options;
@@ -321,6 +325,8 @@ export class Cluster {
         this.#servers.filter((other) => other.place.cluster === cluster),
       ),
       certificate: this.#options.certificate,
+      websocket: this.hasWebSocket,
+      clientTls: this.clientTls,
       extra: this.#options.extraConfig,
       jetstream: this.#options.jetstream,
     });

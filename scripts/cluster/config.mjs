@@ -4,6 +4,13 @@
 /** @typedef {{ certFile: string, keyFile: string }} Certificate paths of PEM files */
 
 /**
+ * @typedef {object} ClientTls TLS on the client port
+ * @property {{ caFile: string, server: Certificate, client: Certificate }} certificates see `makeCertificates`
+ * @property {boolean} [verify] clients must present a certificate from the same CA
+ * @property {boolean} [handshakeFirst] the handshake comes before the server's INFO
+ */
+
+/**
  * @typedef {object} ServerConfig
  * @property {Server} server
  * @property {readonly Server[]} others all servers, this one included
@@ -12,6 +19,8 @@
  * @property {string[]} allowedOrigins origins from which a page may connect
  * @property {import('./routes.mjs').RouteAddresses | undefined} [routes] set if each route has its own address
  * @property {Certificate | undefined} [certificate] for the WebSocket listener; unencrypted by default
+ * @property {boolean | undefined} [websocket] false: no WebSocket listener
+ * @property {ClientTls | undefined} [clientTls]
  * @property {string | undefined} [extra] additional top-level lines
  * @property {string | undefined} [jetstream] additional lines for the `jetstream` block
  */
@@ -22,7 +31,7 @@
  * @returns {string}
  */
 export function serverConfig(config) {
-  const { server, others, allowedOrigins, certificate, extra = '', jetstream = '' } = config;
+  const { server, others, clientTls, extra = '', jetstream = '' } = config;
   const { ports, place } = server;
   const isLeaf = place.kind === 'leaf';
   const hasLeafs = others.some((other) => other.place.kind === 'leaf');
@@ -37,18 +46,32 @@ jetstream {
   ${place.domain === undefined ? '' : `domain: ${quote(place.domain)}`}
   ${jetstream}
 }
-websocket {
-  listen: "127.0.0.1:${ports.websocket}"
-  ${certificate === undefined ? 'no_tls: true' : tls(certificate)}
-  compression: true
-  allowed_origins: ${quote(allowedOrigins)}
-}
+${clientTls === undefined ? '' : clientPortTls(clientTls)}${config.websocket === false ? '' : websocket(config)}\
 ${{ leaf: leafRemotes, single: () => '', member: cluster }[place.kind](config)}${!isLeaf && config.clusters.length > 1 ? gateways(config) : ''}${
     !isLeaf && hasLeafs ? `leafnodes {\n  listen: "127.0.0.1:${ports.leaf}"\n}\n` : ''
   }include ${quote(`../${isLeaf ? 'leaf-accounts.conf' : 'accounts.conf'}`)}
 ${extra}
 `;
 }
+
+/** @param {ServerConfig} config */
+const websocket = ({ server, certificate, allowedOrigins }) => `websocket {
+  listen: "127.0.0.1:${server.ports.websocket}"
+  ${certificate === undefined ? 'no_tls: true' : tls(certificate)}
+  compression: true
+  allowed_origins: ${quote(allowedOrigins)}
+}
+`;
+
+/** @param {ClientTls} clientTls */
+const clientPortTls = ({ certificates, verify, handshakeFirst }) => `tls {
+  cert_file: ${quote(certificates.server.certFile)}
+  key_file: ${quote(certificates.server.keyFile)}
+  timeout: 10
+${verify ? `  ca_file: ${quote(certificates.caFile)}\n  verify: true\n` : ''}\
+${handshakeFirst ? '  handshake_first: true\n' : ''}\
+}
+`;
 
 /** @param {Certificate} certificate */
 const tls = ({ certFile, keyFile }) => `tls { cert_file: ${quote(certFile)}, key_file: ${quote(keyFile)} }`;

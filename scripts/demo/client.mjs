@@ -2,6 +2,7 @@
 /** The client for the demo and tests. It runs after `npm ci`, so it may import packages. */
 import * as nats from 'nats.ws';
 import { WebSocket } from 'ws';
+import { ClientPortSocket } from './client-port.mjs';
 
 /** @typedef {import('../cluster/cluster.mjs').Cluster} Cluster */
 /** @typedef {import('nats.ws').NatsConnection} NatsConnection */
@@ -9,11 +10,17 @@ import { WebSocket } from 'ws';
 /**
  * Node 20 has no built-in WebSocket. Compression is off because `ws` inflates one frame at a time on another thread and
  * falls ever further behind on a busy machine.
+ * @param {Cluster} cluster
  */
-const transport = {
+const transport = ({ hasWebSocket, clientTls }) => ({
   wsFactory: (/** @type {string} */ url) =>
-    Promise.resolve({ socket: new WebSocket(url, { perMessageDeflate: false }), encrypted: url.startsWith('wss:') }),
-};
+    Promise.resolve({
+      socket: hasWebSocket
+        ? new WebSocket(url, { perMessageDeflate: false })
+        : new ClientPortSocket(Number(new URL(url).port), clientTls),
+      encrypted: url.startsWith('wss:'),
+    }),
+});
 
 /**
  * Connects to any available server of a cluster as one of its users, and reconnects when that server goes down.
@@ -26,8 +33,8 @@ const transport = {
 export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf')) {
   const { user, password, inboxPrefix } = cluster.logins[login];
   return nats.connect({
-    ...transport,
-    servers: servers.map((server) => server.wsUrl),
+    ...transport(cluster),
+    servers: servers.map((server) => (cluster.hasWebSocket ? server.wsUrl : `nats://127.0.0.1:${server.clientPort}`)),
     user,
     pass: password,
     ...(inboxPrefix === undefined ? {} : { inboxPrefix }),
