@@ -1,12 +1,11 @@
 import type { Clock } from '../domain/base/clock';
 import { err, ok, type Result } from '../lib/result';
-import { checkUrl, dialEnvironment } from './address';
-import { prepareCredentials } from './credentials';
 import { natsDial } from './nats-dial';
 import { ReconnectingTransport } from './reconnecting-transport';
 import { Reconnector } from './reconnector';
 import { isToken } from './subject';
 import type { ConnectOptions, LinkProblem, Transport } from './transport';
+import { webSocketWire, type Wire } from './wire';
 
 /**
  * Connects to the first URL that responds and authenticates. After that, the transport reconnects by itself
@@ -17,17 +16,18 @@ export async function connectTransport(
   options: ConnectOptions,
   clock: Clock,
   signal: AbortSignal,
+  wire: Wire = webSocketWire,
 ): Promise<Result<Transport, LinkProblem>> {
-  const urls = checkUrls(options.urls);
+  const urls = checkUrls(options.urls, wire);
   if (!urls.ok) return urls;
   const inboxPrefix = (options.inboxPrefix ?? '_INBOX').split('.');
   if (!inboxPrefix.every(isToken)) return err({ code: 'unknown', url: null, detail: 'not a prefix of inboxes' });
   const nats = await import('nats.ws');
-  const credentials = prepareCredentials(nats, options.credentials);
-  if (!credentials.ok) return credentials;
   const reconnector = new Reconnector({
     urls: urls.value,
-    dial: natsDial({ nats, login: credentials.value, clock, inboxPrefix: options.inboxPrefix }),
+    fallbacks: wire.fallbacks,
+    persistent: wire.persistent,
+    dial: natsDial({ nats, wire, credentials: options.credentials, clock, inboxPrefix: options.inboxPrefix }),
     clock,
     dialTimeoutMs: options.dialTimeoutMs ?? 2000,
     pingIntervalMs: options.pingIntervalMs ?? 10_000,
@@ -46,10 +46,10 @@ export async function connectTransport(
   return opened.ok ? ok(session) : opened;
 }
 
-function checkUrls(texts: readonly string[]): Result<readonly string[], LinkProblem> {
+function checkUrls(texts: readonly string[], wire: Wire): Result<readonly string[], LinkProblem> {
   const urls: string[] = [];
   for (const text of texts) {
-    const checked = checkUrl(text, dialEnvironment());
+    const checked = wire.checkUrl(text);
     if (!checked.ok) return checked;
     urls.push(checked.value);
   }

@@ -1,20 +1,23 @@
 import type * as Nats from 'nats.ws';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
 import type { Clock } from '../domain/base/clock';
+import type { Credentials } from '../domain/session/access/credentials';
 import { err, ok } from '../lib/result';
 import { classifyProblem, type LinkEnding } from './connection-problem';
-import type { PreparedCredentials } from './credentials';
+import { prepareCredentials } from './credentials';
 import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from './link';
 import { watchPolicy } from './policy-watch';
 import type { Subject } from './subject';
 import type { LinkProblem, Unsubscribe } from './transport';
+import type { Wire, WireSocket } from './wire';
 
 /** Disables the client library's own PINGs, which end the link without warning. The heartbeat sends them instead. */
 const never = 24 * 3_600_000;
 
 export interface DialContext {
   readonly nats: typeof Nats;
-  readonly login: PreparedCredentials;
+  readonly wire: Wire;
+  readonly credentials: Credentials;
   readonly clock: Clock;
   /** Prefix of the client library's reply inboxes. `null`: `_INBOX`. */
   readonly inboxPrefix: string | null;
@@ -24,8 +27,15 @@ export interface DialContext {
  * Dials with nats.ws, configured with one URL and no reconnects, so it keeps no server list, ignores gossip and resends
  * nothing. The socket is opened here, because the library neither closes one that it abandoned nor reports why.
  */
-export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial {
+export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialContext): Dial {
   return async (url, { timeoutMs, signal }) => {
+    const prepared = wire.prepare(url, credentials);
+    if (!prepared.ok) return prepared;
+    const { open, refine = (problem) => problem } = prepared.value;
+    const login = prepareCredentials(nats, prepared.value.credentials);
+    if (!login.ok) return login;
+    const { authenticator } = login.value;
+    const classify = (ending: LinkEnding) => refine(classifyProblem(ending, login.value, clock.now()));
     const policy = watchPolicy(url);
     const socket = new DialledSocket(url);
     const dialTimeout = startDialTimeout(clock, timeoutMs, signal);
@@ -39,8 +49,8 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
       timeout: never,
       pingInterval: never,
       ...(inboxPrefix === null ? {} : { inboxPrefix }),
-      ...(login.authenticator === null ? {} : { authenticator: login.authenticator }),
-      wsFactory: () => Promise.resolve({ socket: socket.open(), encrypted: url.startsWith('wss:') }),
+      ...(authenticator === null ? {} : { authenticator }),
+      wsFactory: () => Promise.resolve({ socket: socket.watch(open()), encrypted: url.startsWith('wss:') }),
     };
     const connecting = nats.connect(options).then(
       (connection) => ({ connection }),
@@ -50,11 +60,7 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
     dialTimeout.end();
     if (typeof outcome === 'object' && 'connection' in outcome) {
       policy.stop();
-      return ok(
-        new NatsLink(url, outcome.connection, socket, acceptGzip(nats), (ending) =>
-          classifyProblem(ending, login, clock.now()),
-        ),
-      );
+      return ok(new NatsLink(url, outcome.connection, socket, acceptGzip(nats), classify));
     }
     // The CSP violation event, and the close event with its reason, may arrive just after the failure.
     const late = typeof outcome === 'string' ? null : await Promise.race([connecting, pause(clock)]);
@@ -71,7 +77,7 @@ export function natsDial({ nats, login, clock, inboxPrefix }: DialContext): Dial
       timedOut: outcome === 'timeout',
       blockedByPolicy: policy.blocked,
     };
-    return err(classifyProblem(ending, login, clock.now()));
+    return err(classify(ending));
   };
 }
 
@@ -115,15 +121,14 @@ class DialledSocket {
   messages = 0;
   /** Text of the last message, if it was an `-ERR`. */
   #lastError = '';
-  #socket: WebSocket | null = null;
+  #socket: WireSocket | null = null;
   #resolve: () => void = () => undefined;
 
   constructor(readonly url: string) {
     this.closed = new Promise((resolve) => (this.#resolve = () => resolve({ closed: true })));
   }
 
-  open(): WebSocket {
-    const socket = new WebSocket(this.url);
+  watch(socket: WireSocket): WireSocket {
     this.#socket = socket;
     socket.addEventListener('open', () => (this.opened = true));
     socket.addEventListener('message', (event) => {
@@ -133,7 +138,7 @@ class DialledSocket {
     socket.addEventListener('close', (event) => {
       // A server that closes with unread input resets the connection (RST). Its -ERR arrives, but the close reason
       // often does not.
-      this.reason = event.reason === '' ? this.#lastError : event.reason;
+      this.reason = event.reason || this.#lastError;
       this.#resolve();
     });
     return socket;
@@ -146,7 +151,7 @@ class DialledSocket {
   }
 }
 
-/** The text of an `-ERR`, including quotes. Servers send each one as a separate message. */
+/** The text of an `-ERR`, including quotes. Over WebSocket, servers send each one as a separate message. */
 function errorIn(data: unknown): string {
   if (!(data instanceof ArrayBuffer) || data.byteLength < 5 || data.byteLength > 512) return '';
   const text = new TextDecoder().decode(data);

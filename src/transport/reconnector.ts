@@ -12,12 +12,15 @@ const nextUrlAfter: DurationMs = 100;
 const firstPause: DurationMs = 500;
 const longestPause: DurationMs = 10_000;
 /**
- * Consecutive authentication failures before giving up for good. A single one may come from a server that is reloading.
+ * Consecutive authentication failures before the state is `refused`. A single one may come from a server that is reloading.
  */
 const maxAuthFailures = 2;
 
 export interface ReconnectorOptions {
   readonly urls: readonly string[];
+  /** Both as in `Wire`. */
+  readonly fallbacks?: (() => readonly string[]) | undefined;
+  readonly persistent?: boolean | undefined;
   readonly dial: Dial;
   readonly clock: Clock;
   readonly dialTimeoutMs: DurationMs;
@@ -26,7 +29,7 @@ export interface ReconnectorOptions {
 
 /**
  * Keeps one link up indefinitely: dials the URLs in turn, detects a dead link, and stops only if the credentials are
- * rejected.
+ * rejected and cannot change.
  */
 export class Reconnector {
   readonly states = new StateHolder();
@@ -34,6 +37,8 @@ export class Reconnector {
   #heartbeat: Heartbeat | null = null;
   #problem: LinkProblem | null = null;
   #refusals = 0;
+  /** Failures of other kinds since the last refusal. */
+  #sinceRefusal = 0;
   #nextUrl = 0;
   #attemptAt: number | null = null;
   #cancelWait: () => void = () => undefined;
@@ -62,11 +67,12 @@ export class Reconnector {
   /** Tries each URL once. An authentication problem takes precedence over an unreachable server. */
   async open(): Promise<Result<null, LinkProblem>> {
     let worst: LinkProblem = { code: 'unknown', url: null, detail: null };
-    for (const [index] of this.options.urls.entries()) {
+    for (const [index] of this.#urls().entries()) {
       const problem = await this.#attempt();
       if (problem === null) return ok(null);
       if (this.#abort.signal.aborted) return err({ code: 'unknown', url: null, detail: 'aborted' });
-      if (index === 0 || isAuthProblem(problem) || worst.code === 'unreachable') worst = problem;
+      const isConfigured = index < this.options.urls.length;
+      if (index === 0 || isAuthProblem(problem) || (isConfigured && worst.code === 'unreachable')) worst = problem;
       if (this.#refusals >= maxAuthFailures) break;
     }
     this.close();
@@ -92,11 +98,17 @@ export class Reconnector {
     this.#link = null;
   }
 
+  #urls(): readonly string[] {
+    return [...this.options.urls, ...(this.options.fallbacks?.() ?? [])];
+  }
+
   /** Dials the next URL. `null`: connected. */
   async #attempt(): Promise<LinkProblem | null> {
-    const { urls, dial, dialTimeoutMs } = this.options;
-    const url = urls[this.#nextUrl % urls.length] ?? '';
-    this.#nextUrl = (this.#nextUrl + 1) % urls.length;
+    const { dial, dialTimeoutMs } = this.options;
+    const urls = this.#urls();
+    if (this.#nextUrl >= urls.length) this.#nextUrl = 0;
+    const url = urls[this.#nextUrl] ?? '';
+    this.#nextUrl += 1;
     const dialled = await dial(url, { timeoutMs: dialTimeoutMs, signal: this.#abort.signal });
     if (!dialled.ok) {
       this.#failed(dialled.error);
@@ -111,8 +123,13 @@ export class Reconnector {
   }
 
   #failed(problem: LinkProblem): void {
+    const isRefusal = isAuthProblem(problem);
+    this.#sinceRefusal = isRefusal ? 0 : this.#sinceRefusal + 1;
+    // Where a refusal is not final, a server that is down must not hide that the others refuse.
+    const isOneOfMany = this.options.persistent && this.#refusals > 0 && this.#sinceRefusal < this.#urls().length;
+    if (!isRefusal && isOneOfMany) return;
     this.#problem = problem;
-    this.#refusals = isAuthProblem(problem) ? this.#refusals + 1 : 0;
+    this.#refusals = isRefusal ? this.#refusals + 1 : 0;
   }
 
   #use(link: ServerLink): void {
@@ -141,18 +158,20 @@ export class Reconnector {
   }
 
   async #reconnect(): Promise<void> {
-    const { urls } = this.options;
     const cause = this.#problem;
     for (let attempt = 1; ; attempt += 1) {
-      await this.#pause(attempt % urls.length === 0 ? attempt / urls.length : 0);
+      const { length } = this.#urls();
+      const round = attempt % length === 0 ? attempt / length : 0;
+      const afterRefusal = this.#sinceRefusal === 0 ? Infinity : 0;
+      await this.#pause(this.states.state === 'refused' ? afterRefusal : round);
       if (this.#isClosed()) return;
       const problem = await this.#attempt();
       if (problem === null || this.#isClosed()) return;
-      if (this.#refusals < maxAuthFailures) continue;
+      const isRefused = this.#refusals >= maxAuthFailures;
       // Servers report expired credentials only once, and after that merely as invalid.
-      this.#problem = cause && isAuthProblem(cause) ? cause : problem;
-      this.states.set('refused');
-      return;
+      if (isRefused && cause?.code === 'expiredCredentials' && problem.code === 'wrongPassword') this.#problem = cause;
+      this.states.set(isRefused ? 'refused' : 'reconnecting');
+      if (isRefused && !this.options.persistent) return;
     }
   }
 

@@ -1,6 +1,7 @@
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { ConnectionState } from '../domain/replies/observation';
 import type { Credentials } from '../domain/session/access/credentials';
+import type { ProblemCause } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import type { ServerLink } from './link';
 import type { Subject } from './subject';
@@ -157,7 +158,7 @@ export interface Traffic {
 
 /** Structurally the engine's connect request, plus options that have defaults. */
 export interface ConnectOptions {
-  /** `ws:` or `wss:`, tried in that order. */
+  /** Tried in this order. In a browser only `ws:` and `wss:`. */
   readonly urls: readonly string[];
   readonly credentials: Credentials;
   /** Prefix of reply subjects. `null`: `_INBOX`. */
@@ -191,6 +192,7 @@ export type LinkProblemCode =
 /** Why a connection failed or ended. Its codes are a subset of the engine's `ConnectProblemCode`. */
 export interface LinkProblem {
   readonly code: LinkProblemCode;
+  readonly cause?: ProblemCause;
   readonly url: string | null;
   /** Short text from the server or the client library, with credentials removed. */
   readonly detail: string | null;

@@ -76,6 +76,76 @@ export default {
       why: 'The worker that holds the connection failed or could not be loaded.',
       next: 'Try again. If the problem persists, reload the page.',
     },
+    portClosed: {
+      title: 'Nothing listens at {{url}}',
+      why: 'The host refused the connection.',
+      next: 'Check that the server is running and that the port is its client port.',
+    },
+    unknownHost: {
+      title: 'The host name of {{url}} is not known',
+      why: 'The machine that runs the service cannot resolve it.',
+      next: 'Check the name and the DNS of that machine.',
+    },
+    timedOut: {
+      title: '{{url}} did not respond in time',
+      why: 'A firewall may drop the connection, or the server may be frozen.',
+      next: 'Check the server and the network between it and the service.',
+    },
+    notClientPort: {
+      title: '{{url}} is not a port for NATS clients',
+      why: 'Something else listens there, such as monitoring or routes.',
+      next: 'Restart the service with the client port, 4222 by default.',
+    },
+    tlsNotOffered: {
+      title: '{{url}} does not offer TLS',
+      why: 'The service is set up for TLS, so it sent no credentials.',
+      next: 'Enable TLS on the server.',
+    },
+    handshakeFirst: {
+      title: '{{url}} expects the TLS handshake first',
+      why: 'The server has handshake_first in its tls block.',
+      next: 'Set tls_first in the context, or restart the service with --tlsfirst.',
+    },
+    handshakeNotFirst: {
+      title: '{{url}} does not accept the TLS handshake first',
+      why: 'The server has no handshake_first in its tls block.',
+      next: 'Remove tls_first from the context, or restart the service without --tlsfirst.',
+    },
+    unknownCa: {
+      title: 'The certificate of {{url}} is not trusted',
+      why: 'The service does not know the CA that issued it.',
+      next: 'Add that CA to the CA file of the service.',
+    },
+    certificateName: {
+      title: 'The certificate of {{url}} is for another name',
+      why: 'It does not list the host name that the service connects to.',
+      next: 'Issue a certificate that includes this name.',
+    },
+    certificateDates: {
+      title: 'The certificate of {{url}} is not valid at this time',
+      why: 'It has expired or is not valid yet.',
+      next: 'Renew it, or correct the clock of the machine that runs the service.',
+    },
+    clientCertificateMissing: {
+      title: '{{url}} requires a client certificate',
+      why: 'The service has none.',
+      next: 'Set cert and key in the context, or restart the service with --tlscert and --tlskey.',
+    },
+    clientCertificateRejected: {
+      title: '{{url}} rejected the client certificate',
+      why: 'It has expired, or the server does not trust its CA.',
+      next: 'Replace the certificate and its key. The service reads them again by itself.',
+    },
+    credentialsNotYetValid: {
+      title: 'These credentials are not valid yet',
+      why: 'The user JWT starts in the future. The clocks may differ.',
+      next: 'Wait, or correct the clocks and issue new credentials.',
+    },
+    fileUnusable: {
+      title: 'The service cannot use one of its files',
+      why: 'Its context, credentials or certificates are missing, damaged or for other servers.',
+      next: 'Restore the file. The service reads it again by itself.',
+    },
     unknown: {
       title: 'The connection failed',
       why: 'Conclave does not recognise the error from the server or the browser.',

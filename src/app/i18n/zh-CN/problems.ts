@@ -75,6 +75,76 @@ export default {
       why: '负责连接的工作线程出错或无法加载。',
       next: '请重试。如果问题仍然存在，请重新加载页面。',
     },
+    portClosed: {
+      title: '{{url}} 上没有服务在监听',
+      why: '主机拒绝了连接。',
+      next: '请确认服务器正在运行，且该端口是其客户端端口。',
+    },
+    unknownHost: {
+      title: '无法解析 {{url}} 的主机名',
+      why: '运行服务的机器无法解析该名称。',
+      next: '请检查名称及该机器的 DNS。',
+    },
+    timedOut: {
+      title: '{{url}} 未及时响应',
+      why: '连接可能被防火墙丢弃，或服务器已卡死。',
+      next: '请检查服务器及其与服务之间的网络。',
+    },
+    notClientPort: {
+      title: '{{url}} 不是 NATS 客户端端口',
+      why: '该端口另有用途，例如监控或路由。',
+      next: '请改用客户端端口（默认 4222）重启服务。',
+    },
+    tlsNotOffered: {
+      title: '{{url}} 不支持 TLS',
+      why: '服务已配置为使用 TLS，因此未发送凭据。',
+      next: '请在服务器上启用 TLS。',
+    },
+    handshakeFirst: {
+      title: '{{url}} 要求先进行 TLS 握手',
+      why: '服务器的 tls 块中设置了 handshake_first。',
+      next: '请在上下文中设置 tls_first，或使用 --tlsfirst 重启服务。',
+    },
+    handshakeNotFirst: {
+      title: '{{url}} 不接受先进行 TLS 握手',
+      why: '服务器的 tls 块中没有 handshake_first。',
+      next: '请从上下文中删除 tls_first，或去掉 --tlsfirst 重启服务。',
+    },
+    unknownCa: {
+      title: '{{url}} 的证书不受信任',
+      why: '服务不认识签发该证书的 CA。',
+      next: '请将该 CA 加入服务的 CA 文件。',
+    },
+    certificateName: {
+      title: '{{url}} 的证书属于其他名称',
+      why: '证书中没有服务所连接的主机名。',
+      next: '请签发包含该名称的证书。',
+    },
+    certificateDates: {
+      title: '{{url}} 的证书当前无效',
+      why: '证书已过期或尚未生效。',
+      next: '请续期证书，或校正运行服务的机器的时钟。',
+    },
+    clientCertificateMissing: {
+      title: '{{url}} 要求客户端证书',
+      why: '服务没有客户端证书。',
+      next: '请在上下文中设置 cert 和 key，或使用 --tlscert 和 --tlskey 重启服务。',
+    },
+    clientCertificateRejected: {
+      title: '{{url}} 拒绝了客户端证书',
+      why: '证书已过期，或服务器不信任其 CA。',
+      next: '请替换证书及其密钥，服务会自动重新读取。',
+    },
+    credentialsNotYetValid: {
+      title: '这些凭据尚未生效',
+      why: '用户 JWT 的生效时间在未来，时钟可能不一致。',
+      next: '请等待，或校正时钟后重新签发凭据。',
+    },
+    fileUnusable: {
+      title: '服务无法使用它的某个文件',
+      why: '其上下文、凭据或证书缺失、损坏，或属于其他服务器。',
+      next: '请恢复该文件，服务会自动重新读取。',
+    },
     unknown: {
       title: '连接失败',
       why: 'Conclave 无法识别服务器或浏览器返回的错误。',

@@ -16,11 +16,30 @@ export type ConnectProblemCode =
   | 'engineLost'
   | 'unknown';
 
+/** What the service can tell about a failed connection and a browser cannot. */
+export type ProblemCause =
+  | 'portClosed'
+  | 'unknownHost'
+  | 'timedOut'
+  | 'notClientPort'
+  | 'tlsNotOffered'
+  | 'handshakeFirst'
+  | 'handshakeNotFirst'
+  | 'unknownCa'
+  | 'certificateName'
+  | 'certificateDates'
+  | 'clientCertificateMissing'
+  | 'clientCertificateRejected'
+  | 'credentialsNotYetValid'
+  | 'fileUnusable';
+
 /**
  * Why a connection failed, as a code. The page supplies the text, the likely causes and the configuration that helps.
  */
 export interface ConnectProblem {
   readonly code: ConnectProblemCode;
+  /** More exact than the code, and with texts of its own. */
+  readonly cause?: ProblemCause;
   readonly url: string | null;
   /** Short text from the server or client, with credentials removed. Shown verbatim. */
   readonly detail: string | null;

@@ -34,7 +34,7 @@ export function readCredentials(text: string): Result<ParsedCredentials, Credent
 }
 
 /** Returns `null` if the text is not JSON. */
-function parseCliContext(text: string): Readonly<Record<string, unknown>> | null {
+export function parseCliContext(text: string): Readonly<Record<string, unknown>> | null {
   try {
     const value: unknown = JSON.parse(text.trim());
     return isRecord(value) ? value : null;
@@ -43,7 +43,12 @@ function parseCliContext(text: string): Readonly<Record<string, unknown>> | null
   }
 }
 
-/** Uses the same precedence as the CLI (jsm.go 0.5.1, `natscontext/context.go`, `NATSOptions`). */
+/**
+ * The fields of a CLI context that each select a way to sign in. The first that is set counts (jsm.go 0.5.1,
+ * `natscontext/context.go`, `NATSOptions`).
+ */
+export const signInFields = ['user', 'creds', 'nkey', 'user_jwt', 'token'] as const;
+
 function fromCliContext(context: Readonly<Record<string, unknown>>): Result<ParsedCredentials, CredentialsFault> {
   const field = (name: string) => {
     const value = context[name];
@@ -54,14 +59,15 @@ function fromCliContext(context: Readonly<Record<string, unknown>>): Result<Pars
     externalReferencePattern.test(value),
   );
   if (externalReference !== undefined) return err({ kind: 'elsewhere', place: externalReference });
-  if (user !== '') return ok({ kind: 'password', user, password });
-  const file = field('creds') || field('nkey');
-  if (file !== '') {
+  const chosen = signInFields.find((name) => field(name) !== '');
+  if (chosen === 'user') return ok({ kind: 'password', user, password });
+  if (chosen === 'creds' || chosen === 'nkey') {
+    const file = field(chosen);
     const parsed = readCredentials(contentOf(file));
     const isPath = !parsed.ok && parsed.error.kind === 'none' && !file.startsWith('data:');
     return isPath ? err({ kind: 'elsewhere', place: file }) : parsed;
   }
-  if (jwt !== '') {
+  if (chosen === 'user_jwt') {
     const seed = contentOf(field('user_seed'));
     return seed === '' ? ok({ kind: 'jwt', jwt: contentOf(jwt) }) : readCredentials(`${contentOf(jwt)}\n${seed}`);
   }
@@ -69,10 +75,10 @@ function fromCliContext(context: Readonly<Record<string, unknown>>): Result<Pars
 }
 
 /** Values that the CLI resolves from an external source when it connects. */
-const externalReferencePattern = /^(env|file|nsc|op):\/\//i;
+export const externalReferencePattern = /^(env|file|nsc|op):\/\//i;
 
 /** Decodes a value that may be embedded as `data:;base64,…`. */
-function contentOf(value: string): string {
+export function contentOf(value: string): string {
   if (!value.startsWith('data:')) return value;
   try {
     return atob(value.slice(value.indexOf(',') + 1));

@@ -27,6 +27,8 @@ export interface UserClaims {
   readonly account: string | null;
   /** Unix time in seconds; `null`: never. */
   readonly expires: number | null;
+  /** Unix time in seconds. Omitted if the JWT is valid from the start. */
+  readonly notBefore?: number;
 }
 
 /** Returns `null` if the text is not a JWT. */
@@ -38,12 +40,13 @@ export function userClaims(jwt: string): UserClaims | null {
     const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
     const claims: unknown = JSON.parse(new TextDecoder().decode(bytes));
     if (!isRecord(claims)) return null;
-    const { name, sub, iss, exp, nats } = claims;
+    const { name, sub, iss, exp, nbf, nats } = claims;
     return {
       user: [name, sub].find(isText) ?? '',
       // A JWT issued by a signing key names the account separately.
       account: [isRecord(nats) ? nats['issuer_account'] : null, iss].find(isText) ?? null,
       expires: typeof exp === 'number' && exp > 0 ? exp : null,
+      ...(typeof nbf === 'number' && { notBefore: nbf }),
     };
   } catch {
     return null;

@@ -1,0 +1,48 @@
+import { isIP } from 'node:net';
+import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
+import type { ServerAddress } from './server-urls';
+import type { SocketFault } from './socket-fault';
+import type { TlsFiles } from './tls-files';
+
+/** The bytes of the NATS protocol to and from one server, over TCP or WebSocket. */
+export interface ByteChannel {
+  send(bytes: Uint8Array): void;
+  /** Ends the channel at once. */
+  close(): void;
+  /** The best explanation if the dial's time runs out now. */
+  stalled(): SocketFault;
+}
+
+export interface ChannelEvents {
+  /** @param isEncrypted whether everything sent from now on is */
+  opened(isEncrypted: boolean): void;
+  /** Starts with the server's INFO. */
+  received(bytes: Uint8Array): void;
+  /** May be called more than once; the first call counts. `null`: the other side closed. */
+  ended(fault: SocketFault | null): void;
+}
+
+/** How to reach one server. */
+export interface ChannelRoute {
+  readonly address: ServerAddress;
+  /** Without TLS, nothing may be sent. */
+  readonly needsTls: boolean;
+  readonly tlsFirst: boolean;
+  readonly tls: TlsFiles | null;
+  /** The server's certificate must be valid for one of these. */
+  readonly names: readonly string[];
+}
+
+export function tlsOptions({ tls, names }: ChannelRoute): ConnectionOptions {
+  const servername = names.find((name) => isIP(name) === 0);
+  return {
+    ...(tls === null ? {} : { secureContext: tls.secureContext }),
+    ...(servername === undefined ? {} : { servername }),
+    // Explicit, so that no variable of the environment turns it off.
+    rejectUnauthorized: true,
+    checkServerIdentity: (_host, certificate) => {
+      const errors = names.map((name) => checkServerIdentity(name, certificate));
+      return errors.includes(undefined) ? undefined : errors[0];
+    },
+  };
+}

@@ -1,0 +1,101 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import * as v from 'valibot';
+import { parseCliContext } from '../../domain/session/access/read-credentials';
+import { err, ok, type Result } from '../../lib/result';
+import { decodeText, unicodeText } from '../../lib/unicode-text';
+import type { StartFailure } from '../failure';
+import { expandPath, homeFolder, readSmallFile } from './small-file';
+
+/** A context of the `nats` CLI. */
+export interface ContextFile {
+  readonly name: string;
+  readonly path: string;
+}
+
+const text = v.nullish(v.string(), '');
+/** jsm.go 0.5.1, `natscontext/context.go`, `settings`. */
+const contextSchema = v.object({
+  url: text,
+  user: text,
+  password: text,
+  token: text,
+  creds: text,
+  nkey: text,
+  user_jwt: text,
+  user_seed: text,
+  ca: text,
+  cert: text,
+  key: text,
+  tls_first: v.nullish(v.boolean(), false),
+  inbox_prefix: text,
+  jetstream_domain: text,
+  jetstream_api_prefix: text,
+  jetstream_event_prefix: text,
+  nsc: text,
+  socks_proxy: text,
+  windows_cert_store: text,
+});
+
+/** An empty string means that the field is not set. */
+export type ContextFields = Readonly<v.InferOutput<typeof contextSchema>>;
+
+export const emptyContext: ContextFields = v.parse(contextSchema, {});
+
+const natsFolder = (env: NodeJS.ProcessEnv) => join(env['XDG_CONFIG_HOME'] || join(homeFolder(env), '.config'), 'nats');
+
+/** The context that `nats context select` chose. */
+export function selectedContext(env: NodeJS.ProcessEnv): Result<ContextFile, StartFailure> {
+  const path = join(natsFolder(env), 'context.txt');
+  const file = existsSync(path) ? readSmallFile(path, 'file') : ok(new Uint8Array());
+  if (!file.ok) return file;
+  const name = decodeText(file.value).trim();
+  if (name !== '') return findContext(name, env);
+  return err({ problem: 'No nats context is selected, and no server is given.', next: choices(env) });
+}
+
+/** @param name of a context, or the path of a `.json` file */
+export function findContext(name: string, env: NodeJS.ProcessEnv): Result<ContextFile, StartFailure> {
+  const isPath = /[/\\]/.test(name);
+  const given = resolve(expandPath(name, env));
+  if (name.endsWith('.json') && (isPath || existsSync(given)))
+    return ok({ name: basename(given, '.json'), path: given });
+  if (knownContexts(env).includes(name)) return ok({ name, path: resolve(natsFolder(env), 'context', `${name}.json`) });
+  // A URL may contain a password.
+  if (/:\/\/|@/.test(name) && isPath) return err({ problem: 'A URL is not a nats context.', next: 'Use --server.' });
+  return err({ problem: `There is no nats context "${name}" in ${natsFolder(env)}.`, next: choices(env) });
+}
+
+export function readContext({ name, path }: ContextFile): Result<ContextFields, StartFailure> {
+  const file = readSmallFile(path, 'context file');
+  if (!file.ok) return file;
+  // The parsers' own messages are not shown, because they quote the file.
+  const broken = (fault: string) =>
+    err({
+      problem: `The context file ${path} ${fault}.`,
+      next: `Correct the file, or write it anew with: nats context add ${name} --server URL --creds FILE`,
+    });
+  const json = parseCliContext(unicodeText(file.value) ?? '');
+  if (json === null) return broken('is not a JSON object in UTF-8 or UTF-16');
+  const fields = v.safeParse(contextSchema, json);
+  return fields.success
+    ? ok(fields.output)
+    : broken(`has a value of the wrong type in "${v.getDotPath(fields.issues[0])}"`);
+}
+
+function knownContexts(env: NodeJS.ProcessEnv): readonly string[] {
+  try {
+    const files = readdirSync(join(natsFolder(env), 'context')).filter((file) => file.endsWith('.json'));
+    return files.map((file) => basename(file, '.json')).sort();
+  } catch {
+    return [];
+  }
+}
+
+function choices(env: NodeJS.ProcessEnv): string {
+  const known = knownContexts(env);
+  const direct = 'conclave --server nats://HOST:4222 --creds sys.creds';
+  return known.length === 0
+    ? `Run "${direct}", or save a context first: nats context add NAME --server nats://HOST:4222 --creds sys.creds --select`
+    : `Run "conclave --context NAME" with one of these: ${known.join(', ')}. Or name a server: ${direct}`;
+}

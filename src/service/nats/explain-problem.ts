@@ -1,0 +1,169 @@
+import type { ConnectProblem, ConnectProblemCode, ProblemCause } from '../../domain/session/access/errors';
+import type { StartFailure } from '../failure';
+import type { NatsTarget } from './target';
+import { claimsOf, utcTime } from './validity';
+
+interface Facts {
+  readonly url: string;
+  /** In parentheses after a space, or empty. */
+  readonly detail: string;
+  readonly target: NatsTarget;
+}
+
+/** Says in the terminal why the first connection failed, and what to do. */
+export function explainProblem({ code, cause, url, detail }: ConnectProblem, target: NatsTarget): StartFailure {
+  const facts = { url: url ?? target.signIn.urls.join(', '), detail: detail === null ? '' : ` (${detail})`, target };
+  return explanations[cause ?? code](facts);
+}
+
+const signInFlags = '--creds FILE, --nkey FILE, --user NAME with --password-file FILE, or --token-file FILE';
+const clientCertificateFlags = '--tlscert FILE and --tlskey FILE (cert and key in a context)';
+const thisClock = () => `This machine's clock shows ${utcTime(Date.now() / 1000)}.`;
+
+const unexpected = ({ url, detail }: Facts) => ({
+  problem: `The connection to ${url} failed${detail}.`,
+  next: 'Look into the log of the server, and check whether "nats server list" works with the same settings.',
+});
+
+const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: Facts) => StartFailure>> = {
+  invalidUrl: ({ url }) => ({
+    problem: `${url} is not the address of a NATS server.`,
+    next: 'Write it like nats://HOST:4222, or with tls://, ws:// or wss://.',
+  }),
+  unreachable: ({ url, detail }) => ({
+    problem: `${url} cannot be reached${detail}.`,
+    next: 'Check the network, and that any tunnel or proxy in between leads to a running server.',
+  }),
+  portClosed: ({ url }) => ({
+    problem: `Nothing listens at ${url}: the connection was refused.`,
+    next: 'Check that the server is running, and that this is its client port (4222 by default).',
+  }),
+  unknownHost: ({ url }) => ({
+    problem: `The host name of ${url} is not known.`,
+    next: 'Check its spelling, and whether it resolves only inside a VPN or a Kubernetes cluster.',
+  }),
+  timedOut: ({ url }) => ({
+    problem: `${url} did not respond in time.`,
+    next: 'Check the host and the port, any firewall or VPN in between, and that the server is not frozen.',
+  }),
+  notClientPort: ({ url, detail }) => ({
+    problem: `${url} is not a port for NATS clients${detail}.`,
+    next: 'Use nats:// with the client port (4222 by default), or ws:// or wss:// with the port of the websocket block.',
+  }),
+  tlsNotOffered: ({ url }) => ({
+    problem: `${url} does not offer TLS, so no credentials were sent.`,
+    next: 'Enable TLS on the server. To connect unencrypted, use nats:// or ws:// without a CA or a client certificate.',
+  }),
+  handshakeFirst: ({ url }) => ({
+    problem: `${url} expects the TLS handshake first.`,
+    next: 'Add --tlsfirst (tls_first in a context). If this is the port of the websocket block, use wss:// instead.',
+  }),
+  handshakeNotFirst: ({ url }) => ({
+    problem: `${url} does not accept the TLS handshake first.`,
+    next: 'Leave out --tlsfirst (tls_first in a context), or set handshake_first in the tls block of the server.',
+  }),
+  unknownCa: ({ url }) => ({
+    problem: `The certificate of ${url} was issued by a CA that is not trusted.`,
+    next: 'Name the certificate of the CA that issued it with --tlsca FILE (ca in a context).',
+  }),
+  certificateName: ({ url, detail }) => ({
+    problem: `The certificate of ${url} is for another name${detail}.`,
+    next: 'Connect by a name that the certificate lists, or issue one that includes this name.',
+  }),
+  certificateDates: ({ url, detail }) => ({
+    problem: `The certificate of ${url} is not valid at this time${detail}.`,
+    next: `${thisClock()} If that is right, renew the certificate of the server or of its CA.`,
+  }),
+  clientCertificateMissing: ({ url }) => ({
+    problem: `${url} requires a client certificate.`,
+    next: `Name one with ${clientCertificateFlags}.`,
+  }),
+  clientCertificateRejected: ({ url, target }) => {
+    const access = target.read();
+    const certificate = access.ok ? access.value.tls?.certificate : null;
+    const dates = certificate ? ` It is valid from ${certificate.validFrom} to ${certificate.validTo}.` : '';
+    return {
+      problem: `${url} rejected the client certificate.`,
+      next: `Use one that is valid now, allows client authentication and is from the CA in the server's ca_file.${dates}`,
+    };
+  },
+  fileUnusable: ({ detail, target }) => {
+    const access = target.read();
+    return access.ok ? { problem: `A file changed while it was read${detail}.`, next: 'Try again.' } : access.error;
+  },
+  wrongPassword: ({ url, target }) => rejected(url, target),
+  badCredentials: () => ({
+    problem: 'The seed or the JWT in the credentials is damaged.',
+    next: 'Copy the file again, exactly as nsc or nk wrote it.',
+  }),
+  expiredCredentials: ({ target }) => {
+    const expires = claimsOf(target.signIn.credentials)?.expires ?? null;
+    return {
+      problem: expires === null ? 'The credentials have expired.' : `The credentials expired at ${utcTime(expires)}.`,
+      next: 'Issue new ones: "nsc edit user --account SYS --name USER --expiry 30d", then "nsc generate creds" with the same account and name.',
+    };
+  },
+  credentialsNotYetValid: ({ detail }) => ({
+    problem: `The start of the credentials' validity is still in the future${detail}.`,
+    next: `${thisClock()} Wait until then, or correct the clock of the machine that issued them and issue new ones.`,
+  }),
+  notSystemAccount: () => ({
+    problem: 'This user is not in the system account, so the servers do not answer its monitoring requests.',
+    next: 'Use the context or the credentials of a system account user: one with which "nats server list" works.',
+  }),
+  permissionsMissing: ({ detail, target }) => ({
+    problem: `This user lacks permissions that Conclave needs${detail}.`,
+    next: `Allow it to publish to $SYS.REQ.> and to subscribe to ${target.signIn.inboxPrefix ?? '_INBOX'}.>, $SYS.SERVER.> and $JS.EVENT.ADVISORY.>`,
+  }),
+  inboxRefused: ({ target }) => ({
+    problem: `This user may not receive replies under ${target.signIn.inboxPrefix ?? '_INBOX'}.`,
+    next: 'Take the prefix from its subscribe permissions: for _INBOX_ada.> add --inbox-prefix _INBOX_ada (inbox_prefix in a context).',
+  }),
+  jetstreamDisabled: () => ({
+    problem: 'No server of this cluster has JetStream enabled.',
+    next: 'Add "jetstream { store_dir: /var/lib/nats }" to the configuration of the servers, and restart them.',
+  }),
+  unreadable: ({ detail }) => ({
+    problem: `The responses of the servers are in a format that Conclave does not know${detail}.`,
+    next: 'Update Conclave. If that does not help, report this message with the version of the servers.',
+  }),
+  connectionLimit: ({ url }) => ({
+    problem: `${url} has reached the connection limit of the server or the account.`,
+    next: 'Close other connections, or raise max_connections.',
+  }),
+  noReply: ({ url }) => ({
+    problem: `${url} accepted the connection, but requests get no response.`,
+    next: 'If the servers are busy or still starting, try again. Otherwise check that the user is in the system account.',
+  }),
+  unknown: unexpected,
+  // These three occur only in a browser.
+  mixedContent: unexpected,
+  blockedByPolicy: unexpected,
+  engineLost: unexpected,
+};
+
+function rejected(url: string, { signIn: { credentials } }: NatsTarget): StartFailure {
+  const allowed = 'that allowed_connection_types of the user permits this kind of connection';
+  switch (credentials.kind) {
+    case 'anonymous':
+      return { problem: `${url} requires credentials.`, next: `Sign in as a system account user with ${signInFlags}.` };
+    case 'password':
+      return { problem: `${url} rejected the user or the password.`, next: `Check both, and ${allowed}.` };
+    case 'token':
+      return {
+        problem: `${url} rejected the token.`,
+        next: 'Check it. As in the nats CLI, a user without a password in NATS_USER or in a URL is sent as a token.',
+      };
+    case 'nkey':
+      return {
+        problem: `${url} rejected the nkey.`,
+        next: `Check that the configuration of the server lists its public key, and ${allowed}.`,
+      };
+    case 'creds':
+    case 'jwt':
+      return {
+        problem: `${url} rejected the credentials.`,
+        next: `Check that they belong to this cluster's operator, that the account was pushed and the user is not revoked, and that the server's clock is right. ${thisClock()}`,
+      };
+  }
+}

@@ -1,0 +1,87 @@
+import { isIP } from 'node:net';
+import type { Clock } from '../../domain/base/clock';
+import type { Credentials } from '../../domain/session/access/credentials';
+import type { EngineDeps } from '../../engine/deps';
+import { err, ok } from '../../lib/result';
+import { connectTransport } from '../../transport/connect';
+import type { LinkProblem } from '../../transport/transport';
+import type { Wire } from '../../transport/wire';
+import type { ChannelRoute } from './channel';
+import { ServerList } from './server-list';
+import { ServerSocket } from './server-socket';
+import { serverAddress, type ServerAddress } from './server-urls';
+import { fault } from './socket-fault';
+import type { NatsTarget, TargetAccess } from './target';
+import { claimsOf, utcTime } from './validity';
+
+/** Keeps the servers of the main target from one run to the next. The list includes the configured ones. */
+export interface AdvertisedServers {
+  readonly remembered: readonly string[];
+  readonly remember: (urls: readonly string[]) => void;
+}
+
+/** The `nats` CLI's default timeout. A start must not fail because a name takes a moment to resolve. */
+const dialTimeoutMs = 5000;
+
+/**
+ * Connects as the target whose `signIn.credentials` are passed. Any other credentials were typed into a page. They go
+ * to the servers of the main target whatever URLs come with them, so that a page cannot make the service dial a host.
+ */
+export function serviceTransport(
+  main: NatsTarget,
+  accounts: readonly NatsTarget[],
+  advertised: AdvertisedServers,
+): EngineDeps['connectTransport'] {
+  const mainServers = new ServerList(main.addresses, advertised.remembered, advertised.remember);
+  return (options, clock, signal) => {
+    const own = [main, ...accounts].find(({ signIn }) => signIn.credentials === options.credentials);
+    const target = own ?? main;
+    const servers = target === main ? mainServers : new ServerList(target.addresses, mainServers.urls);
+    const wire = serviceWire(() => target.read(own ? undefined : options.credentials), servers, clock);
+    return connectTransport({ dialTimeoutMs, ...options, urls: target.signIn.urls }, clock, signal, wire);
+  };
+}
+
+function serviceWire(read: () => ReturnType<NatsTarget['read']>, servers: ServerList, clock: Clock): Wire {
+  return {
+    // The URLs are those of a target, which has checked them.
+    checkUrl: ok,
+    fallbacks: () => servers.fallbacks,
+    persistent: true,
+    prepare(url) {
+      const address = serverAddress(url);
+      if (address === null) return err({ code: 'invalidUrl', url, detail: null });
+      const access = read();
+      if (!access.ok) return err({ ...fault('fileUnusable', access.error.problem), url });
+      const { credentials } = access.value;
+      const route = routeTo(address, access.value, servers.configured);
+      let socket: ServerSocket | undefined;
+      return ok({
+        credentials,
+        open: () => (socket = new ServerSocket(route, (urls) => servers.learn(urls))),
+        refine: (problem) =>
+          socket?.fault ? { ...socket.fault, url } : withStartOfValidity(problem, credentials, clock),
+      });
+    },
+  };
+}
+
+function routeTo(
+  address: ServerAddress,
+  { tls, tlsFirst }: TargetAccess,
+  configured: readonly ServerAddress[],
+): ChannelRoute {
+  const needsTls = tls !== null || tlsFirst || [address, ...configured].some(({ isSecure }) => isSecure);
+  // As in nats.go: servers advertise IP addresses, which certificates seldom name, so the configured names count instead.
+  const isAdvertisedIp = isIP(address.host) !== 0 && !configured.some(({ url }) => url === address.url);
+  const configuredNames = configured.map(({ host }) => host).filter((host) => isIP(host) === 0);
+  const names = isAdvertisedIp && configuredNames.length > 0 ? configuredNames : [address.host];
+  return { address, needsTls, tlsFirst, tls, names };
+}
+
+/** Servers report a JWT that is not valid yet like any other rejected credentials. */
+function withStartOfValidity(problem: LinkProblem, credentials: Credentials, clock: Clock): LinkProblem {
+  const notBefore = claimsOf(credentials)?.notBefore ?? 0;
+  if (problem.code !== 'wrongPassword' || notBefore * 1000 <= clock.now()) return problem;
+  return { ...fault('credentialsNotYetValid', utcTime(notBefore)), url: problem.url };
+}

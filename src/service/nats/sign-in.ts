@@ -1,0 +1,111 @@
+import type { Credentials } from '../../domain/session/access/credentials';
+import {
+  contentOf,
+  externalReferencePattern,
+  readCredentials,
+  signInFields,
+} from '../../domain/session/access/read-credentials';
+import { userKeys } from '../../domain/session/access/user-keys';
+import { err, ok, type Result } from '../../lib/result';
+import { decodeText, unicodeText } from '../../lib/unicode-text';
+import type { StartFailure } from '../failure';
+import type { ContextFields } from './contexts';
+import { expandPath, readSmallFile } from './small-file';
+
+interface Secret {
+  readonly text: string;
+  /** Where it is from, as the start of a sentence. */
+  readonly origin: string;
+}
+
+/** Reads the credentials that the fields contain or refer to. */
+export function readSignIn(fields: ContextFields, env: NodeJS.ProcessEnv): Result<Credentials, StartFailure> {
+  switch (signInFields.find((name) => fields[name] !== '')) {
+    case undefined:
+      return ok({ kind: 'anonymous' });
+    case 'user': {
+      const password = literal(fields.password, 'password', env);
+      return password.ok ? ok({ kind: 'password', user: fields.user, password: password.value.text }) : password;
+    }
+    case 'token': {
+      const token = literal(fields.token, 'token', env);
+      return token.ok ? ok({ kind: 'token', token: token.value.text }) : token;
+    }
+    case 'creds':
+      return keysIn(fromFile(fields.creds, 'credentials', env));
+    case 'nkey':
+      return keysIn(fromFile(fields.nkey, 'nkey', env));
+    case 'user_jwt':
+      return jwtAndSeed(fields, env);
+  }
+}
+
+function jwtAndSeed(fields: ContextFields, env: NodeJS.ProcessEnv): Result<Credentials, StartFailure> {
+  const read = (value: string, what: string) => (hasKey(value) ? literal : fromFile)(value, what, env);
+  const jwt = read(fields.user_jwt, 'user JWT');
+  if (!jwt.ok) return jwt;
+  const found = userKeys(jwt.value.text).jwt;
+  if (found === null)
+    return err({ problem: `${jwt.value.origin} contains no JWT.`, next: 'Use a credentials file instead.' });
+  if (fields.user_seed === '') return ok({ kind: 'jwt', jwt: found });
+  const seed = read(fields.user_seed, 'user seed');
+  return seed.ok ? keysIn(ok({ ...seed.value, text: `${found}\n${seed.value.text}` })) : seed;
+}
+
+function keysIn(secret: Result<Secret, StartFailure>): Result<Credentials, StartFailure> {
+  if (!secret.ok) return secret;
+  const keys = readCredentials(secret.value.text);
+  if (keys.ok) return keys;
+  const lacks = keys.error.kind === 'noSeed' ? 'user seed' : 'credentials of a NATS user';
+  return err({
+    problem: `${secret.value.origin} contains no ${lacks}.`,
+    next: 'Use the whole file as "nsc generate creds" or "nk -gen user" wrote it. The seed of a user starts with SU.',
+  });
+}
+
+const hasKey = (value: string) => /eyJ[\w-]+\.[\w-]+\.|S[A-Z2-7]{57}/.test(value);
+const isReference = (value: string) => externalReferencePattern.test(value) || /^data:[^,]*;base64,/.test(value);
+
+/** A field that holds the secret itself, unless it is a reference. */
+function literal(value: string, what: string, env: NodeJS.ProcessEnv): Result<Secret, StartFailure> {
+  return isReference(value) ? follow(value, what, env) : ok({ text: value, origin: `The ${what}` });
+}
+
+/** A field that holds a path, unless it is a reference. */
+function fromFile(value: string, what: string, env: NodeJS.ProcessEnv): Result<Secret, StartFailure> {
+  if (isReference(value)) return follow(value, what, env);
+  if (!hasKey(value) && !value.startsWith('data:')) return follow(`file://${value}`, what, env);
+  return err({
+    problem: `The ${what} setting contains a key instead of the path of a file.`,
+    next: 'Save the key in a file that only you can read, and name that file.',
+  });
+}
+
+function follow(reference: string, what: string, env: NodeJS.ProcessEnv): Result<Secret, StartFailure> {
+  const scheme = reference.slice(0, reference.indexOf(':')).toLowerCase();
+  if (scheme === 'data')
+    return filled(decodeText(Buffer.from(contentOf(reference), 'latin1')), `The embedded ${what} value`);
+  if (scheme === 'env') {
+    const name = reference.slice('env://'.length);
+    const value = env[name];
+    if (value) return filled(value, `The variable ${name}`);
+    return err({ problem: `The variable ${name} is not set.`, next: `Set it to the ${what}, as the context expects.` });
+  }
+  if (scheme !== 'file') {
+    return err({
+      problem: `The ${what} setting refers to ${scheme}://, and Conclave does not run other programs.`,
+      next: `Get the ${what} with ${scheme} yourself, and refer to a file (file://PATH) or a variable (env://NAME).`,
+    });
+  }
+  const path = expandPath(reference, env);
+  const file = readSmallFile(path, `${what} file`);
+  if (!file.ok) return file;
+  const [text, origin] = [unicodeText(file.value), `The ${what} file ${path}`];
+  return text === null ? err({ problem: `${origin} is not text.`, next: 'Save it as UTF-8.' }) : filled(text, origin);
+}
+
+/** Editors and `echo` add a line break. Spaces may be part of a password. */
+function filled(content: string, origin: string): Result<Secret, StartFailure> {
+  const text = content.replace(/[\r\n]+$/, '');
+  return text === '' ? err({ problem: `${origin} is empty.`, next: 'Put the secret into it.' }) : ok({ text, origin });
+}

@@ -1,0 +1,109 @@
+import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
+import { createSecureContext, type SecureContext } from 'node:tls';
+import { err, ok, type Result } from '../../lib/result';
+import { decodeText } from '../../lib/unicode-text';
+import type { StartFailure } from '../failure';
+import type { ContextFields } from './contexts';
+import { errorCode, expandPath, readSmallFile } from './small-file';
+
+export interface TlsFiles {
+  readonly secureContext: SecureContext;
+  /** The client's own. */
+  readonly certificate: X509Certificate | null;
+}
+
+type Chain = readonly [X509Certificate, ...X509Certificate[]];
+
+/** Reads the CA, the client certificate and its key, each as PEM or DER. `null`: none is given. */
+export function readTlsFiles(fields: ContextFields, env: NodeJS.ProcessEnv): Result<TlsFiles | null, StartFailure> {
+  const [caPath, certPath, keyPath] = [fields.ca, fields.cert, fields.key].map((path) => expandPath(path, env));
+  if (!caPath && !certPath && !keyPath) return ok(null);
+  if ([fields.ca, fields.cert, fields.key].some((value) => /-----BEGIN|^(data:|(env|op|nsc):\/\/)/i.test(value))) {
+    return err({
+      problem: 'The CA, certificate or key is not the path of a file.',
+      next: 'Save it in a file, and name that.',
+    });
+  }
+  const ca = caPath ? readChain(caPath, 'CA file') : ok(null);
+  if (!ca.ok) return ca;
+  const own = certPath || keyPath ? readOwn(certPath, keyPath) : ok(null);
+  if (!own.ok) return own;
+  try {
+    const secureContext = createSecureContext({
+      ca: ca.value?.map(String),
+      cert: own.value?.chain.join(''),
+      key: own.value?.key.export({ type: 'pkcs8', format: 'pem' }),
+    });
+    return ok({ secureContext, certificate: own.value?.chain[0] ?? null });
+  } catch (error) {
+    return err({
+      problem: `The client certificate ${certPath} cannot be used for TLS (${errorCode(error)}).`,
+      next: 'Issue a new one, with an ECDSA key or an RSA key of at least 2048 bits.',
+    });
+  }
+}
+
+function readOwn(
+  certPath = '',
+  keyPath = '',
+): Result<{ readonly chain: Chain; readonly key: KeyObject }, StartFailure> {
+  if (certPath === '' || keyPath === '') {
+    return err({
+      problem:
+        certPath === ''
+          ? 'A key is given without its client certificate.'
+          : 'A client certificate is given without its key.',
+      next: 'Give both --tlscert and --tlskey (cert and key in a context). They may name the same file.',
+    });
+  }
+  const chain = readChain(certPath, 'client certificate');
+  if (!chain.ok) return chain;
+  const key = readKey(keyPath);
+  if (!key.ok) return key;
+  if (chain.value[0].checkPrivateKey(key.value)) return ok({ chain: chain.value, key: key.value });
+  return err({
+    problem: `The key ${keyPath} does not belong to the client certificate ${certPath}.`,
+    next: 'Use the key that the certificate was issued for. In a chain, the client certificate must come first.',
+  });
+}
+
+function readChain(path: string, what: string): Result<Chain, StartFailure> {
+  const file = readSmallFile(path, what);
+  if (!file.ok) return file;
+  const blocks = decodeText(file.value).match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+  const [first = file.value, ...others] = blocks;
+  try {
+    return ok([new X509Certificate(first), ...others.map((block) => new X509Certificate(block))]);
+  } catch {
+    return err({
+      problem: `The ${what} ${path} contains no readable certificate.`,
+      next: 'Use a file that starts with -----BEGIN CERTIFICATE-----. Convert a .p12 or .pfx file with "openssl pkcs12".',
+    });
+  }
+}
+
+function readKey(path: string): Result<KeyObject, StartFailure> {
+  const file = readSmallFile(path, 'key file');
+  if (!file.ok) return file;
+  const text = decodeText(file.value);
+  if (/BEGIN ENCRYPTED|4,ENCRYPTED/.test(text)) {
+    return err({
+      problem: `The key file ${path} is encrypted, and Conclave cannot ask for its passphrase.`,
+      next: `Write a decrypted copy that only you can read: openssl pkey -in ${path} -out client.key`,
+    });
+  }
+  const asDer = (['pkcs8', 'pkcs1', 'sec1'] as const).map(
+    (type) => ({ key: file.value, format: 'der', type }) as const,
+  );
+  for (const form of [text, ...asDer]) {
+    try {
+      return ok(createPrivateKey(form));
+    } catch {
+      // It may be in the next form.
+    }
+  }
+  return err({
+    problem: `The key file ${path} contains no readable private key.`,
+    next: 'Use the file with the line -----BEGIN PRIVATE KEY-----, not the certificate.',
+  });
+}

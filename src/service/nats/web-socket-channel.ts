@@ -1,0 +1,26 @@
+import { connect } from 'node:tls';
+import { WebSocket } from 'ws';
+import { tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
+import { errorCode } from './small-file';
+import { fault, faultOf } from './socket-fault';
+
+/** The WebSocket port of a server. Without compression, which `ws` falls behind with on a busy machine. */
+export function webSocketChannel(route: ChannelRoute, events: ChannelEvents): ByteChannel {
+  const { host, port, listener, path } = route.address;
+  const socket = new WebSocket(`${route.needsTls ? 'wss' : 'ws'}://${listener}${path}`, {
+    perMessageDeflate: false,
+    ...(route.needsTls && { createConnection: () => connect({ host, port, ...tlsOptions(route) }) }),
+  });
+  const notWebSocket = (detail: string) => events.ended(fault('notClientPort', detail));
+  socket.on('open', () => events.opened(route.needsTls));
+  socket.on('message', (data) => Buffer.isBuffer(data) && events.received(data));
+  socket.on('unexpected-response', (_request, { statusCode }) =>
+    notWebSocket(`it answers with HTTP status ${statusCode}`),
+  );
+  socket.on('error', (error) => {
+    if (errorCode(error).startsWith('HPE_')) notWebSocket('it does not speak WebSocket');
+    else events.ended(faultOf(error, Boolean(route.tls?.certificate)));
+  });
+  socket.on('close', () => events.ended(null));
+  return { send: (bytes) => socket.send(bytes), close: () => socket.terminate(), stalled: () => fault('timedOut') };
+}
