@@ -39,7 +39,7 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
     next: 'Check that the server is running, and that this is its client port (4222 by default).',
   }),
   unknownHost: ({ url }) => ({
-    problem: `The host name of ${url} is not known.`,
+    problem: `The host name of ${url} is unknown.`,
     next: 'Check its spelling, and whether it resolves only inside a VPN or a Kubernetes cluster.',
   }),
   timedOut: ({ url }) => ({

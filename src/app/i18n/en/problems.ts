@@ -82,7 +82,7 @@ export default {
       next: 'Check that the server is running and that the port is its client port.',
     },
     unknownHost: {
-      title: 'The host name of {{url}} is not known',
+      title: 'The host name of {{url}} is unknown',
       why: 'The machine that runs the service cannot resolve it.',
       next: 'Check the name and the DNS of that machine.',
     },
@@ -134,7 +134,7 @@ export default {
     clientCertificateRejected: {
       title: '{{url}} rejected the client certificate',
       why: 'It has expired, or the server does not trust its CA.',
-      next: 'Replace the certificate and its key. The service reads them again by itself.',
+      next: 'Replace the certificate and its key. The service reads them again automatically.',
     },
     credentialsNotYetValid: {
       title: 'These credentials are not valid yet',
@@ -144,7 +144,7 @@ export default {
     fileUnusable: {
       title: 'The service cannot use one of its files',
       why: 'Its context, credentials or certificates are missing, damaged or for other servers.',
-      next: 'Restore the file. The service reads it again by itself.',
+      next: 'Restore the file. The service reads it again automatically.',
     },
     unknown: {
       title: 'The connection failed',
