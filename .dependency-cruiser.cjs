@@ -41,7 +41,8 @@ const layerRules = Object.entries(layers).map(([layer, allowed]) => ({
 function exceptions(layer) {
   // An entry names the worker that it starts. Rules below say which one.
   if (layer === 'app') return [`${root}/engine/(protocol|read|full)\\.ts$`];
-  if (layer === 'state' || layer === 'pages' || layer === 'flows') return [`${root}/engine/protocol\\.ts$`];
+  if (layer === 'state') return [`${root}/engine/(protocol|codec)\\.ts$`];
+  if (layer === 'pages' || layer === 'flows') return [`${root}/engine/protocol\\.ts$`];
   if (layer === 'engine') return [commandDeps];
   return [];
 }

@@ -2,7 +2,8 @@ import { fileURLToPath } from 'node:url';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { documentPolicy } from './scripts/serve/headers.mjs';
+import { buildName } from './scripts/setup/build.mjs';
+import { documentPolicy } from './src/service/http/headers.mjs';
 
 /**
  * Puts what a document or worker needs at startup in one chunk, which compresses better than fifty small ones. Code that
@@ -28,7 +29,7 @@ export default defineConfig({
   base: './',
   plugins: [react(), tailwindcss(), policy],
   define: {
-    __BUILD__: JSON.stringify(process.env['CONCLAVE_BUILD'] ?? 'local'),
+    __BUILD__: JSON.stringify(buildName()),
   },
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {

@@ -5,7 +5,7 @@
  */
 import { newestLine } from './nats-server/lines.mjs';
 import { prepareLines } from './nats-server/tested-lines.mjs';
-import { demoBuild, ensureBuild, productionBuild } from './setup/build.mjs';
+import { demoBuild, ensureBuild, productionBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -43,6 +43,7 @@ await Promise.all([
     await tally.step('messages', () => command(run(process.execPath, ['scripts/check-messages.mjs'])));
     await tally.step('build', () => ensureBuild(productionBuild).then(() => undefined));
     await tally.step('build of the demo', () => ensureBuild(demoBuild).then(() => undefined));
+    await tally.step('build of the service', () => ensureBuild(serviceBuild).then(() => undefined));
     await tally.step('bundle', () => command(run(process.execPath, ['scripts/check-bundle.mjs'])));
   })(),
   tally.suite('unit tests', () => vitest(['unit', 'components'], env)),

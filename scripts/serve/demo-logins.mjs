@@ -1,6 +1,6 @@
 // @ts-check
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { end } from './respond.mjs';
+import { end } from '../../src/service/http/respond.mjs';
 
 /**
  * @typedef {object} Demo

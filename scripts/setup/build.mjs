@@ -11,48 +11,65 @@ const inputs = [
   'wall.html',
   'embed.html',
   'vite.config.ts',
-  'scripts/serve/headers.mjs',
+  'vite.service.config.ts',
+  'package.json',
   'package-lock.json',
 ];
 
+/** @typedef {{ args: readonly string[], directory: string }} BuildVariant arguments of `vite build`, and its output */
+
 /**
  * The demo variant can fetch credentials from the demo's page server. The production build does not contain that code.
+ * @type {BuildVariant}
  */
-export const demoBuild = { mode: 'demo', directory: `${cacheDirectory}/demo-dist` };
-export const productionBuild = { mode: 'production', directory: `${root}/dist` };
+export const demoBuild = { args: ['--mode', 'demo'], directory: `${cacheDirectory}/demo-dist` };
+/** @type {BuildVariant} */
+export const productionBuild = { args: [], directory: `${root}/dist` };
+/** @type {BuildVariant} */
+export const serviceBuild = { args: ['--config', 'vite.service.config.ts'], directory: `${root}/dist-service` };
+/** The `conclave` program. */
+export const serviceProgram = `${serviceBuild.directory}/conclave.js`;
 
 /**
  * Builds a variant unless its inputs are unchanged.
- * @param {{ mode: string, directory: string }} variant
+ * @param {BuildVariant} variant
  * @returns {Promise<boolean>} whether it was built
  */
-export async function ensureBuild({ mode, directory }) {
-  const wanted = fingerprint();
+export async function ensureBuild({ args, directory }) {
+  const wanted = `${fingerprint()} ${buildName()}`;
   const stamp = `${directory}.sha256`;
-  if (existsSync(`${directory}/index.html`) && existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted)
-    return false;
-  const args = ['build', '--mode', mode, '--outDir', directory, '--emptyOutDir'];
-  const { code, output } = await runPackage('vite/bin/vite.js', args);
+  if (existsSync(directory) && existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return false;
+  const { code, output } = await runPackage('vite/bin/vite.js', [
+    'build',
+    ...args,
+    '--outDir',
+    directory,
+    '--emptyOutDir',
+  ]);
   if (code !== 0) throw new Error(`vite build failed:\n${output.trim()}`);
   writeFileSync(stamp, wanted);
   return true;
 }
 
+/** Pages and engines communicate only within one build, so the name changes with every change to the source. */
+export function buildName() {
+  return process.env['CONCLAVE_BUILD'] ?? fingerprint().slice(0, 16);
+}
+
 function fingerprint() {
   const hash = createHash('sha256');
-  for (const input of inputs)
-    for (const file of files(`${root}/${input}`)) hash.update(file).update(readFileSync(file));
+  for (const file of inputs.flatMap(files)) hash.update(file).update(readFileSync(`${root}/${file}`));
   return hash.digest('hex');
 }
 
 /**
- * @param {string} path
+ * @param {string} path relative to the checkout
  * @returns {string[]} the file itself, or all files in the folder, in a platform-independent order
  */
 function files(path) {
-  if (!existsSync(path)) return [];
-  if (!statSync(path).isDirectory()) return [path];
-  return readdirSync(path)
+  if (!existsSync(`${root}/${path}`)) return [];
+  if (!statSync(`${root}/${path}`).isDirectory()) return [path];
+  return readdirSync(`${root}/${path}`)
     .sort()
     .flatMap((name) => files(`${path}/${name}`));
 }

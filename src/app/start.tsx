@@ -6,6 +6,7 @@ import { invariant } from '../lib/invariant';
 import { ConnectPage } from '../pages/connect/connect-page';
 import { EngineClient } from '../state/engine-client';
 import { EngineProvider } from '../state/engine-context';
+import { engineHome } from '../state/engine-home';
 import { installationSettings, readInstallation, useInstallation } from '../state/installation';
 import { workerSpawner } from '../state/spawn-worker';
 import { Gate } from './gate';
@@ -26,9 +27,12 @@ declare const __BUILD__: string;
 export async function start(engineUrl: string, shell: ReactNode): Promise<void> {
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
-  const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
-  await Promise.all([readInstallation(client), startI18n().then(() => showLanguage(preferredLanguage()))]);
-  const connect = <Connect offer={await loadDemo(client)} />;
+  const [{ client, connect }] = await Promise.all([
+    engineHome() === 'service'
+      ? import('./service/start').then(({ joinService }) => joinService(__BUILD__))
+      : startWorker(engineUrl),
+    startI18n().then(() => showLanguage(preferredLanguage())),
+  ]);
   const router = makeRouter(() => (
     <>
       <Gate connect={connect}>{shell}</Gate>
@@ -42,6 +46,13 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
       </EngineProvider>
     </StrictMode>,
   );
+}
+
+/** Starts the page's own engine, which the user signs in on the connect screen. */
+async function startWorker(engineUrl: string): Promise<{ readonly client: EngineClient; readonly connect: ReactNode }> {
+  const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
+  await readInstallation(client);
+  return { client, connect: <Connect offer={await loadDemo(client)} /> };
 }
 
 /** The connect screen, configured for this installation. */

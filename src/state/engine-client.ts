@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { DurationMs } from '../domain/base/time';
 import type { OpError } from '../domain/session/access/errors';
 import {
   protocolVersion,
@@ -11,6 +12,8 @@ import {
   type TopicName,
 } from '../engine/protocol';
 import { err, ok, type Result } from '../lib/result';
+import { ClockOffset } from './clock-offset';
+import type { EngineHome } from './engine-home';
 import type { EngineHandle, SpawnEngine } from './engine-port';
 import { EngineWatchdog, type EngineHealth } from './engine-watchdog';
 import { PendingCalls } from './pending-calls';
@@ -20,10 +23,12 @@ import { Watches } from './watches';
 export interface EngineState {
   readonly health: EngineHealth;
   readonly status: EngineStatus | null;
-  /** The engine was lost and could not sign in again by itself. */
+  /** The rows are from a session that has ended: the worker could not sign in again, or the service has not yet. */
   readonly sessionLost: boolean;
   /** The page and the engine are from different builds. Only a reload fixes this. */
   readonly wrongBuild: boolean;
+  /** How far the engine's clock is ahead of this browser's (ms). */
+  readonly clockOffset: DurationMs;
 }
 
 /**
@@ -36,21 +41,27 @@ export class EngineClient {
     status: null,
     sessionLost: false,
     wrongBuild: false,
+    clockOffset: 0,
   }));
+  readonly home: EngineHome;
   readonly #spawn: SpawnEngine;
   readonly #build: string;
   readonly #calls = new PendingCalls();
   readonly #watches = new Watches();
   readonly #watchdog: EngineWatchdog;
+  readonly #clockOffset = new ClockOffset();
   #port: EngineHandle | null = null;
   /** The current credentials, sealed. Sign-in does not wait for this, because browser storage may be slow. */
   #sealed: Promise<SealedCredentials | null> | null = null;
   #recovering = false;
+  #isVisible = true;
 
-  constructor(spawn: SpawnEngine, build: string) {
+  constructor(spawn: SpawnEngine, build: string, home: EngineHome = 'worker') {
+    this.home = home;
     this.#spawn = spawn;
     this.#build = build;
     this.#watchdog = new EngineWatchdog({
+      home,
       onHealth: (health) => {
         this.state.setState({ health });
       },
@@ -103,6 +114,7 @@ export class EngineClient {
 
   /** Call whenever the page's visibility changes. */
   visible(on: boolean): void {
+    this.#isVisible = on;
     this.#watchdog.visible(on);
     this.#port?.post({ type: 'visible', on });
   }
@@ -128,8 +140,9 @@ export class EngineClient {
       },
     });
     this.#port = port;
-    // After a crash, sign in first. Until then the new engine would report no rows.
-    if (!this.#wasLoggedIn()) this.#watches.attach(port);
+    if (!this.#isVisible) port.post({ type: 'visible', on: false });
+    // After a crash, sign in first. Until then the new worker would report no rows.
+    if (this.home === 'service' || !this.#wasLoggedIn()) this.#watches.attach(port);
     this.#watchdog.started();
   }
 
@@ -138,6 +151,7 @@ export class EngineClient {
     this.#port = null;
     this.#watches.detach();
     this.#calls.lose();
+    if (this.home === 'service' && this.#wasLoggedIn()) this.state.setState({ sessionLost: true });
   }
 
   #receive(message: FromEngine): void {
@@ -148,8 +162,9 @@ export class EngineClient {
           this.state.setState({ wrongBuild: true });
           return;
         }
+        this.state.setState({ wrongBuild: false });
         this.#watchdog.hello();
-        void this.#logInAgain();
+        if (this.home === 'worker') void this.#logInAgain();
         return;
       case 'res':
         this.#calls.settle(message.id, message.ok ? ok(message.value) : err(message.error));
@@ -161,14 +176,30 @@ export class EngineClient {
         this.#watches.patch(message);
         return;
       case 'status':
-        // A new engine starts out closed. Keep its predecessor's status until it has signed in again.
-        if (message.status.link === 'closed' && (this.#recovering || this.state.getState().sessionLost)) return;
-        this.state.setState({ status: message.status });
+        this.#takeStatus(message.status);
         return;
       case 'beat':
+        if (this.home === 'service') this.#takeTime(message.at);
+        return;
       case 'fault':
         return;
     }
+  }
+
+  /** A new engine starts out signed out. Its predecessor's status stays, and with it the screen, until that changes. */
+  #takeStatus(status: EngineStatus): void {
+    const { status: last, sessionLost } = this.state.getState();
+    if (this.home === 'worker') {
+      if (status.link !== 'closed' || !(this.#recovering || sessionLost)) this.state.setState({ status });
+    } else if (status.identity === null && last !== null && this.#wasLoggedIn()) {
+      const lost = { ...last, link: 'reconnecting', connectedTo: null, problem: status.problem } as const;
+      this.state.setState({ status: lost, sessionLost: true });
+    } else this.state.setState({ status, sessionLost: false });
+  }
+
+  #takeTime(engineTime: number): void {
+    const clockOffset = this.#clockOffset.note(engineTime, Date.now());
+    if (clockOffset !== this.state.getState().clockOffset) this.state.setState({ clockOffset });
   }
 
   #afterSuccess(op: OpName): void {

@@ -1,10 +1,14 @@
+import type { EngineHome } from './engine-home';
+
 /**
- * The engine's health. `silent`: no message for 3 s, so everything shown is stale. `stopped`: it died three times
- * within five minutes or never started, and only the operator can restart it.
+ * The engine's health. `silent`: no message for 3 s, so everything shown is stale. `restarting`: a new worker or a new
+ * socket to the service is on its way. `stopped`: the worker died three times within five minutes or never started, and
+ * only the operator can restart it. The service is never given up on.
  */
 export type EngineHealth = 'starting' | 'answering' | 'silent' | 'restarting' | 'stopped';
 
 export interface EngineWatchdogDeps {
+  readonly home: EngineHome;
   readonly onHealth: (health: EngineHealth) => void;
   readonly restart: () => void;
   readonly stop: () => void;
@@ -15,6 +19,8 @@ const restartAfter = 10;
 /** Seconds to wait for `hello`. A script that fails to load is reported immediately; this allows for a slow machine. */
 const helloTimeout = 20;
 const restarts = { most: 3, within: 5 * 60 };
+/** Pause before a new socket to the service (ms). It doubles with each failure. */
+const redialPause = { first: 250, longest: 2000 };
 
 /**
  * Counts its own ticks without a message instead of comparing clocks, so time in which the page and its engine were
@@ -31,6 +37,8 @@ export class EngineWatchdog {
   #greeted = false;
   #lastMessageAt = Date.now();
   #timer: ReturnType<typeof setInterval> | null = null;
+  #redial: ReturnType<typeof setTimeout> | undefined;
+  #redialPause = redialPause.first;
 
   constructor(deps: EngineWatchdogDeps) {
     this.#deps = deps;
@@ -44,6 +52,7 @@ export class EngineWatchdog {
 
   hello(): void {
     this.#greeted = true;
+    this.#redialPause = redialPause.first;
     this.#set('answering');
   }
 
@@ -54,11 +63,12 @@ export class EngineWatchdog {
   }
 
   /**
-   * Before `hello`, an error means that the script is missing or blocked. Afterwards the engine survives and reports
-   * errors itself.
+   * Before `hello`, an error in a worker means that the script is missing or blocked. Afterwards the engine survives and
+   * reports errors itself.
    */
   error(): void {
-    if (!this.#greeted) this.#stop();
+    if (this.#deps.home === 'service') this.#redialSoon();
+    else if (!this.#greeted) this.#stop();
   }
 
   visible(on: boolean): void {
@@ -82,15 +92,30 @@ export class EngineWatchdog {
 
   close(): void {
     this.visible(false);
+    clearTimeout(this.#redial);
   }
 
   #tick(): void {
     if (this.#health === 'stopped') return;
     this.#second += 1;
     this.#quiet += 1;
-    if (!this.#greeted && this.#quiet >= helloTimeout) this.#stop();
+    if (this.#deps.home === 'service' && this.#quiet >= restartAfter) this.#redialSoon();
+    else if (!this.#greeted && this.#quiet >= helloTimeout) this.#stop();
     else if (this.#greeted && this.#quiet >= restartAfter) this.#restart();
-    else if (this.#quiet >= unresponsiveAfter) this.#set('silent');
+    else if (this.#quiet >= unresponsiveAfter && !this.#isRedialling()) this.#set('silent');
+  }
+
+  #isRedialling(): boolean {
+    return this.#deps.home === 'service' && this.#health === 'restarting';
+  }
+
+  #redialSoon(): void {
+    this.started();
+    this.#set('restarting');
+    this.#deps.stop();
+    clearTimeout(this.#redial);
+    this.#redial = setTimeout(this.#deps.restart, this.#redialPause);
+    this.#redialPause = Math.min(2 * this.#redialPause, redialPause.longest);
   }
 
   #restart(): void {

@@ -3,10 +3,23 @@ import { useSyncExternalStore } from 'react';
 /** One clock for the whole page, so that all ages tick together once a second, and only while the page is visible. */
 const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | null = null;
-let now = Date.now();
+let offset = 0;
+let now = currentTime();
+
+/** The time by the engine's clock, which all times from the engine are measured with, in ms since 1970. */
+export function currentTime(): number {
+  return Date.now() + offset;
+}
+
+/** Sets how far the engine's clock is ahead of this browser's (ms). */
+export function setClockOffset(ms: number): void {
+  if (ms === offset) return;
+  offset = ms;
+  tick();
+}
 
 function tick() {
-  now = Date.now();
+  now = currentTime();
   for (const listener of listeners) listener();
 }
 
@@ -32,7 +45,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** Returns the browser time in ms since 1970, updated once a second while the page is visible. */
+/** Returns {@link currentTime}, updated once a second while the page is visible. */
 export function useNow(): number {
   return useSyncExternalStore(subscribe, () => now);
 }

@@ -1,0 +1,54 @@
+// @ts-check
+import { spawn } from 'node:child_process';
+import { serviceProgram } from '../setup/build.mjs';
+
+/**
+ * @typedef {object} ServiceProcess
+ * @property {number} pid
+ * @property {string} url without a trailing slash
+ * @property {string} oneTimeAddress as printed
+ * @property {() => string} output everything printed so far
+ * @property {(signal?: NodeJS.Signals) => Promise<number | null>} stop SIGTERM by default; resolves with the exit code
+ */
+
+/**
+ * @typedef {object} LaunchOptions
+ * @property {string} [program] defaults to the checkout's build
+ * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` variables
+ */
+
+/**
+ * Starts the built `conclave` program and waits until it is ready. Rejects with its output if it exits instead.
+ * @param {readonly string[]} args
+ * @param {LaunchOptions} [options]
+ * @returns {Promise<ServiceProcess>}
+ */
+export function launchService(args, { program = serviceProgram, env = {} } = {}) {
+  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('NATS_'));
+  const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
+  const child = spawn(process.execPath, ['--import', preload, program, ...args], {
+    env: { ...Object.fromEntries(inherited), ...env },
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+  });
+  /** @type {Promise<number | null>} */
+  const exited = new Promise((resolve) => child.once('close', resolve));
+  let output = '';
+  return new Promise((resolve, reject) => {
+    /** @param {Buffer} chunk */
+    const take = (chunk) => {
+      output += chunk;
+      const [, oneTimeAddress, url] = /^Conclave is ready: ((http:\S+)\/#\S+)\n/m.exec(output) ?? [];
+      if (oneTimeAddress === undefined || url === undefined) return;
+      /** @param {NodeJS.Signals} signal */
+      const stop = (signal = 'SIGTERM') => {
+        child.kill(signal);
+        return exited;
+      };
+      resolve({ pid: child.pid ?? 0, url, oneTimeAddress, output: () => output, stop });
+    };
+    child.stdout?.on('data', take);
+    child.stderr?.on('data', take);
+    child.once('error', reject);
+    void exited.then((code) => reject(new Error(`conclave exited with code ${code}:\n${output.trim()}`)));
+  });
+}

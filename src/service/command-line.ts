@@ -1,0 +1,95 @@
+import { parseArgs } from 'node:util';
+import { err, ok, type Result } from '../lib/result';
+import type { StartFailure } from './failure';
+
+const defaultPort = 4280;
+
+export const usage = `Serves the Conclave console for one NATS cluster on 127.0.0.1.
+
+  conclave                                      use the selected nats context
+  conclave --context prod
+  conclave --server nats://n1:4222 --creds sys.creds
+  conclave open --context prod                  print another one-time address
+
+Connection, as a user of the system account:
+  --context NAME          a nats context, or the path of its file
+  -s, --server URLS       nats://, tls://, ws:// or wss://, separated by commas
+  --creds FILE            a credentials file
+  --nkey FILE             an NKey seed
+  --user NAME             with --password-file FILE, or NATS_PASSWORD
+  --token-file FILE       or NATS_TOKEN
+  --tlsca FILE            the CA that signed the servers' certificates
+  --tlscert FILE          a client certificate, with --tlskey FILE
+  --tlsfirst              for servers with handshake_first
+  --inbox-prefix PREFIX   for replies, instead of _INBOX
+  --account-context NAME  also sign in to an account, to publish and back up; repeatable
+
+Service:
+  --port NUMBER           default ${String(defaultPort)}; 0 for any free port
+  --state FOLDER          audit log and history; default ~/.local/state/conclave/<context>
+  --config FILE           a config.json with accountPrefix and audit
+  --code-file FILE        a secret CODE; the address /#code=CODE then opens any number of times
+  --pages FOLDER          the built pages; default: those of the package
+  -h, --help, --version`;
+
+const text = { type: 'string' } as const;
+const options = {
+  context: text,
+  server: { ...text, short: 's' },
+  creds: text,
+  nkey: text,
+  user: text,
+  'password-file': text,
+  'token-file': text,
+  tlsca: text,
+  tlscert: text,
+  tlskey: text,
+  tlsfirst: { type: 'boolean' },
+  'inbox-prefix': text,
+  'account-context': { ...text, multiple: true },
+  port: text,
+  state: text,
+  config: text,
+  'code-file': text,
+  pages: text,
+  help: { type: 'boolean', short: 'h' },
+  version: { type: 'boolean' },
+} as const;
+
+export type ServiceFlags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
+
+export interface CommandLine {
+  readonly command: 'serve' | 'open';
+  readonly flags: ServiceFlags;
+  readonly port: number;
+}
+
+const seeHelp = 'Run "conclave --help" for the options.';
+
+/** No message quotes a value, because a misplaced one may be a password. */
+export function readCommandLine(args: readonly string[]): Result<CommandLine, StartFailure> {
+  const unknown = parseArgs({ args: [...args], options, strict: false, tokens: true })
+    .tokens.filter((token) => token.kind === 'option')
+    .find(({ name }) => !Object.hasOwn(options, name));
+  if (unknown?.name === 'password' || unknown?.name === 'token')
+    return err({
+      problem: `There is no --${unknown.name}, because other users of this machine can read arguments.`,
+      next: `Use --${unknown.name}-file, NATS_${unknown.name.toUpperCase()} or a nats context.`,
+    });
+  if (unknown !== undefined) return err({ problem: `There is no option ${unknown.rawName}.`, next: seeHelp });
+  try {
+    const { values: flags, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
+    const isOpen = positionals[0] === 'open';
+    if (positionals.length > (isOpen ? 1 : 0))
+      return err({ problem: 'The only command is "open". Name a context with --context.', next: seeHelp });
+    const empty = Object.entries(flags).find(([, value]) => [value].flat().includes(''));
+    if (empty !== undefined) return err({ problem: `--${empty[0]} is empty.`, next: seeHelp });
+    const port = flags.port ?? String(defaultPort);
+    if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
+      return err({ problem: '--port must be a number from 0 to 65535.', next: seeHelp });
+    return ok({ command: isOpen ? 'open' : 'serve', flags, port: Number(port) });
+  } catch (error) {
+    const [problem = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+    return err({ problem: problem.replace(/\.?$/, '.'), next: seeHelp });
+  }
+}

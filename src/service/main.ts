@@ -1,0 +1,67 @@
+import { setMaxListeners } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { name, version } from '../../package.json';
+import type { DurationMs } from '../domain/base/time';
+import { ok, type Result } from '../lib/result';
+import { addressWithCode, oneTimeCodes } from './access/secrets';
+import { readCommandLine, usage, type CommandLine } from './command-line';
+import type { StartFailure } from './failure';
+import { openAddress, openCommand } from './open-address';
+import { readSetup } from './read-setup';
+import { startService, type RunningService } from './start-service';
+import { processTerminal as terminal } from './terminal';
+
+/** Injected at build time. A page and a service from different builds must not communicate. */
+declare const __BUILD__: string;
+
+/** How long a stop may take if the disk does not respond (ms). */
+const stopTimeout: DurationMs = 5000;
+
+const commandLine = readCommandLine(process.argv.slice(2));
+const result = commandLine.ok ? await run(commandLine.value) : commandLine;
+if (result.ok) terminal.say(result.value);
+else {
+  terminal.explain(result.error);
+  process.exit(1);
+}
+
+/** Returns what to print. */
+async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
+  if (line.flags.help === true) return ok(usage);
+  if (line.flags.version === true) return ok(`${name} ${version} (build ${__BUILD__})`);
+  return line.command === 'open' ? openAddress(line.flags, process.env) : serve(line);
+}
+
+async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
+  // Dozens of requests may wait on one abort signal, which Node would report as a leak.
+  setMaxListeners(0);
+  const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
+  const setup = readSetup(line, process.env, { build: __BUILD__, pagesFolder }, terminal);
+  if (!setup.ok) return setup;
+  const started = await startService(setup.value, terminal);
+  if (!started.ok) return started;
+  const { url, stateFolder } = started.value;
+  keepRunning(started.value);
+  return ok(
+    [
+      `Audit log and history: ${stateFolder}`,
+      `Conclave is ready: ${addressWithCode(url, await oneTimeCodes(stateFolder).issue())}`,
+      `This address opens once. For another: ${openCommand(line.flags, stateFolder)}`,
+    ].join('\n'),
+  );
+}
+
+function keepRunning({ fault, stop }: RunningService): void {
+  // As in the worker, a bug is reported and the engine continues.
+  process.on('uncaughtException', fault);
+  process.on('unhandledRejection', fault);
+  // A closed pipe would otherwise turn each report into another error.
+  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
+  let stopping: Promise<never> | null = null;
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(signal, () => {
+      setTimeout(() => process.exit(1), stopTimeout);
+      stopping ??= stop().then(() => process.exit(0));
+    });
+  }
+}

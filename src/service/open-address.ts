@@ -1,0 +1,37 @@
+import { err, ok, type Result } from '../lib/result';
+import { addressWithCode, oneTimeCodes } from './access/secrets';
+import type { ServiceFlags } from './command-line';
+import type { StartFailure } from './failure';
+import { targetName } from './nats/target';
+import { defaultStateFolder, runningAt } from './state/state-folder';
+
+/** `conclave open`: a new one-time address of a running service. Whoever can write its state folder may have one. */
+export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): Promise<Result<string, StartFailure>> {
+  const folder = stateFolderOf(flags, env);
+  if (!folder.ok) return folder;
+  const url = await runningAt(folder.value);
+  if (url === null)
+    return err({
+      problem: `No service is running with the state folder ${folder.value}.`,
+      next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
+    });
+  return ok(addressWithCode(url, await oneTimeCodes(folder.value).issue()));
+}
+
+export function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, StartFailure> {
+  const given = flags.state ?? env['STATE_DIRECTORY'] ?? '';
+  if (given !== '') return ok(given);
+  const name = targetName(flags, env);
+  return name.ok ? ok(defaultStateFolder(name.value, env)) : name;
+}
+
+/** The `conclave open` command that finds the service started with these flags. */
+export function openCommand({ state, context, server }: ServiceFlags, stateFolder: string): string {
+  if (state === undefined && server === undefined && context !== undefined)
+    return `conclave open --context ${quoted(context)}`;
+  return `conclave open --state ${quoted(stateFolder)}`;
+}
+
+function quoted(word: string): string {
+  return /^[\w./:@-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+}

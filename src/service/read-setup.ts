@@ -1,0 +1,63 @@
+import type { InstallationSettings } from '../engine/protocol';
+import { ok, type Result } from '../lib/result';
+import type { CommandLine } from './command-line';
+import type { StartFailure } from './failure';
+import { readPages } from './http/pages';
+import { resolveAccountTarget, resolveTarget, type NatsTarget } from './nats/target';
+import { stateFolderOf } from './open-address';
+import { readSettings, readStandingCode } from './settings';
+import type { Terminal } from './terminal';
+
+/** Everything that the command line names, read and checked. */
+export interface ServiceSetup {
+  readonly build: string;
+  readonly target: NatsTarget;
+  readonly accounts: readonly NatsTarget[];
+  readonly settings: InstallationSettings;
+  readonly standingCode: string | null;
+  readonly pages: ReadonlyMap<string, Buffer>;
+  readonly stateFolder: string;
+  readonly port: number;
+}
+
+/** What the installed program is made of. */
+export interface Program {
+  readonly build: string;
+  readonly pagesFolder: string;
+}
+
+/** Changes nothing, so bad input leaves no state folder behind. */
+export function readSetup(
+  { flags, port }: CommandLine,
+  env: NodeJS.ProcessEnv,
+  { build, pagesFolder }: Program,
+  terminal: Terminal,
+): Result<ServiceSetup, StartFailure> {
+  const target = resolveTarget(flags, env);
+  if (!target.ok) return target;
+  const accounts: NatsTarget[] = [];
+  for (const context of flags['account-context'] ?? []) {
+    const account = resolveAccountTarget(context, env);
+    if (!account.ok) return account;
+    accounts.push(account.value);
+  }
+  for (const note of [target.value, ...accounts].flatMap(({ notes }) => notes)) terminal.warn(note);
+  const settings = readSettings(flags.config, terminal.warn);
+  if (!settings.ok) return settings;
+  const standingCode = readStandingCode(flags['code-file']);
+  if (!standingCode.ok) return standingCode;
+  const pages = readPages(flags.pages ?? pagesFolder, build);
+  if (!pages.ok) return pages;
+  const stateFolder = stateFolderOf(flags, env);
+  if (!stateFolder.ok) return stateFolder;
+  return ok({
+    build,
+    target: target.value,
+    accounts,
+    settings: settings.value,
+    standingCode: standingCode.value,
+    pages: pages.value,
+    stateFolder: stateFolder.value,
+    port,
+  });
+}

@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs';
+import { defaults, faultsThatMayHideAudit, readConfig } from '../domain/session/installation/config';
+import type { ConfigFault } from '../domain/session/installation/config-fault';
+import type { InstallationSettings } from '../engine/protocol';
+import { decodeText } from '../lib/unicode-text';
+import { err, ok, type Result } from '../lib/result';
+import type { StartFailure } from './failure';
+
+/** A shorter code could be guessed. */
+const minCodeLength = 22;
+
+/** Reads `config.json`. A file with errors is refused, because it may require an audit record. */
+export function readSettings(
+  file: string | undefined,
+  warn: (text: string) => void,
+): Result<InstallationSettings, StartFailure> {
+  if (file === undefined) return ok({ accountPrefix: defaults.accountPrefix });
+  const bytes = read(file, '--config');
+  if (!bytes.ok) return bytes;
+  const parsed = readConfig(bytes.value);
+  const faults = faultsThatMayHideAudit(parsed);
+  if (faults.length > 0)
+    return err({
+      problem: `${file} is invalid: ${faults.map(describe).join('; ')}.`,
+      next: 'Correct it. The settings are listed in docs/deploy.md.',
+    });
+  for (const fault of parsed.faults) warn(`${file}: ${describe(fault)}.`);
+  return ok({ accountPrefix: parsed.config.accountPrefix, audit: parsed.config.audit });
+}
+
+/** Reads the code of an address that opens any number of times. `null` without a file. */
+export function readStandingCode(file: string | undefined): Result<string | null, StartFailure> {
+  if (file === undefined) return ok(null);
+  const bytes = read(file, '--code-file');
+  if (!bytes.ok) return bytes;
+  const code = decodeText(bytes.value).trim();
+  if (code.length >= minCodeLength && /^[\w-]{0,256}$/.test(code)) return ok(code);
+  return err({
+    problem: `The code in ${file} must be ${String(minCodeLength)} to 256 letters, digits, "-" or "_".`,
+    next: 'Create one with "openssl rand -hex 24".',
+  });
+}
+
+function read(file: string, flag: string): Result<Uint8Array, StartFailure> {
+  try {
+    return ok(readFileSync(file));
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return err({ problem: `Cannot read ${file} (${reason}).`, next: `Check the path after ${flag}.` });
+  }
+}
+
+function describe(fault: ConfigFault): string {
+  switch (fault.kind) {
+    case 'empty':
+      return 'it is empty';
+    case 'comment':
+      return `line ${String(fault.line)} has a comment`;
+    case 'trailingComma':
+      return `line ${String(fault.line)} has a trailing comma`;
+    case 'noJson':
+      return `it is not JSON (${fault.detail})`;
+    case 'wrong':
+      return `"${fault.field}" has a wrong value`;
+    case 'missing':
+      return `"${fault.field}" is missing`;
+    case 'unknown':
+      return `"${fault.field}" is ignored`;
+    case 'maybeAudit':
+      return `"${fault.field}" is unknown and may be a misspelt "audit"`;
+    case 'noObject':
+    case 'page':
+    case 'status':
+    case 'late':
+    case 'unreachable':
+      return 'it must contain a single JSON object';
+  }
+}

@@ -1,0 +1,92 @@
+import { createCommands } from '../commands/create-commands';
+import type { ConnectProblem } from '../domain/session/access/errors';
+import type { EngineDeps } from '../engine/deps';
+import { systemClock } from '../engine/system-clock';
+import { err, ok, type Result } from '../lib/result';
+import { Gate } from './access/gate';
+import { ClusterSession } from './cluster-session';
+import type { StartFailure } from './failure';
+import { listen } from './http/listen';
+import { PageSockets } from './http/page-sockets';
+import { route } from './http/routes';
+import { knownServers } from './known-servers';
+import { explainProblem } from './nats/explain-problem';
+import { serviceTransport } from './nats/service-transport';
+import type { ServiceSetup } from './read-setup';
+import { fileHistoryStore } from './state/history-store';
+import { openStateFolder } from './state/state-folder';
+import type { Terminal } from './terminal';
+
+export interface RunningService {
+  /** Without a trailing slash. */
+  readonly url: string;
+  readonly stateFolder: string;
+  /** Reports an otherwise uncaught error. */
+  readonly fault: (error: unknown) => void;
+  /** Closes the pages and saves the state. */
+  readonly stop: () => Promise<void>;
+}
+
+/** Problems that an outage causes. */
+const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noReply', 'connectionLimit', 'unknown'];
+
+/** Takes the state folder and the port, and signs in to the cluster. After a failure, nothing is left running. */
+export async function startService(
+  setup: ServiceSetup,
+  terminal: Terminal,
+): Promise<Result<RunningService, StartFailure>> {
+  const { build, target, accounts, settings, pages } = setup;
+  const opened = await openStateFolder(setup.stateFolder, terminal.warn);
+  if (!opened.ok) return opened;
+  const state = opened.value;
+  const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
+  const listening = await listen(setup.port);
+  if (!listening.ok) {
+    await state.close();
+    return listening;
+  }
+  const { server, port } = listening.value;
+  const history = fileHistoryStore(state.path, terminal.warn);
+  const engine: EngineDeps = {
+    ...state.stores,
+    entry: 'full',
+    build,
+    clock: systemClock(),
+    connectTransport: serviceTransport(target, accounts, servers),
+    history,
+    keys: null,
+    locks: null,
+    commands: () => Promise.resolve(createCommands),
+  };
+  const session = new ClusterSession(engine, { target, accounts, settings, terminal });
+  const { fault } = session.holder;
+  const gate = new Gate(state.path, port, setup.standingCode);
+  const sockets = new PageSockets(gate, session.holder);
+  server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
+  server.on('request', (request, response) => {
+    route({ pages, gate, sockets }, request, response).catch((error: unknown) => {
+      if (!request.readableAborted) fault(error);
+      response.destroy();
+    });
+  });
+  const url = `http://127.0.0.1:${String(port)}`;
+  state.announce(url);
+
+  const stop = async () => {
+    sockets.close();
+    server.close();
+    server.closeAllConnections();
+    session.stop();
+    await history.settled();
+    await state.close();
+  };
+  const signedIn = await session.start();
+  if (signedIn.ok) await servers.reached();
+  else if (servers.wereReached && outageProblems.includes(signedIn.error.code)) {
+    terminal.warn(`${explainProblem(signedIn.error, target).problem} Trying again until the cluster responds.`);
+  } else {
+    await stop();
+    return err(explainProblem(signedIn.error, target));
+  }
+  return ok({ url, stateFolder: state.path, fault, stop });
+}

@@ -1,0 +1,20 @@
+import { defineConfig } from 'vite';
+import { buildName } from './scripts/setup/build.mjs';
+
+/** The `conclave` program with all its libraries, in one file: chunks would vanish under it when the package is updated. */
+export default defineConfig({
+  publicDir: false,
+  define: {
+    __BUILD__: JSON.stringify(buildName()),
+    // ws would otherwise look for two optional native modules next to the installed package.
+    'process.env.WS_NO_BUFFER_UTIL': 'true',
+    'process.env.WS_NO_UTF_8_VALIDATE': 'true',
+  },
+  ssr: { noExternal: true },
+  build: {
+    ssr: 'src/service/main.ts',
+    target: 'node20',
+    outDir: 'dist-service',
+    rolldownOptions: { output: { entryFileNames: 'conclave.js', codeSplitting: false, banner: '#!/usr/bin/env node' } },
+  },
+});
