@@ -4,7 +4,7 @@
  * runner: `npm run check:truth -- --grep kill`.
  */
 import { prepareLines } from './nats-server/tested-lines.mjs';
-import { demoBuild, ensureBuild } from './setup/build.mjs';
+import { demoBuild, ensureBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -35,6 +35,8 @@ const checks = {
   calm: { files: ['calm.check'], kind: 'browser' },
   // Checks what pages show in twenty failure scenarios.
   truth: { files: ['truth.check'], kind: 'browser' },
+  // The service's requests for 1, 10 and 50 pages, and its memory over twenty minutes.
+  service: { files: ['service.check'], kind: 'browser' },
   // Tries every property on new random cases.
   properties: { files: [], env: { CONCLAVE_FULL: '1', CONCLAVE_SEARCH: '1' }, kind: 'unit' },
 };
@@ -57,7 +59,7 @@ process.exitCode = code;
 
 async function runInBrowser() {
   const chromium = await ensureChromium();
-  await ensureBuild(demoBuild);
+  for (const build of [demoBuild, serviceBuild]) await ensureBuild(build);
   const env = chromium === undefined ? {} : { CHROMIUM_PATH: chromium };
   return run('@playwright/test/cli.js', ['test', '--config', 'e2e/checks/playwright.config.ts'], env);
 }
