@@ -3,6 +3,7 @@ import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { buildName } from './scripts/setup/build.mjs';
+import { licensePlugins } from './scripts/setup/licenses.mjs';
 import { documentPolicy } from './src/service/http/headers.mjs';
 
 /**
@@ -22,18 +23,21 @@ const policy: Plugin = {
   ],
 };
 
+const licenses = licensePlugins(['tailwindcss']);
+
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 export default defineConfig({
   // Relative, so that the files work under any path.
   base: './',
-  plugins: [react(), tailwindcss(), policy],
+  plugins: [react(), tailwindcss(), policy, licenses.collect(), licenses.write],
   define: {
     __BUILD__: JSON.stringify(buildName()),
   },
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {
     format: 'es',
+    plugins: () => [licenses.collect()],
     rolldownOptions: { output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting } },
   },
   build: {

@@ -1,9 +1,13 @@
 import { defineConfig } from 'vite';
 import { buildName } from './scripts/setup/build.mjs';
+import { licensePlugins } from './scripts/setup/licenses.mjs';
+
+const licenses = licensePlugins();
 
 /** The `conclave` program with all its libraries, in one file: chunks would vanish under it when the package is updated. */
 export default defineConfig({
   publicDir: false,
+  plugins: [licenses.collect(), licenses.write],
   define: {
     __BUILD__: JSON.stringify(buildName()),
     // ws would otherwise look for two optional native modules next to the installed package.

@@ -1,6 +1,7 @@
 // @ts-check
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { cacheDirectory, root, runPackage } from './run.mjs';
 
 /** All inputs of a build. */
@@ -12,6 +13,7 @@ const inputs = [
   'embed.html',
   'vite.config.ts',
   'vite.service.config.ts',
+  'scripts/setup/licenses.mjs',
   'package.json',
   'package-lock.json',
 ];
@@ -31,34 +33,36 @@ export const serviceBuild = { args: ['--config', 'vite.service.config.ts'], dire
 export const serviceProgram = `${serviceBuild.directory}/conclave.js`;
 
 /**
- * Builds a variant unless its inputs are unchanged.
+ * Builds a variant unless its inputs and its output are unchanged.
  * @param {BuildVariant} variant
  * @returns {Promise<boolean>} whether it was built
  */
 export async function ensureBuild({ args, directory }) {
-  const wanted = `${fingerprint()} ${buildName()}`;
+  const source = `${fingerprint(inputs)} ${buildName()}`;
+  // Covers the output too, so that files from a manual `vite build` are never packed.
+  const state = () => `${source} ${fingerprint([relative(root, directory)])}`;
   const stamp = `${directory}.sha256`;
-  if (existsSync(directory) && existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return false;
-  const { code, output } = await runPackage('vite/bin/vite.js', [
-    'build',
-    ...args,
-    '--outDir',
-    directory,
-    '--emptyOutDir',
-  ]);
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return false;
+  const { code, output } = await runPackage(
+    'vite/bin/vite.js',
+    ['build', ...args, '--outDir', directory, '--emptyOutDir'],
+    // Any other value in the caller's environment would bundle React's development build.
+    { env: { NODE_ENV: 'production' } },
+  );
   if (code !== 0) throw new Error(`vite build failed:\n${output.trim()}`);
-  writeFileSync(stamp, wanted);
+  writeFileSync(stamp, state());
   return true;
 }
 
 /** Pages and engines communicate only within one build, so the name changes with every change to the source. */
 export function buildName() {
-  return process.env['CONCLAVE_BUILD'] ?? fingerprint().slice(0, 16);
+  return process.env['CONCLAVE_BUILD'] ?? fingerprint(inputs).slice(0, 16);
 }
 
-function fingerprint() {
+/** @param {readonly string[]} paths relative to the checkout */
+function fingerprint(paths) {
   const hash = createHash('sha256');
-  for (const file of inputs.flatMap(files)) hash.update(file).update(readFileSync(`${root}/${file}`));
+  for (const file of paths.flatMap(files)) hash.update(file).update(readFileSync(`${root}/${file}`));
   return hash.digest('hex');
 }
 

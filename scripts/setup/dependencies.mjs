@@ -1,18 +1,41 @@
 // @ts-check
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { npm, root, run } from './run.mjs';
 
-const stamp = `${root}/node_modules/.conclave-lock`;
+/** The npm that started this script passes its options on, such as `--global`, `--dry-run` or `--omit=dev`. */
+const intoTheCheckout = [
+  ...['--prefix', root, '--global=false', '--location=project'],
+  ...['--include=dev', '--dry-run=false', '--package-lock-only=false'],
+];
 
 /** Runs `npm ci` unless the installed packages match the lock file. Returns whether it ran. */
 export async function ensureDependencies() {
-  const wanted = createHash('sha256')
-    .update(readFileSync(`${root}/package-lock.json`))
-    .digest('hex');
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return false;
-  const { code, output } = await run(npm, ['ci', '--no-audit', '--no-fund']);
+  if (isInstalled(root)) return false;
+  const { code, output } = await run(npm, ['ci', '--no-audit', '--no-fund', ...intoTheCheckout]);
   if (code !== 0) throw new Error(`npm ci failed:\n${output.trim()}`);
-  writeFileSync(stamp, wanted);
   return true;
+}
+
+/**
+ * Compares the lock file with the record that npm writes at the end of every installation, whoever started it.
+ * @param {string} folder of a package
+ */
+export function isInstalled(folder) {
+  const record = `${folder}/node_modules/.package-lock.json`;
+  if (!existsSync(record)) return false;
+  const installed = packagesIn(record);
+  const wanted = packagesIn(`${folder}/package-lock.json`);
+  return (
+    [...installed].every(([path, { version }]) => wanted.get(path)?.version === version) &&
+    // Optional packages are those of other platforms.
+    [...wanted].every(([path, { optional }]) => path === '' || optional === true || installed.has(path))
+  );
+}
+
+/**
+ * @param {string} lockFile
+ * @returns {Map<string, { version: string, optional?: boolean }>} by path
+ */
+function packagesIn(lockFile) {
+  return new Map(Object.entries(JSON.parse(readFileSync(lockFile, 'utf8')).packages));
 }
