@@ -231,3 +231,29 @@ describe('listeners', () => {
     expect(seen).toEqual(['reconnecting']);
   });
 });
+
+describe('for the service', () => {
+  const timing = { dialTimeoutMs: 2000, pingIntervalMs: 1_000_000 };
+
+  it('reports the problem of a configured URL rather than that of a fallback', async () => {
+    dial.outcomes.push('unreachable', 'unknown');
+    const kept = new Reconnector({ urls: ['a'], fallbacks: () => ['b'], dial: dial.dial, clock, ...timing });
+    expect(await kept.open()).toMatchObject({ error: { url: 'a' } });
+    expect(dial.dialled).toEqual(['a', 'b']);
+  });
+
+  it('stays refused while one server is down, dials every 10 s, and becomes live again', async () => {
+    const link = new FakeLink('a');
+    dial.outcomes.push(link, 'unreachable', 'wrongPassword', 'unreachable', 'wrongPassword');
+    const kept = new Reconnector({ urls: ['a', 'b'], persistent: true, dial: dial.dial, clock, ...timing });
+    await kept.open();
+    const states: string[] = [];
+    kept.states.onChange((state) => states.push(state));
+    link.end();
+    await clock.pass(1700);
+    expect([kept.problem?.code, kept.nextAttemptIn]).toEqual(['wrongPassword', 10_000]);
+    dial.outcomes.push('unreachable', new FakeLink('a'));
+    await clock.pass(10_100);
+    expect(states).toEqual(['reconnecting', 'refused', 'live']);
+  });
+});

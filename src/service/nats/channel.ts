@@ -33,6 +33,11 @@ export interface ChannelRoute {
   readonly names: readonly string[];
 }
 
+/** Node gives up on each address of a host after 250 ms by default, which is too soon for a distant one. */
+export function tcpOptions({ address: { host, port } }: ChannelRoute) {
+  return { host, port, noDelay: true, autoSelectFamilyAttemptTimeout: 1500 };
+}
+
 export function tlsOptions({ tls, names }: ChannelRoute): ConnectionOptions {
   const servername = names.find((name) => isIP(name) === 0);
   return {

@@ -1,5 +1,5 @@
 import { connect } from 'node:tls';
-import { tlsOptions, type ChannelRoute } from './channel';
+import { tcpOptions, tlsOptions, type ChannelRoute } from './channel';
 import { fault, faultOf, isNotTls, type SocketFault } from './socket-fault';
 
 /**
@@ -7,8 +7,7 @@ import { fault, faultOf, isNotTls, type SocketFault } from './socket-fault';
  * Nothing else is sent. Resolves with `null` if that explains nothing.
  */
 export function probeSilence(route: ChannelRoute, signal: AbortSignal): Promise<SocketFault | null> {
-  const { host, port } = route.address;
-  const socket = connect({ host, port, ...tlsOptions(route) });
+  const socket = connect({ ...tcpOptions(route), ...tlsOptions(route) });
   signal.addEventListener('abort', () => socket.destroy());
   return new Promise<SocketFault | null>((resolve) => {
     socket.on('secureConnect', () => resolve(fault('handshakeFirst')));

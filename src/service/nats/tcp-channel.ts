@@ -1,6 +1,6 @@
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
-import { tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
+import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
 import { readGreeting, type ServerGreeting } from './greeting';
 import { serverAddress } from './server-urls';
 import { probeSilence } from './silence-probe';
@@ -25,8 +25,7 @@ export class TcpChannel implements ByteChannel {
     private readonly route: ChannelRoute,
     private readonly events: ChannelEvents,
   ) {
-    const { host, port } = route.address;
-    this.#socket = this.#watch(connect({ host, port, noDelay: true }));
+    this.#socket = this.#watch(connect(tcpOptions(route)));
     this.#socket.once('connect', () => {
       if (route.tlsFirst) {
         this.#encrypt(() => (this.#whySilent = fault('notClientPort', 'it seems to be for monitoring or WebSocket')));

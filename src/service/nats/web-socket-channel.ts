@@ -1,15 +1,17 @@
-import { connect } from 'node:tls';
+import { connect } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import { WebSocket } from 'ws';
-import { tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
+import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
 import { errorCode } from './small-file';
 import { fault, faultOf } from './socket-fault';
 
 /** The WebSocket port of a server. Without compression, which `ws` falls behind with on a busy machine. */
 export function webSocketChannel(route: ChannelRoute, events: ChannelEvents): ByteChannel {
-  const { host, port, listener, path } = route.address;
+  const { listener, path } = route.address;
   const socket = new WebSocket(`${route.needsTls ? 'wss' : 'ws'}://${listener}${path}`, {
     perMessageDeflate: false,
-    ...(route.needsTls && { createConnection: () => connect({ host, port, ...tlsOptions(route) }) }),
+    createConnection: () =>
+      route.needsTls ? connectTls({ ...tcpOptions(route), ...tlsOptions(route) }) : connect(tcpOptions(route)),
   });
   const notWebSocket = (detail: string) => events.ended(fault('notClientPort', detail));
   socket.on('open', () => events.opened(route.needsTls));
