@@ -2,19 +2,33 @@ import { defineConfig } from '@playwright/test';
 
 const executablePath = process.env['CHROMIUM_PATH'];
 
+const isFull = process.env['CONCLAVE_FULL'] === '1';
+/** With `CONCLAVE_MODE=service`, pages reach their cluster through the service instead of by themselves. */
+const isService = process.env['CONCLAVE_MODE'] === 'service';
+const throughService = {
+  metadata: { mode: 'service' },
+  // These start a service themselves, in either mode.
+  testIgnore: '**/e2e/service-*.e2e.ts',
+};
+const mode = isService ? throughService : {};
+
 export default defineConfig({
   testDir: 'e2e',
   // Some tests run only in the full suite (`CI=true`).
-  ...(process.env['CONCLAVE_FULL'] === '1' ? {} : { grepInvert: /@full/ }),
+  grepInvert: [...(isFull ? [] : [/@full/]), ...(isService ? [/@page-only/] : [])],
   // Tests that wait for elections and polls leave room for others.
   workers: 4,
   projects: [
     // The page against a simulated cluster that each test starts. Keeps one core busy.
-    { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true, workers: 2 },
+    { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true, workers: 2, ...mode },
     // Real servers, which the tests of a file share or start one after the other.
-    { name: 'clusters', testMatch: '**/e2e/*.e2e.ts' },
+    { name: 'clusters', testMatch: '**/e2e/*.e2e.ts', ...mode },
     // Tests with time limits. `npm test` runs nothing else at the same time.
-    { name: 'alone', testMatch: '**/e2e/alone/*.e2e.ts', workers: 1 },
+    { name: 'alone', testMatch: '**/e2e/alone/*.e2e.ts', workers: 1, ...mode },
+    // One test of each kind runs a second time, through the service.
+    ...(isFull && !isService
+      ? [{ name: 'journeys', testMatch: '**/*.e2e.ts', grep: /@journey/, ...throughService }]
+      : []),
   ],
   retries: 0,
   forbidOnly: true,

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page, Response } from '@playwright/test';
 import { changingSubject } from '../scripts/changing-subject.mjs';
 import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console';
+import { isServiceMode, pageOnly } from './support/mode';
 import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
@@ -31,33 +32,35 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('a stream leader steps down by keyboard, and the page shows the leader that the servers report', async ({
-  page,
-}) => {
-  await openHealthy(page, world);
-  const before = await holderOf(world.cluster, 'ORDERS', 'ORDERS');
-  await goTo(page, 'streams/ORDERS/ORDERS');
-  await pressEnter(page.getByRole('button', { name: 'Step down…' }).first());
-  const dialog = page.getByRole('dialog');
-  await expect(dialog.getByText('ORDERS.$JS.API.STREAM.LEADER.STEPDOWN.ORDERS', { exact: true })).toBeVisible();
-  await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
-  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-  const after = await holderOf(world.cluster, 'ORDERS', 'ORDERS');
-  expect(after).not.toBe(before);
-  await expect(page.getByTestId('outcome')).toContainText(after);
-  await page.keyboard.press('Escape');
-  await expect(copyRow(page, after)).toHaveAttribute('data-role', 'leader');
-  // The audit log records the action and its outcome, and survives a reload.
-  await goTo(page, 'activity');
-  const change = page.locator('[data-testid="change-row"][data-command="streamStepDown"]');
-  await expect(change).toHaveAttribute('data-state', 'verified');
-  await page.reload();
-  await expect(change).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export' }).click();
-  const lines = readFileSync(await (await saved).path(), 'utf8');
-  expect(JSON.parse(lines)).toMatchObject({ command: { kind: 'streamStepDown' }, before: { leader: before } });
-});
+test(
+  'a stream leader steps down by keyboard, and the page shows the leader that the servers report',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openHealthy(page, world);
+    const before = await holderOf(world.cluster, 'ORDERS', 'ORDERS');
+    await goTo(page, 'streams/ORDERS/ORDERS');
+    await pressEnter(page.getByRole('button', { name: 'Step down…' }).first());
+    const dialog = page.getByRole('dialog');
+    await expect(dialog.getByText('ORDERS.$JS.API.STREAM.LEADER.STEPDOWN.ORDERS', { exact: true })).toBeVisible();
+    await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
+    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+    const after = await holderOf(world.cluster, 'ORDERS', 'ORDERS');
+    expect(after).not.toBe(before);
+    await expect(page.getByTestId('outcome')).toContainText(after);
+    await page.keyboard.press('Escape');
+    await expect(copyRow(page, after)).toHaveAttribute('data-role', 'leader');
+    // The audit log records the action and its outcome, and survives a reload.
+    await goTo(page, 'activity');
+    const change = page.locator('[data-testid="change-row"][data-command="streamStepDown"]');
+    await expect(change).toHaveAttribute('data-state', 'verified');
+    await page.reload();
+    await expect(change).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
+    const saved = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Export' }).click();
+    const lines = readFileSync(await (await saved).path(), 'utf8');
+    expect(JSON.parse(lines)).toMatchObject({ command: { kind: 'streamStepDown' }, before: { leader: before } });
+  },
+);
 
 test(
   'a replica moves off the selected server, and the page shows the replicas that the servers report',
@@ -80,28 +83,38 @@ test(
   },
 );
 
-test('an observer sees no actions and loads no code that could change a cluster', async ({ page }) => {
-  const loaded = loadedScripts(page);
-  await openDemo(page, world, 'observer');
-  await waitForHealthy(page);
-  for (const place of ['meta', 'streams', 'streams/ORDERS/ORDERS', 'servers/n1', 'placement', 'activity']) {
-    await goTo(page, place);
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(page.getByRole('button', { name: /…$/ })).toHaveCount(0);
-  }
-  const scripts = await loaded();
-  expect(scripts.map(({ name }) => name)).toContainEqual(expect.stringMatching(/^engine-full-/));
-  expect(changing(scripts)).toEqual([]);
-});
+test(
+  'an observer sees no actions and loads no code that could change a cluster',
+  { tag: '@journey' },
+  async ({ page }) => {
+    const loaded = loadedScripts(page);
+    await openDemo(page, world, 'observer');
+    await waitForHealthy(page);
+    for (const place of ['meta', 'streams', 'streams/ORDERS/ORDERS', 'servers/n1', 'placement', 'activity']) {
+      await goTo(page, place);
+      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+      await expect(page.getByRole('button', { name: /…$/ })).toHaveCount(0);
+    }
+    const scripts = await loaded();
+    expect(scripts.map(({ name }) => name)).toContainEqual(
+      expect.stringMatching(isServiceMode() ? /^index-/ : /^engine-full-/),
+    );
+    expect(changing(scripts)).toEqual([]);
+  },
+);
 
-test('an administrator sees the actions, and code that changes a cluster loads on first use', async ({ page }) => {
-  const loaded = loadedScripts(page);
-  await openHealthy(page, world, 'meta');
-  expect(changing(await loaded())).toEqual([]);
-  await page.getByRole('button', { name: 'Step down…' }).click();
-  await expect(page.getByRole('dialog')).toContainText('$JS.API.META.LEADER.STEPDOWN');
-  expect(changing(await loaded())).toContainEqual(expect.stringMatching(/^create-commands-/));
-});
+test(
+  'an administrator sees the actions, and code that changes a cluster loads on first use',
+  pageOnly('the background worker'),
+  async ({ page }) => {
+    const loaded = loadedScripts(page);
+    await openHealthy(page, world, 'meta');
+    expect(changing(await loaded())).toEqual([]);
+    await page.getByRole('button', { name: 'Step down…' }).click();
+    await expect(page.getByRole('dialog')).toContainText('$JS.API.META.LEADER.STEPDOWN');
+    expect(changing(await loaded())).toContainEqual(expect.stringMatching(/^create-commands-/));
+  },
+);
 
 test('a failed server is removed after typing its name and the number of lost streams', async ({ page }) => {
   await openHealthy(page, world);

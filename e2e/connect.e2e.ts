@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expectKept, expectTold, logIn, logInWithCreds, problem } from './pages/connect-screen';
+import { pageOnly } from './support/mode';
 import { createOperatorMode, type Operator } from './support/operator';
 import { expect, test } from './support/test';
 import { startWorld, type World, type WorldOptions } from './support/world';
@@ -14,7 +15,7 @@ const open = async (page: Page, url: string) => {
   await expect(page.getByLabel('Servers')).toBeVisible();
 };
 
-test.describe('passwords', () => {
+test.describe('passwords', pageOnly('the connect page'), () => {
   let world: World;
   test.beforeAll(async () => {
     // Setup waits for a meta group, which a single server does not have.
@@ -49,7 +50,7 @@ test.describe('passwords', () => {
   });
 });
 
-test('a server at its connection limit is reported', { tag: '@full' }, async ({ page }) => {
+test('a server at its connection limit is reported', pageOnly('the connect page', '@full'), async ({ page }) => {
   const world = await startOne({ extraConfig: 'max_connections: 1' });
   try {
     await open(page, world.url);
@@ -67,7 +68,7 @@ test('a server at its connection limit is reported', { tag: '@full' }, async ({ 
   }
 });
 
-test.describe('credentials files', () => {
+test.describe('credentials files', pageOnly('the connect page'), () => {
   let operator: Operator;
   let world: World;
   test.beforeAll(async () => {

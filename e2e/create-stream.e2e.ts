@@ -29,75 +29,79 @@ const check = (page: Page) => page.getByTestId('wizard-check');
 const outcome = (page: Page) => page.getByTestId('outcome');
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
 
-test('a stream is created by keyboard alone, and the server reports the entered configuration', async ({ page }) => {
-  await openHealthy(page, world, 'streams?account=APP');
-  await page.getByRole('link', { name: 'New stream…' }).press('Enter');
-  await field(page, 'Name').focus();
-  await page.keyboard.type('KEYS');
-  await page.locator('[data-template="eventLog"]').press('Enter');
-  await expect(page).toHaveURL(/step=essentials/);
+test(
+  'a stream is created by keyboard alone, and the server reports the entered configuration',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openHealthy(page, world, 'streams?account=APP');
+    await page.getByRole('link', { name: 'New stream…' }).press('Enter');
+    await field(page, 'Name').focus();
+    await page.keyboard.type('KEYS');
+    await page.locator('[data-template="eventLog"]').press('Enter');
+    await expect(page).toHaveURL(/step=essentials/);
 
-  // An invalid name and a missing unit: each error appears beside its field, and the summary links to it.
-  await field(page, 'Name').focus();
-  await page.keyboard.type('.A');
-  await field(page, 'Subjects').focus();
-  await page.keyboard.press('Control+a');
-  await page.keyboard.type('orders.>');
-  await field(page, 'Maximum age').fill('30');
-  await expect(check(page)).toHaveAttribute('data-errors', '2');
-  await expect(page.getByText('Names cannot contain spaces', { exact: false }).first()).toBeVisible();
-  await expect(page.getByText('Add a unit', { exact: false }).first()).toBeVisible();
-  await page.getByRole('button', { name: /^Name Names cannot contain/ }).press('Enter');
-  await expect(field(page, 'Name')).toBeFocused();
-  await page.keyboard.press('End');
-  await page.keyboard.press('Backspace');
-  await page.keyboard.press('Backspace');
-  await field(page, 'Subjects').fill('keys.a\nkeys.b.*');
-  await field(page, 'Maximum age').fill('36h');
-  await field(page, 'Maximum bytes').fill('10MiB');
-  await expect(page.getByText('= 10.0 MiB · 10,485,760 B')).toBeVisible();
-  await expect(check(page)).toHaveAttribute('data-errors', '0');
-  await expect(page.getByTestId('wizard-placement')).toHaveAttribute('data-sure', '5');
+    // An invalid name and a missing unit: each error appears beside its field, and the summary links to it.
+    await field(page, 'Name').focus();
+    await page.keyboard.type('.A');
+    await field(page, 'Subjects').focus();
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type('orders.>');
+    await field(page, 'Maximum age').fill('30');
+    await expect(check(page)).toHaveAttribute('data-errors', '2');
+    await expect(page.getByText('Names cannot contain spaces', { exact: false }).first()).toBeVisible();
+    await expect(page.getByText('Add a unit', { exact: false }).first()).toBeVisible();
+    await page.getByRole('button', { name: /^Name Names cannot contain/ }).press('Enter');
+    await expect(field(page, 'Name')).toBeFocused();
+    await page.keyboard.press('End');
+    await page.keyboard.press('Backspace');
+    await page.keyboard.press('Backspace');
+    await field(page, 'Subjects').fill('keys.a\nkeys.b.*');
+    await field(page, 'Maximum age').fill('36h');
+    await field(page, 'Maximum bytes').fill('10MiB');
+    await expect(page.getByText('= 10.0 MiB · 10,485,760 B')).toBeVisible();
+    await expect(check(page)).toHaveAttribute('data-errors', '0');
+    await expect(page.getByTestId('wizard-placement')).toHaveAttribute('data-sure', '5');
 
-  await page.getByRole('link', { name: 'Next: Advanced' }).press('Enter');
-  await page.keyboard.press('/');
-  await page.keyboard.type('duplicate');
-  await field(page, 'Duplicate window').fill('5m');
-  await page.getByRole('link', { name: 'Next: Review' }).press('Enter');
-  await expect(page.locator('[data-field-name="maxAge"]')).toContainText('36h');
-  for (const form of ['JSON', 'Kubernetes', 'Terraform']) {
-    await page.getByRole('button', { name: form, exact: true }).press('Enter');
-    await expect(page.getByTestId('wizard-export')).toContainText('KEYS');
-  }
-  await pressEnter(page.getByRole('button', { name: 'Create KEYS' }));
-  await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-  expect(await told('KEYS')).toMatchObject({
-    name: 'KEYS',
-    subjects: ['keys.a', 'keys.b.*'],
-    num_replicas: 3,
-    max_age: 129_600_000_000_000,
-    max_bytes: 10_485_760,
-    duplicate_window: 300_000_000_000,
-    allow_direct: true,
-    retention: 'limits',
-    storage: 'file',
-  });
-  await page.getByRole('link', { name: 'Open stream KEYS' }).press('Enter');
-  await expect(page.getByTestId('stream-title')).toBeVisible();
+    await page.getByRole('link', { name: 'Next: Advanced' }).press('Enter');
+    await page.keyboard.press('/');
+    await page.keyboard.type('duplicate');
+    await field(page, 'Duplicate window').fill('5m');
+    await page.getByRole('link', { name: 'Next: Review' }).press('Enter');
+    await expect(page.locator('[data-field-name="maxAge"]')).toContainText('36h');
+    for (const form of ['JSON', 'Kubernetes', 'Terraform']) {
+      await page.getByRole('button', { name: form, exact: true }).press('Enter');
+      await expect(page.getByTestId('wizard-export')).toContainText('KEYS');
+    }
+    await pressEnter(page.getByRole('button', { name: 'Create KEYS' }));
+    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+    expect(await told('KEYS')).toMatchObject({
+      name: 'KEYS',
+      subjects: ['keys.a', 'keys.b.*'],
+      num_replicas: 3,
+      max_age: 129_600_000_000_000,
+      max_bytes: 10_485_760,
+      duplicate_window: 300_000_000_000,
+      allow_direct: true,
+      retention: 'limits',
+      storage: 'file',
+    });
+    await page.getByRole('link', { name: 'Open stream KEYS' }).press('Enter');
+    await expect(page.getByTestId('stream-title')).toBeVisible();
 
-  // One field changes; all others are sent back unchanged.
-  await page.getByRole('link', { name: 'Edit…' }).press('Enter');
-  await expect(field(page, 'Name')).toBeDisabled();
-  await field(page, 'Maximum age').fill('1h');
-  await page.getByRole('link', { name: '3 Review' }).press('Enter');
-  const changes = page.getByTestId('wizard-differences').locator('tbody tr');
-  await expect(changes).toHaveCount(1);
-  // The stream is empty, so a lower limit deletes nothing and needs no typed confirmation.
-  await expect(changes).toHaveAttribute('data-mark', 'free');
-  await pressEnter(page.getByTestId('wizard-send').getByRole('button', { name: 'Apply to KEYS' }));
-  await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-  expect(await told('KEYS')).toMatchObject({ max_age: 3_600_000_000_000, max_bytes: 10_485_760 });
-});
+    // One field changes; all others are sent back unchanged.
+    await page.getByRole('link', { name: 'Edit…' }).press('Enter');
+    await expect(field(page, 'Name')).toBeDisabled();
+    await field(page, 'Maximum age').fill('1h');
+    await page.getByRole('link', { name: '3 Review' }).press('Enter');
+    const changes = page.getByTestId('wizard-differences').locator('tbody tr');
+    await expect(changes).toHaveCount(1);
+    // The stream is empty, so a lower limit deletes nothing and needs no typed confirmation.
+    await expect(changes).toHaveAttribute('data-mark', 'free');
+    await pressEnter(page.getByTestId('wizard-send').getByRole('button', { name: 'Apply to KEYS' }));
+    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+    expect(await told('KEYS')).toMatchObject({ max_age: 3_600_000_000_000, max_bytes: 10_485_760 });
+  },
+);
 
 test('a field that the servers reject is omitted, and the stream is then created', full, async ({ page }) => {
   await openHealthy(page, world, 'create/stream?account=APP');

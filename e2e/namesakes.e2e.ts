@@ -7,6 +7,7 @@ import { newestLine } from '../scripts/nats-server/lines.mjs';
 import { createStream } from './support/account';
 import { goTo } from './support/console';
 import { logIn } from './support/login';
+import { isServiceMode, pageOnly } from './support/mode';
 import { expect, test } from './support/test';
 import { startWorld, type Cluster, type World } from './support/world';
 
@@ -41,7 +42,7 @@ test.afterAll(async () => {
 async function connect(page: Page) {
   const { user, password } = accounts.logins.admin;
   const url = `ws://127.0.0.1:${String(await address.port)}`;
-  await logIn(page, world, { kind: 'password', user, password }, [url]);
+  await logIn(page, world, { kind: 'password', user, password }, { urls: [url] });
 }
 
 async function change(page: Page) {
@@ -65,10 +66,16 @@ test('drafts and audit log entries are hidden from another cluster with the same
   const time = await changes(page).getByText(/:/).first().textContent();
   await goTo(page, 'create/stream?account=APP&step=essentials');
   await nameField(page).fill('HALF-TYPED');
-  await page.getByRole('button', { name: 'Disconnect' }).click();
 
-  address.leadTo(portOf(second));
-  await connect(page);
+  if (isServiceMode()) {
+    // The service stays signed in, and follows the address.
+    address.leadTo(portOf(second));
+    await expect(nameField(page)).toHaveValue('', { timeout: 60_000 });
+  } else {
+    await page.getByRole('button', { name: 'Disconnect' }).click();
+    address.leadTo(portOf(second));
+    await connect(page);
+  }
   await change(page);
   await goTo(page, 'activity');
   await expect(changes(page)).toHaveCount(1);
@@ -89,7 +96,7 @@ test('drafts and audit log entries are hidden from another cluster with the same
 
 test(
   'a new cluster evicts the least recently seen one from browser storage, but its audit log is kept',
-  { tag: '@full' },
+  pageOnly('the browser’s database', '@full'),
   async ({ page }) => {
     await page.goto(`${world.url}/config.json`);
     await page.evaluate(async () => {

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { goTo, openDemo, serverRow, streamRow, waitForHealthy } from './support/console';
+import { isServiceMode } from './support/mode';
 import { holderOf } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
@@ -36,7 +37,8 @@ test(
     await goTo(page, 'streams');
     await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveAttribute('data-health', 'healthy');
     const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
-    await expect.poll(() => remembers(page, 'AUDIT'), { timeout: 15_000 }).toBe(true);
+    // A worker ends with its page, so it must have saved the stream by then.
+    if (!isServiceMode()) await expect.poll(() => remembers(page, 'AUDIT'), { timeout: 15_000 }).toBe(true);
     await world.cluster.kill(holder);
     await world.cluster.waitForMetaLeader();
     // The tab signs in again automatically as the same user and stays on the same page.

@@ -6,6 +6,7 @@ import { generate } from 'selfsigned';
 import config from '../playwright.config';
 import { goTo } from './support/console';
 import { startFront, type Front } from './support/front';
+import { pageOnly } from './support/mode';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -63,7 +64,7 @@ async function logIn(page: Page, world: World, urls: readonly string[]) {
 
 test(
   'over HTTPS and wss://, the page is live and the meta leader can step down; ws:// is rejected with a reason',
-  { tag: '@full' },
+  pageOnly('a static web server', '@full'),
   async ({ browser }) => {
     const { world, front, wssUrls, dispose } = await startSecure();
     await world.cluster.waitUntilHealthy();
@@ -97,7 +98,7 @@ test(
 
 test(
   'a failed connection lists an untrusted certificate as a possible cause and explains how to check it',
-  { tag: '@full' },
+  pageOnly('the connect page', '@full'),
   async ({ page }) => {
     const { world, wssUrls, dispose } = await startSecure();
     try {

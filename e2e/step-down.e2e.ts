@@ -1,4 +1,5 @@
-import { goTo, openHealthy } from './support/console';
+import { goTo, openDemo, openHealthy } from './support/console';
+import { isServiceMode } from './support/mode';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -23,28 +24,34 @@ test('the meta leader steps down, and the page shows the new leader that the ser
   }
 });
 
-test('the read-only pages show the same state without any actions', { tag: '@full' }, async ({ page }) => {
-  const world = await startWorld();
-  try {
-    for (const document of ['wall.html', 'embed.html']) {
-      await page.goto(world.demoUrl.replace('/#', `/${document}#`));
-      await page.getByRole('button', { name: /observer/i }).click();
-      await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
-        timeout: 20_000,
-      });
-      await goTo(page, 'meta');
-      await expect(page.getByTestId('meta-leader')).toHaveAttribute(
-        'data-leader',
-        await world.cluster.waitForMetaLeader(),
-      );
-      await expect(page.getByRole('button', { name: 'Step down…' })).toHaveCount(0);
-      expect(page.workers().map((worker) => worker.url().includes('engine-read'))).toEqual([true]);
-      await page.context().clearCookies();
-      await page.evaluate(() => {
-        sessionStorage.clear();
-      });
+test(
+  'the read-only pages show the same state without any actions',
+  { tag: ['@full', '@journey'] },
+  async ({ page }) => {
+    const world = await startWorld();
+    try {
+      for (const document of ['wall.html', 'embed.html']) {
+        // The service has one user for all its pages, so there even an administrator's wall must offer no actions.
+        await openDemo(page, world, isServiceMode() ? 'admin' : 'observer', document);
+        await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
+          timeout: 20_000,
+        });
+        await goTo(page, 'meta');
+        await expect(page.getByTestId('meta-leader')).toHaveAttribute(
+          'data-leader',
+          await world.cluster.waitForMetaLeader(),
+        );
+        await expect(page.getByRole('button', { name: 'Step down…' })).toHaveCount(0);
+        expect(page.workers().map((worker) => worker.url().includes('engine-read'))).toEqual(
+          isServiceMode() ? [] : [true],
+        );
+        await page.context().clearCookies();
+        await page.evaluate(() => {
+          sessionStorage.clear();
+        });
+      }
+    } finally {
+      await world.dispose();
     }
-  } finally {
-    await world.dispose();
-  }
-});
+  },
+);

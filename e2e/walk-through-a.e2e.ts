@@ -2,6 +2,8 @@ import type { Browser, Page } from '@playwright/test';
 import type { Accounts } from '../scripts/cluster/accounts.mjs';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { copyRow, goTo, serverRow } from './support/console';
+import { logIn } from './support/login';
+import { isServiceMode } from './support/mode';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -10,6 +12,7 @@ import { startWorld, type World } from './support/world';
  * hash. All other clients use the default account without authentication.
  */
 const password = 'of-this-walk-through';
+const admin = { kind: 'password', user: 'admin', password } as const;
 const deployed: Accounts = {
   text: `accounts { "$SYS" { users: [ { user: "admin", password: "$2a$04$abcdefghijklmnopqrstuurwjPFS8a.0pMgig5sCTyGfHWwOwfCCu" } ] } }
 system_account: "$SYS"
@@ -122,15 +125,6 @@ async function expectAgreement(page: Page, world: World) {
   }).toPass({ timeout: 20_000 });
 }
 
-async function logIn(page: Page, world: World) {
-  await page.goto(world.url);
-  await page.getByLabel('Servers').fill(world.cluster.servers.map(({ wsUrl }) => wsUrl).join('\n'));
-  await page.getByLabel('User', { exact: true }).fill('admin');
-  await page.getByLabel('Password').fill(password);
-  await page.getByRole('button', { name: 'Connect' }).click();
-  await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
-}
-
 /** The default account needs no credentials. */
 async function connectAnonymously(page: Page) {
   await goTo(page, 'access?account=%24G');
@@ -188,7 +182,7 @@ test(
   { tag: '@full' },
   async ({ page, browser }) => {
     test.setTimeout(240_000);
-    await logIn(page, world);
+    await logIn(page, world, admin);
     await connectAnonymously(page);
     // The page warns about anonymous access and shows how to disable it.
     const open = page.getByTestId('anonymous-open');
@@ -287,8 +281,9 @@ async function stopAndBeSilent(page: Page, { cluster }: World, server: string) {
 
 async function otherWindow(browser: Browser, world: World): Promise<Page> {
   const page = await (await browser.newContext()).newPage();
-  await logIn(page, world);
-  await connectAnonymously(page);
+  await logIn(page, world, admin);
+  // The pages of a service share its account connections.
+  if (!isServiceMode()) await connectAnonymously(page);
   return page;
 }
 

@@ -4,7 +4,7 @@
  * runner: `npm run check:truth -- --grep kill`.
  */
 import { prepareLines } from './nats-server/tested-lines.mjs';
-import { demoBuild, ensureBuild, serviceBuild } from './setup/build.mjs';
+import { demoBuild, ensureBuild, productionBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -14,7 +14,7 @@ import { runPackage } from './setup/run.mjs';
  * @typedef {object} Check
  * @property {readonly string[]} files
  * @property {Record<string, string>} [env]
- * @property {'real' | 'unit' | 'browser'} [kind] defaults to `real`
+ * @property {'real' | 'unit' | 'browser' | 'modes'} [kind] defaults to `real`
  */
 
 /** @type {Readonly<Record<string, Check>>} */
@@ -37,6 +37,8 @@ const checks = {
   truth: { files: ['truth.check'], kind: 'browser' },
   // The service's requests for 1, 10 and 50 pages, and its memory over twenty minutes.
   service: { files: ['service.check'], kind: 'browser' },
+  // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
+  modes: { files: [], env: { CONCLAVE_FULL: '1' }, kind: 'modes' },
   // Tries every property on new random cases.
   properties: { files: [], env: { CONCLAVE_FULL: '1', CONCLAVE_SEARCH: '1' }, kind: 'unit' },
 };
@@ -53,13 +55,37 @@ const run = (runner, words, env) =>
     env: { ...lines, ...check.env, ...env },
     onLine: (line) => console.log(line),
   });
-const { code } =
-  kind === 'browser' ? await runInBrowser() : await run('vitest/vitest.mjs', ['run', `--project=${kind}`]);
-process.exitCode = code;
+if (kind === 'browser') process.exitCode = await runCheckFiles();
+else if (kind === 'modes') process.exitCode = await runInModes();
+else process.exitCode = (await run('vitest/vitest.mjs', ['run', `--project=${kind}`])).code;
 
-async function runInBrowser() {
+/** @param {readonly import('./setup/build.mjs').BuildVariant[]} builds */
+async function prepareBrowser(builds) {
   const chromium = await ensureChromium();
-  for (const build of [demoBuild, serviceBuild]) await ensureBuild(build);
-  const env = chromium === undefined ? {} : { CHROMIUM_PATH: chromium };
-  return run('@playwright/test/cli.js', ['test', '--config', 'e2e/checks/playwright.config.ts'], env);
+  for (const build of builds) await ensureBuild(build);
+  return chromium === undefined ? {} : { CHROMIUM_PATH: chromium };
+}
+
+async function runCheckFiles() {
+  const env = await prepareBrowser([demoBuild, serviceBuild]);
+  return (await run('@playwright/test/cli.js', ['test', '--config', 'e2e/checks/playwright.config.ts'], env)).code;
+}
+
+async function runInModes() {
+  const { CONCLAVE_MODE: wanted } = process.env;
+  const modes = ['page', 'service'].filter((mode) => wanted === undefined || mode === wanted);
+  if (modes.length === 0) throw new Error('CONCLAVE_MODE must be "page" or "service"');
+  const env = await prepareBrowser([demoBuild, productionBuild, serviceBuild]);
+  let code = 0;
+  for (const mode of modes) {
+    // As in `npm test`, tests with time limits run by themselves. A filter may leave nothing for one of the runs.
+    for (const projects of [['pages', 'clusters'], ['alone']]) {
+      console.log(`Mode ${mode}: ${projects.join(', ')}`);
+      const selection = [...projects.map((project) => `--project=${project}`), '--pass-with-no-tests'];
+      const output = `--output=test-results/${[mode, ...projects].join('-')}`;
+      const ran = await run('@playwright/test/cli.js', ['test', ...selection, output], { ...env, CONCLAVE_MODE: mode });
+      code ||= ran.code;
+    }
+  }
+  return code;
 }

@@ -109,10 +109,11 @@ for (const [topology, each] of failures)
   });
 
 /** Reloads the page for each failure, so that it connects to the first server. */
-async function open(page: Page, { cluster, demoUrl }: World, path: string) {
+async function open(page: Page, world: World, path: string) {
+  const { cluster } = world;
   await cluster.waitUntilHealthy(settleTimeout);
   await page.goto('about:blank');
-  await openDemo(page, { demoUrl });
+  await openDemo(page, world);
   const answering = page.locator('[data-testid="server-row"][data-presence="answering"]');
   await expect(answering).toHaveCount(cluster.servers.length, { timeout: settleTimeout });
   await goTo(page, path, new URL(page.url()).hash.split('/')[2]);

@@ -3,6 +3,7 @@ import { nodeOf, streamId } from '../../src/testing/scripted-server/cluster';
 import { cutRoute } from '../../src/testing/scripted-server/links';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openHealthy, serverRow } from '../support/console';
+import { pageOnly } from '../support/mode';
 import type { ScriptedWorld } from '../support/scripted';
 import { expect, test, type Start } from './test';
 
@@ -99,8 +100,12 @@ for (const [what, paths] of Object.entries(screens))
     },
   );
 
-test('axe finds no violations on the connect page, in both themes', async ({ page, start }) => {
-  await page.goto((await start()).demoUrl);
-  await expect(page.getByRole('button', { name: /administrator/i })).toBeVisible();
-  await expectCleanInBothThemes(page);
-});
+test(
+  'axe finds no violations on the connect page, in both themes',
+  pageOnly('the connect page'),
+  async ({ page, start }) => {
+    await page.goto((await start()).demoUrl);
+    await expect(page.getByRole('button', { name: /administrator/i })).toBeVisible();
+    await expectCleanInBothThemes(page);
+  },
+);

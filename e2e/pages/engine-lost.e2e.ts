@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { goTo, openHealthy, serverRow, waitForHealthy } from '../support/console';
+import { pageOnly } from '../support/mode';
 import { expect, test } from './test';
 
 /** Milliseconds. The worker is restarted after ten seconds without a response. */
@@ -11,7 +12,7 @@ test.beforeEach(async ({ page, start }) => {
 
 test(
   'a hung background worker is detected and replaced, and nothing stays green meanwhile',
-  { tag: '@full' },
+  pageOnly('the background worker', '@full'),
   async ({ page }) => {
     await expectNoticedAndBack(page, () => {
       // Finite, but longer than the page waits before it starts a new worker.
@@ -23,7 +24,7 @@ test(
 
 test(
   'a crashed background worker is detected and replaced, and nothing stays green meanwhile',
-  { tag: '@full' },
+  pageOnly('the background worker', '@full'),
   async ({ page }) => {
     await expectNoticedAndBack(page, () => {
       self.close();
@@ -31,18 +32,22 @@ test(
   },
 );
 
-test('a wizard stays mounted when the background worker restarts', { tag: '@full' }, async ({ page }) => {
-  await goTo(page, 'create/stream?account=ORDERS&step=essentials');
-  const step = await page.getByTestId('wizard-step').elementHandle();
-  await page.workers()[0]!.evaluate(() => {
-    self.close();
-  });
-  await expect(page.getByRole('alert')).toContainText(/background worker/i);
-  const picture = page.locator('[data-as-of]').first();
-  const last = (await picture.getAttribute('data-as-of')) ?? '';
-  await expect(picture).not.toHaveAttribute('data-as-of', last, { timeout: settleTimeout });
-  expect(await step.evaluate((element) => element.isConnected)).toBe(true);
-});
+test(
+  'a wizard stays mounted when the background worker restarts',
+  pageOnly('the background worker', '@full'),
+  async ({ page }) => {
+    await goTo(page, 'create/stream?account=ORDERS&step=essentials');
+    const step = await page.getByTestId('wizard-step').elementHandle();
+    await page.workers()[0]!.evaluate(() => {
+      self.close();
+    });
+    await expect(page.getByRole('alert')).toContainText(/background worker/i);
+    const picture = page.locator('[data-as-of]').first();
+    const last = (await picture.getAttribute('data-as-of')) ?? '';
+    await expect(picture).not.toHaveAttribute('data-as-of', last, { timeout: settleTimeout });
+    expect(await step.evaluate((element) => element.isConnected)).toBe(true);
+  },
+);
 
 async function expectNoticedAndBack(page: Page, break_: () => void) {
   // A broken worker never responds.

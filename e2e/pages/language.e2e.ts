@@ -1,8 +1,9 @@
 import type { Page } from '@playwright/test';
 import { readCatalogues } from '../../scripts/messages/catalogues.mjs';
 import { expectClean } from '../support/axe';
-import { goTo, openHealthy } from '../support/console';
+import { demoAddress, goTo, openHealthy } from '../support/console';
 import { mainPages } from '../support/main-pages';
+import { isServiceMode } from '../support/mode';
 import { expect, test } from './test';
 
 const catalogues = readCatalogues('src/app/i18n');
@@ -33,11 +34,11 @@ test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-CN' });
 
   test('every main page is Chinese and fits a phone', async ({ page, start }) => {
-    await page.goto((await start()).demoUrl);
+    await page.goto(await demoAddress(await start()));
     await expect(page.getByRole('combobox', { name: '语言' })).toHaveValue('zh-CN');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     expect(await untranslated(page)).toEqual([]);
-    await page.getByRole('button', { name: '以管理员身份打开' }).click();
+    if (!isServiceMode()) await page.getByRole('button', { name: '以管理员身份打开' }).click();
     await expect(page.getByTestId('overview-sentence')).toHaveText(/^健康。/);
     await expectClean(page);
     await page.setViewportSize({ width: 390, height: 844 });
@@ -51,7 +52,7 @@ test.describe('in a Chinese browser', () => {
 
   test('the console starts in English when the Chinese messages cannot be loaded', async ({ page, start }) => {
     await page.route('**/assets/chinese-*.js', (route) => route.fulfill({ status: 404 }));
-    await page.goto((await start()).demoUrl);
+    await page.goto(await demoAddress(await start()));
     const language = page.getByRole('combobox', { name: 'Language' });
     await expect(language).toHaveValue('en');
     await language.selectOption('zh-CN');

@@ -1,15 +1,34 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { World } from './world';
+import { isServiceMode } from './mode';
+import { sharedService, type TestServiceOptions } from './service';
 
-/** Opens the demo URL and signs in with a role, as a new user would. */
-export async function openDemo(page: Page, world: Pick<World, 'demoUrl'>, role: 'admin' | 'observer' = 'admin') {
-  await page.goto(world.demoUrl);
-  await chooseRole(page, role);
+type DemoRole = 'admin' | 'observer';
+
+/** A cluster with the demo's users, and the two ways to open it. */
+export interface Demo {
+  /** The URL that `npm start` prints. */
+  readonly demoUrl: string;
+  serviceOptions(role: DemoRole): TestServiceOptions;
+}
+
+/** The address to open. In page-only mode, the role is chosen on the page that it leads to. */
+export async function demoAddress(world: Demo, role: DemoRole = 'admin'): Promise<string> {
+  return isServiceMode() ? (await sharedService(world.serviceOptions(role))).address : world.demoUrl;
+}
+
+/** Opens the demo and signs in with a role, as a new user would. `file`: another document, such as `wall.html`. */
+export async function openDemo(page: Page, world: Demo, role: DemoRole = 'admin', file = '') {
+  await page.goto((await demoAddress(world, role)).replace('/#', `/${file}#`));
+  await (isServiceMode() ? waitForOverview(page) : chooseRole(page, role));
 }
 
 /** Selects a role on the demo's connect page. */
-export async function chooseRole(page: Page, role: 'admin' | 'observer') {
+export async function chooseRole(page: Page, role: DemoRole) {
   await page.getByRole('button', { name: new RegExp(role, 'i') }).click();
+  await waitForOverview(page);
+}
+
+export async function waitForOverview(page: Page) {
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 }
 
@@ -39,7 +58,7 @@ export const copyRow = (page: Page, server: string): Locator =>
   page.locator(`[data-testid="copy-row"][data-server="${server}"]`);
 
 /** Opens the demo, waits until it has fully loaded, then navigates to a page. */
-export async function openHealthy(page: Page, world: Pick<World, 'demoUrl'>, screen?: string) {
+export async function openHealthy(page: Page, world: Demo, screen?: string) {
   await openDemo(page, world);
   await waitForHealthy(page);
   if (screen !== undefined) await goTo(page, screen);

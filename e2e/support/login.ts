@@ -1,5 +1,8 @@
 import { expect, type Page } from '@playwright/test';
 import type { Credentials } from '../../src/domain/session/access/credentials';
+import { waitForOverview } from './console';
+import { isServiceMode } from './mode';
+import { sharedService } from './service';
 import type { World } from './world';
 
 /** Narrows credentials to a user and password, or throws. */
@@ -8,20 +11,29 @@ export function passwordOf(login: Credentials) {
   return login;
 }
 
-/** Signs in on the connect page as a system account user, optionally with other server URLs. */
-export async function logIn(
-  page: Page,
-  world: Pick<World, 'url' | 'cluster'>,
-  login: Credentials,
-  urls = world.cluster.servers.map(({ wsUrl }) => wsUrl),
-) {
+interface LogInOptions {
+  /** Defaults to those of all servers. */
+  readonly urls?: readonly string[];
+  /** The content of the installation's `config.json`. */
+  readonly config?: object;
+}
+
+/** Signs in as a system account user: on the connect page, or by starting the service. */
+export async function logIn(page: Page, world: World, login: Credentials, { urls, config }: LogInOptions = {}) {
   const { user, password } = passwordOf(login);
-  await page.goto(world.url);
-  await page.getByLabel('Servers').fill(urls.join('\n'));
-  await page.getByLabel('User', { exact: true }).fill(user);
-  await page.getByLabel('Password').fill(password);
-  await page.getByRole('button', { name: 'Connect' }).click();
-  await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
+  if (isServiceMode()) {
+    const usual = world.serviceOptions('admin');
+    const service = await sharedService({ ...usual, urls: urls ?? usual.urls, login: { user, password }, config });
+    await page.goto(service.address);
+  } else {
+    if (config !== undefined) await page.route('**/config.json', (route) => route.fulfill({ json: config }));
+    await page.goto(world.url);
+    await page.getByLabel('Servers').fill((urls ?? world.cluster.servers.map(({ wsUrl }) => wsUrl)).join('\n'));
+    await page.getByLabel('User', { exact: true }).fill(user);
+    await page.getByLabel('Password').fill(password);
+    await page.getByRole('button', { name: 'Connect' }).click();
+  }
+  await waitForOverview(page);
 }
 
 /** Signs in to an account on the Account access page. */

@@ -6,13 +6,13 @@ import {
   type ScriptedServer,
   type ScriptedServerOptions,
 } from '../../src/testing/scripted-server/scripted-server';
+import type { Demo } from './console';
 
 /** The built console with a simulated cluster, for responses and cluster sizes that real servers cannot provide here. */
-export interface ScriptedWorld {
+export interface ScriptedWorld extends Demo {
   readonly server: ScriptedServer;
   /** The console's URL, without a fragment. */
   readonly url: string;
-  readonly demoUrl: string;
   dispose(): Promise<void>;
 }
 
@@ -30,8 +30,9 @@ export async function startScriptedWorld(
   { build = 'demo', wsOrigins = [], ...options }: ScriptedWorldOptions = {},
 ): Promise<ScriptedWorld> {
   const server = await startScriptedServer({ cluster, login: scriptedLogin, frameBytes: 4096, ...options });
+  const root = build === 'production' ? productionBuild.directory : demoBuild.directory;
   const pages = await servePages({
-    root: build === 'production' ? productionBuild.directory : demoBuild.directory,
+    root,
     wsOrigins: [...server.urls, ...wsOrigins],
     demo: {
       code,
@@ -46,6 +47,7 @@ export async function startScriptedWorld(
     server,
     url: pages.url,
     demoUrl: `${pages.url}/#demo=${code}`,
+    serviceOptions: () => ({ urls: server.urls, login: scriptedLogin, pages: root }),
     dispose: async () => {
       await server.close();
       await pages.close();

@@ -1,13 +1,14 @@
 import { test as base } from '@playwright/test';
 import { cpuSeconds } from '../../scripts/test/cpu-time.mjs';
+import { stopServices } from './service';
 
 export { expect } from '@playwright/test';
 
 /** This worker's CPU time at the end of the previous test, so a file's setup counts towards its first test. */
 let before = cpuSeconds();
 
-/** Annotates each result with the test's CPU time, for the run report. */
-export const test = base.extend<{ cpuTime: undefined }>({
+export const test = base.extend<{ cpuTime: undefined; services: undefined }>({
+  // Annotates each result with the test's CPU time, for the run report.
   cpuTime: [
     async ({}, use, info) => {
       await use(undefined);
@@ -15,6 +16,13 @@ export const test = base.extend<{ cpuTime: undefined }>({
       if (before !== undefined && now !== undefined)
         info.annotations.push({ type: 'cpuSeconds', description: (now - before).toFixed(2) });
       before = now;
+    },
+    { auto: true },
+  ],
+  services: [
+    async ({}, use) => {
+      await use(undefined);
+      await stopServices();
     },
     { auto: true },
   ],

@@ -7,16 +7,16 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine, type Line } from '../../scripts/nats-server/lines.mjs';
 import { servePages } from '../../scripts/serve/page-server.mjs';
 import { demoBuild, productionBuild } from '../../scripts/setup/build.mjs';
+import type { Demo } from './console';
+import { clientUrl } from './service';
 
 export type { Cluster };
 
 /** A cluster of real servers with the demo's data, and a console served for it. */
-export interface World {
+export interface World extends Demo {
   readonly cluster: Cluster;
   /** The console's URL, without a fragment. */
   readonly url: string;
-  /** The URL that `npm start` prints. */
-  readonly demoUrl: string;
   readonly traffic: Awaited<ReturnType<typeof startTraffic>> | null;
   dispose(): Promise<void>;
 }
@@ -52,8 +52,9 @@ const code = 'code-of-this-test-run';
 export async function startWorld(options: WorldOptions = {}): Promise<World> {
   const { path } = await ensureNatsServer({ line: options.line ?? newestLine });
   const started: { cluster: Cluster | null } = { cluster: null };
+  const root = options.build === 'production' ? productionBuild.directory : demoBuild.directory;
   const pages = await servePages({
-    root: options.build === 'production' ? productionBuild.directory : demoBuild.directory,
+    root,
     wsOrigins: [],
     demo: {
       code,
@@ -88,6 +89,14 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
     cluster,
     url: pages.url,
     demoUrl: `${pages.url}/#demo=${code}`,
+    serviceOptions: (role) => ({
+      // The demo's observer may connect only over WebSocket.
+      urls: cluster.servers
+        .filter(({ kind }) => kind !== 'leaf')
+        .map((server) => (role === 'observer' ? server.wsUrl : clientUrl(server))),
+      login: cluster.logins[role],
+      pages: root,
+    }),
     traffic,
     dispose: async () => {
       await traffic?.stop();

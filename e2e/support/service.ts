@@ -1,0 +1,78 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Login } from '../../scripts/cluster/accounts.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.mjs';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
+import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
+import { serveCluster } from '../../scripts/service/for-cluster.mjs';
+import { demoBuild } from '../../scripts/setup/build.mjs';
+
+export interface TestServiceOptions {
+  readonly urls: readonly string[];
+  readonly login: Login;
+  readonly accounts?: readonly Login[];
+  /** The folder of the built pages. Defaults to the demo's. */
+  readonly pages?: string;
+  /** The content of its `config.json`. */
+  readonly config?: object | undefined;
+}
+
+/** The built program with a new state folder. It is stopped when the test ends. */
+export interface TestService {
+  /** Has no trailing slash. */
+  readonly url: string;
+  /** Opens in any number of browsers. */
+  readonly address: string;
+  /** As printed at the first start. */
+  readonly oneTimeAddress: string;
+  readonly stateFolder: string;
+  /** Everything that the current process has printed. */
+  output(): string;
+  /** Resolves with the exit code. */
+  stop(signal?: NodeJS.Signals): Promise<number | null>;
+  /** Starts it again, with the same port and state. */
+  start(): Promise<void>;
+}
+
+const cleanUps: (() => Promise<unknown> | void)[] = [];
+const shared = new Map<string, Promise<TestService>>();
+
+export async function startService({ config, ...options }: TestServiceOptions): Promise<TestService> {
+  const folder = makeTemporaryFolder();
+  // Not port 0: while the service is down, an outgoing connection could take such a port.
+  const port = await choosePort();
+  cleanUps.push(() => {
+    releasePort(port);
+    rmSync(folder, { recursive: true });
+  });
+  const configFile = join(folder, 'config.json');
+  if (config !== undefined) writeFileSync(configFile, JSON.stringify(config));
+  const args = config === undefined ? [] : ['--config', configFile];
+  const settings = { pages: demoBuild.directory, ...options, folder, port, args };
+  let running = await serveCluster(settings);
+  cleanUps.push(() => running.stop('SIGKILL'));
+  const { url, address, oneTimeAddress, code } = running;
+  return {
+    ...{ url, address, oneTimeAddress, stateFolder: join(folder, 'state') },
+    output: () => running.output(),
+    stop: (signal) => running.stop(signal),
+    start: async () => {
+      running = await serveCluster({ ...settings, code });
+    },
+  };
+}
+
+/** The service that all pages of this test share if they sign in alike. Like a new browser, it starts empty. */
+export function sharedService(options: TestServiceOptions): Promise<TestService> {
+  const key = JSON.stringify(options);
+  const service = shared.get(key) ?? startService(options);
+  shared.set(key, service);
+  return service;
+}
+
+export async function stopServices() {
+  shared.clear();
+  for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
+}
+
+export const clientUrl = ({ clientPort }: Cluster['servers'][number]) => `nats://127.0.0.1:${String(clientPort)}`;
