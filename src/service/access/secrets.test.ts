@@ -1,0 +1,59 @@
+import { readdirSync, statSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { temporaryFolder } from '../../testing/state-folder';
+import { browserTokens, oneTimeCodes, Secrets } from './secrets';
+
+const hour = 3_600_000;
+
+function setUp() {
+  const folder = join(temporaryFolder(), 'secrets');
+  const files = () => readdirSync(folder).map((name) => join(folder, name));
+  return { folder, files, secrets: new Secrets(folder, hour) };
+}
+
+describe('secrets', () => {
+  it('are valid for any process with the same folder, until they are used up', async () => {
+    const { folder, secrets } = setUp();
+    expect(await secrets.isValid('none yet')).toBe(false);
+    const [first, second] = [await secrets.issue(), await secrets.issue()];
+    const other = new Secrets(folder, hour);
+    expect(await other.useUp(first)).toBe(true);
+    expect([await secrets.isValid(first), await other.isValid(second)]).toEqual([false, true]);
+  });
+
+  it('are used up by exactly one of many simultaneous calls', async () => {
+    const { secrets } = setUp();
+    const secret = await secrets.issue();
+    const results = await Promise.all(Array.from({ length: 20 }, () => secrets.useUp(secret)));
+    expect(results.filter(Boolean)).toHaveLength(1);
+  });
+
+  it('expire, and expired ones are removed when the next is issued', async () => {
+    const { files, secrets } = setUp();
+    const old = await secrets.issue();
+    const then = new Date(Date.now() - 2 * hour);
+    for (const file of files()) utimesSync(file, then, then);
+    expect([await secrets.isValid(old), await secrets.useUp(old)]).toEqual([false, false]);
+    expect(await secrets.isValid(await secrets.issue())).toBe(true);
+    expect(files()).toHaveLength(1);
+  });
+
+  it('cannot be read from the folder, which is private', async () => {
+    const { folder, files, secrets } = setUp();
+    const secret = await secrets.issue();
+    const [file = ''] = files();
+    expect(file).not.toContain(secret);
+    expect(statSync(file).size).toBe(0);
+    expect([folder, file].map((path) => statSync(path).mode & 0o077)).toEqual([0, 0]);
+    for (const guess of [...readdirSync(folder), '', '.', '..']) expect(await secrets.isValid(guess)).toBe(false);
+  });
+
+  it('are kept apart by kind, so that a code is no cookie and a cookie no code', async () => {
+    const folder = temporaryFolder();
+    const [codes, tokens] = [oneTimeCodes(folder), browserTokens(folder)];
+    const [code, token] = [await codes.issue(), await tokens.issue()];
+    expect([await tokens.isValid(code), await codes.isValid(token)]).toEqual([false, false]);
+    expect([await codes.isValid(code), await tokens.isValid(token)]).toEqual([true, true]);
+  });
+});

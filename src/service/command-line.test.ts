@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { readCommandLine, usage } from './command-line';
+
+describe('the command line', () => {
+  it('serves on the default port without arguments', () => {
+    expect(readCommandLine([])).toEqual({ ok: true, value: { command: 'serve', flags: {}, port: 4280 } });
+  });
+
+  it('reads short, repeated and boolean options, and "open" in any position', () => {
+    const words = '-s nats://n1 --account-context a open --account-context=b --tlsfirst --port 0';
+    const flags = { server: 'nats://n1', 'account-context': ['a', 'b'], tlsfirst: true, port: '0' };
+    expect(readCommandLine(words.split(' '))).toEqual({ ok: true, value: { command: 'open', flags, port: 0 } });
+  });
+
+  it('knows every option that the help lists', () => {
+    const listed = [...usage.matchAll(/(--[a-z-]+)( [A-Z]+)?/g)];
+    expect(listed.length).toBeGreaterThan(15);
+    for (const [, option = ''] of listed) {
+      const isKnown = readCommandLine([option]).ok || readCommandLine([option, '1']).ok;
+      expect(isKnown, option).toBe(true);
+    }
+  });
+
+  it.each([
+    [['--password', 's3cret'], 'There is no --password'],
+    [['--token=s3cret'], 'There is no --token'],
+    [['--pasword=s3cret'], 'There is no option --pasword.'],
+    [['--constructor'], 'There is no option --constructor.'],
+    [['s3cret'], 'The only command is "open"'],
+    [['open', 's3cret'], 'The only command is "open"'],
+    [['--context'], '--context'],
+    [['--user', '--tlsfirst'], '--user'],
+    [['--tlsfirst=s3cret'], '--tlsfirst'],
+    [['--state', ''], '--state is empty.'],
+    [['--account-context', 'a', '--account-context', ''], '--account-context is empty.'],
+    [['--port', 's3cret'], '--port must be a number'],
+    [['--port', '65536'], '--port must be a number'],
+    [['--port=-1'], '--port must be a number'],
+  ])('refuses %j without quoting a value', (args, problem) => {
+    const result = readCommandLine(args);
+    expect(result).toMatchObject({ ok: false, error: { problem: expect.stringContaining(problem) } });
+    expect(JSON.stringify(result)).not.toContain('s3cret');
+  });
+});

@@ -1,0 +1,75 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { temporaryFolder } from '../testing/state-folder';
+import { readSettings, readStandingCode } from './settings';
+
+function fileWith(content: string): string {
+  const file = join(temporaryFolder(), 'file');
+  writeFileSync(file, content);
+  return file;
+}
+
+const refusal = (problem: string, next = '') => ({
+  ok: false,
+  error: { problem: expect.stringContaining(problem), next: expect.stringContaining(next) },
+});
+
+describe('--config', () => {
+  it('is optional', () => {
+    expect(readSettings(undefined, vi.fn())).toEqual({ ok: true, value: { accountPrefix: '{account}.$JS.API' } });
+  });
+
+  it('gives the account prefix and the audit target, and warns about what it ignores', () => {
+    const warn = vi.fn();
+    const file = fileWith('{ "accountPrefix": "JS.{account}", "audit": { "policy": "required" }, "colour": "red" }');
+    expect(readSettings(file, warn)).toEqual({
+      ok: true,
+      value: { accountPrefix: 'JS.{account}', audit: { policy: 'required', subject: 'audit.console.{user}' } },
+    });
+    expect(warn.mock.calls).toEqual([[`${file}: "colour" is ignored.`]]);
+  });
+
+  it.each([
+    ['', 'it is empty'],
+    ['{\n// later\n}', 'line 2 has a comment'],
+    ['{ "allowWriting": true, }', 'line 1 has a trailing comma'],
+    ['audit: required', 'it is not JSON'],
+    ['[]', 'a single JSON object'],
+    ['{ "audit": {} }', '"audit.policy" is missing'],
+    ['{ "audit": { "policy": "always" } }', '"audit.policy" has a wrong value'],
+    ['{ "audti": { "policy": "required" } }', 'may be a misspelt "audit"'],
+  ])('refuses %j', (content, problem) => {
+    expect(readSettings(fileWith(content), vi.fn())).toEqual(refusal(problem));
+  });
+
+  it('refuses a missing file', () => {
+    expect(readSettings(join(temporaryFolder(), 'none'), vi.fn())).toEqual(refusal('Cannot read', '--config'));
+  });
+});
+
+describe('--code-file', () => {
+  it('is optional', () => {
+    expect(readStandingCode(undefined)).toEqual({ ok: true, value: null });
+  });
+
+  it.each([22, 256])('gives a code of %i characters, without the line break', (length) => {
+    const code = 'a-_9'.padEnd(length, 'Z');
+    expect(readStandingCode(fileWith(`${code}\r\n`))).toEqual({ ok: true, value: code });
+  });
+
+  it.each([
+    ['empty', ''],
+    ['too short', 's3cret'.padEnd(21, 'x')],
+    ['too long', 's3cret'.padEnd(257, 'x')],
+    ['unfit for an address', 's3cret #'.padEnd(30, 'x')],
+  ])('refuses a code that is %s, without showing it', (_what, code) => {
+    const result = readStandingCode(fileWith(code));
+    expect(result).toEqual(refusal('must be 22 to 256'));
+    expect(JSON.stringify(result)).not.toContain('s3cret');
+  });
+
+  it('refuses a missing file', () => {
+    expect(readStandingCode(join(temporaryFolder(), 'none'))).toEqual(refusal('Cannot read', '--code-file'));
+  });
+});
