@@ -1,4 +1,4 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Login } from '../../scripts/cluster/accounts.mjs';
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
@@ -28,6 +28,8 @@ export interface TestService {
   readonly stateFolder: string;
   /** Everything that the current process has printed. */
   output(): string;
+  /** The text of one part of the history on disk. Empty until it is saved. */
+  savedHistory(part: 'incidents' | 'evacuation'): string;
   /** Resolves with the exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>;
   /** Starts it again, with the same port and state. */
@@ -55,6 +57,11 @@ export async function startService({ config, ...options }: TestServiceOptions): 
   return {
     ...{ url, address, oneTimeAddress, stateFolder: join(folder, 'state') },
     output: () => running.output(),
+    savedHistory: (part) => {
+      const history = join(folder, 'state', 'history');
+      const name = existsSync(history) && readdirSync(history).find((file) => file.endsWith(`.${part}.json`));
+      return name ? readFileSync(join(history, name), 'utf8') : '';
+    },
     stop: (signal) => running.stop(signal),
     start: async () => {
       running = await serveCluster({ ...settings, code });

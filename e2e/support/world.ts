@@ -35,6 +35,8 @@ export interface WorldOptions {
   readonly build?: 'demo' | 'production';
   /** Origins that the servers allow. Defaults to the console's own. */
   readonly allowedOrigins?: string[];
+  /** `false`: the servers have no WebSocket listener, so only the service can reach them. */
+  readonly websocket?: boolean;
   /** Sends each route through its own relay, so that it can be cut. */
   readonly separateRoutes?: boolean;
   /** Enables TLS on the WebSocket listeners; add their `wss:` origins to `wsOrigins`. The demo's clients do not trust it. */
@@ -73,6 +75,7 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
     ...(options.topology === undefined ? {} : { topology: options.topology }),
     ...(options.names === undefined ? {} : { names: options.names }),
     ...(options.accounts === undefined ? {} : { accounts: options.accounts }),
+    ...(options.websocket === undefined ? {} : { websocket: options.websocket }),
     ...(options.separateRoutes === undefined ? {} : { separateRoutes: options.separateRoutes }),
     ...(options.certificate === undefined ? {} : { certificate: options.certificate }),
     ...(options.jetstream === undefined ? {} : { jetstream: options.jetstream }),

@@ -17,19 +17,16 @@ import { serviceProgram } from '../setup/build.mjs';
  * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` variables
  */
 
+const readyLine = /^Conclave is ready: ((http:\S+)\/#\S+)\n/m;
+
 /**
  * Starts the built `conclave` program and waits until it is ready. Rejects with its output if it exits instead.
  * @param {readonly string[]} args
  * @param {LaunchOptions} [options]
  * @returns {Promise<ServiceProcess>}
  */
-export function launchService(args, { program = serviceProgram, env = {} } = {}) {
-  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('NATS_'));
-  const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
-  const child = spawn(process.execPath, ['--import', preload, program, ...args], {
-    env: { ...Object.fromEntries(inherited), ...env },
-    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-  });
+export function launchService(args, options) {
+  const child = spawnProgram(args, options);
   /** @type {Promise<number | null>} */
   const exited = new Promise((resolve) => child.once('close', resolve));
   let output = '';
@@ -37,7 +34,7 @@ export function launchService(args, { program = serviceProgram, env = {} } = {})
     /** @param {Buffer} chunk */
     const take = (chunk) => {
       output += chunk;
-      const [, oneTimeAddress, url] = /^Conclave is ready: ((http:\S+)\/#\S+)\n/m.exec(output) ?? [];
+      const [, oneTimeAddress, url] = readyLine.exec(output) ?? [];
       if (oneTimeAddress === undefined || url === undefined) return;
       /** @param {NodeJS.Signals} signal */
       const stop = (signal = 'SIGTERM') => {
@@ -50,5 +47,34 @@ export function launchService(args, { program = serviceProgram, env = {} } = {})
     child.stderr?.on('data', take);
     child.once('error', reject);
     void exited.then((code) => reject(new Error(`conclave exited with code ${code}:\n${output.trim()}`)));
+  });
+}
+
+/**
+ * Runs the built `conclave` program to its end, which is forced if it starts to serve.
+ * @param {readonly string[]} args
+ * @param {LaunchOptions} [options]
+ * @returns {Promise<{ code: number | null, stdout: string, stderr: string }>}
+ */
+export function runConclave(args, options) {
+  const child = spawnProgram(args, options);
+  const printed = { stdout: '', stderr: '' };
+  child.stderr?.on('data', (chunk) => (printed.stderr += chunk));
+  child.stdout?.on('data', (chunk) => {
+    printed.stdout += chunk;
+    if (readyLine.test(printed.stdout)) child.kill();
+  });
+  return new Promise((resolve, reject) => {
+    child.once('error', reject).once('close', (code) => resolve({ code, ...printed }));
+  });
+}
+
+/** @param {readonly string[]} args @param {LaunchOptions} [options] */
+function spawnProgram(args, { program = serviceProgram, env = {} } = {}) {
+  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('NATS_'));
+  const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
+  return spawn(process.execPath, ['--import', preload, program, ...args], {
+    env: { ...Object.fromEntries(inherited), ...env },
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
   });
 }
